@@ -3,8 +3,8 @@ package dev.skew.benchmarks;
 import java.util.Arrays;
 
 /**
- * The least that could be done: a binary heap of bare numbers, and an array of handlers. There is
- * no cancelling, no payload, no growing beyond what is pending.
+ * The minimal baseline: a binary heap of longs and an array of handlers, without cancellation,
+ * payloads or growth.
  */
 final class BareHeap implements HopCompetitor {
 
@@ -56,13 +56,13 @@ final class BareHeap implements HopCompetitor {
     long tag = sequence++ << ENTITY_BITS | entity;
     int at = size++;
     while (at > 0) {
-      int above = (at - 1) >>> 1;
-      if (isBefore(times[above], tags[above], time, tag)) {
+      int parent = (at - 1) >>> 1;
+      if (isBefore(times[parent], tags[parent], time, tag)) {
         break;
       }
-      times[at] = times[above];
-      tags[at] = tags[above];
-      at = above;
+      times[at] = times[parent];
+      tags[at] = tags[parent];
+      at = parent;
     }
     times[at] = time;
     tags[at] = tag;
@@ -72,17 +72,17 @@ final class BareHeap implements HopCompetitor {
     long time = times[--size];
     long tag = tags[size];
     int at = 0;
-    for (int below = 1; below < size; below = 2 * at + 1) {
-      if (below + 1 < size
-          && isBefore(times[below + 1], tags[below + 1], times[below], tags[below])) {
-        below++;
+    for (int child = 1; child < size; child = 2 * at + 1) {
+      if (child + 1 < size
+          && isBefore(times[child + 1], tags[child + 1], times[child], tags[child])) {
+        child++;
       }
-      if (isBefore(time, tag, times[below], tags[below])) {
+      if (isBefore(time, tag, times[child], tags[child])) {
         break;
       }
-      times[at] = times[below];
-      tags[at] = tags[below];
-      at = below;
+      times[at] = times[child];
+      tags[at] = tags[child];
+      at = child;
     }
     times[at] = time;
     tags[at] = tag;

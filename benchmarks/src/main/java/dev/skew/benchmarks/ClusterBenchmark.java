@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Whole runs from the first boot to the report; each must tell the same history every time. */
+/** Measures full runs from boot to report, and checks that each repeats its trace hash. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -27,8 +27,7 @@ import org.openjdk.jmh.annotations.Warmup;
     jvmArgs = {
       "-Xms1g",
       "-Xmx1g",
-      // As the launcher does, except that methods are copied into each other as the JVM sees fit:
-      // that the launcher bounds it makes short runs sooner and long ones no faster.
+      // The launcher's options, except its inlining limits, which speed up only short runs.
       "-Xmn192m",
       "-XX:+UseParallelGC",
       "-XX:MaxTenuringThreshold=0",
@@ -39,7 +38,7 @@ import org.openjdk.jmh.annotations.Warmup;
       "-XX:Tier4CompileThreshold=150000",
       "-XX:Tier4BackEdgeThreshold=400000"
     })
-@Warmup(iterations = 12) // a run through all layers is some 5,000 methods to compile
+@Warmup(iterations = 12) // a run through all layers compiles about 5,000 methods
 @Measurement(iterations = 10)
 public class ClusterBenchmark {
 
@@ -47,7 +46,7 @@ public class ClusterBenchmark {
 
   private @Nullable String hash;
 
-  /** What an invocation cost, beside the time on the wall that the harness takes. */
+  /** The CPU cost of an invocation, in addition to the wall time that JMH measures. */
   @AuxCounters(AuxCounters.Type.EVENTS)
   @State(Scope.Thread)
   public static class Cost {
@@ -57,9 +56,9 @@ public class ClusterBenchmark {
     public long queueEvents;
   }
 
-  /** A run of its own begins without the garbage of others, in which collections would search. */
+  /** Collects the garbage of earlier runs, so that it does not slow down this run's collections. */
   @Setup(Level.Iteration)
-  public void clean() {
+  public void collectGarbage() {
     System.gc();
   }
 

@@ -8,7 +8,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 
-/** Whole runs, with every checker, meter and watch that a run of its scenario has. */
+/** The benchmarked runs, each with all checkers, meters and observers of its scenario. */
 public enum ClusterRun {
   RAFT_IDLE("5 Raft nodes, idle", 5, 0, 3_600, ""),
   RAFT_BUSY("5 Raft nodes, 1,000 operations/s", 5, 0, 120, Workloads.RAFT.formatted(1_000)),
@@ -18,7 +18,7 @@ public enum ClusterRun {
   NODES_1000("1,000 nodes: 5 Raft, 995 store", 5, 995, 18, Workloads.of(1_000)),
   BEACONS_1000("1,000 nodes: rollout by version beacons", 5, 995, 60, Workloads.BEACONS);
 
-  /** Who asks what, or what spreads. */
+  /** The workload sections of the scenarios. */
   private static final class Workloads {
 
     /** One node in a thousand gets a new version, and all others adopt it within half a minute. */
@@ -42,7 +42,7 @@ public enum ClusterRun {
             mix: { linearizable: 50, write: 50 }
         """;
 
-    /** Etcd, the store, a chain of services and replicas of a database, each asked alike. */
+    /** Equal load on etcd, the store, a chain of services and a replicated database. */
     static final String EVERYTHING =
         RAFT.formatted(250)
             + """
@@ -118,12 +118,12 @@ public enum ClusterRun {
     return label;
   }
 
-  /** The run's scenario as a file would have it. */
+  /** Parses the run's scenario. */
   Scenario scenario() {
     try {
       return ScenarioReader.read(name(), text);
-    } catch (ScenarioException wrong) {
-      throw new IllegalStateException(wrong);
+    } catch (ScenarioException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -35,10 +35,10 @@ public final class ColdMain {
         }
       }
       String row = "`" + command + "`";
-      table.say(row, "wall time", "%.1f s", Statistics.median(times[0]));
+      table.putText(row, "wall time", "%.1f s", Statistics.median(times[0]));
       if (launchers.size() > 1) {
-        table.say(row, "baseline", "%.1f s", Statistics.median(times[1]));
-        table.say(
+        table.putText(row, "baseline", "%.1f s", Statistics.median(times[1]));
+        table.putText(
             row,
             "ratio",
             "%.2f",

@@ -6,7 +6,7 @@ import nl.tudelft.simulation.dsol.eventlists.RedBlackTree;
 import umontreal.ssj.simevents.eventlist.Henriksen;
 import umontreal.ssj.simevents.eventlist.SplayTree;
 
-/** Who takes part in the comparison of hops, and how many they are given to do. */
+/** The implementations in the hop benchmark, and the number of hops for each. */
 public enum Contender {
   BARE_HEAP("bare binary heap of longs", Load.FULL, BareHeap::new),
   JAVA_QUEUE("java.util.PriorityQueue of records", Load.FULL, JavaQueue::new),
@@ -24,10 +24,10 @@ public enum Contender {
   OPENSEARCH("OpenSearch DeterministicTaskQueue", Load.BY_PENDING, OpenSearchTasks::new),
   PEKKO_TESTKIT("Pekko ExplicitlyTriggeredScheduler", Load.FEW, PekkoTestScheduler::new);
 
-  /** Slow ones are given fewer hops; a hop costs them the same however many there are. */
+  /** Slow implementations get fewer hops, which does not affect their cost per hop. */
   private enum Load {
     FULL,
-    /** It serves what is due at one instant by entity, and so leaves the trajectory at a tie. */
+    /** It orders simultaneous events by entity, so its trajectory diverges at the first tie. */
     BEFORE_TIES,
     BY_PENDING,
     FEW
@@ -39,21 +39,21 @@ public enum Contender {
   private final Load load;
 
   @SuppressWarnings("ImmutableEnumChecker") // constructors only
-  private final Supplier<HopCompetitor> maker;
+  private final Supplier<HopCompetitor> factory;
 
-  Contender(String label, Load load, Supplier<HopCompetitor> maker) {
+  Contender(String label, Load load, Supplier<HopCompetitor> factory) {
     this.label = label;
     this.load = load;
-    this.maker = maker;
+    this.factory = factory;
   }
 
   String label() {
     return label;
   }
 
-  /** A new one with an empty queue. */
-  HopCompetitor make() {
-    return maker.get();
+  /** Creates an instance with an empty queue. */
+  HopCompetitor create() {
+    return factory.get();
   }
 
   long hops(int pending) {
@@ -66,13 +66,13 @@ public enum Contender {
   }
 
   /**
-   * Does the work and refuses to have done other work than the bare heap.
+   * Runs the workload, and fails if its trajectory differs from the bare heap's.
    *
-   * @return what it cost
+   * @return the CPU time in nanoseconds
    */
   long run(int pending, long hops, long expectedTrajectory) {
     HopWork work = new HopWork(pending, hops);
-    make().run(work);
+    create().run(work);
     if (work.trajectory() != expectedTrajectory) {
       throw new IllegalStateException(
           "%s with %d pending diverged: got hash %016x, expected %016x"
@@ -83,7 +83,7 @@ public enum Contender {
 
   static long trajectory(int pending, long hops) {
     HopWork work = new HopWork(pending, hops);
-    BARE_HEAP.make().run(work);
+    BARE_HEAP.create().run(work);
     return work.trajectory();
   }
 }

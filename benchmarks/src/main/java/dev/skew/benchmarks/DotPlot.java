@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A table's values as dots on a scale: a line for each row, a larger dot for each further column,
- * and colour for what is ours. The picture brings its own ground, so that it suits every page.
+ * Plots a table as SVG: one line per row, a larger dot for each further column, and color for
+ * Skew's results. It has its own background, so that it suits any page theme.
  */
 final class DotPlot {
 
@@ -54,7 +54,7 @@ final class DotPlot {
   private final List<Cell> cells;
   private final List<String> rows;
   private final List<String> columns;
-  private final Predicate<String> isOurs;
+  private final Predicate<String> isHighlighted;
   private final Scale scale;
   private final double labels;
   private final double left;
@@ -63,35 +63,36 @@ final class DotPlot {
   private final StringBuilder svg = new StringBuilder();
 
   /**
-   * @param isOurs of the name of a row or a column
+   * @param isHighlighted whether to highlight the row or column of that name
    */
-  private DotPlot(List<Cell> cells, Function<List<Double>, Scale> scale, Predicate<String> isOurs) {
+  private DotPlot(
+      List<Cell> cells, Function<List<Double>, Scale> scale, Predicate<String> isHighlighted) {
     this.cells = cells;
-    this.isOurs = isOurs;
+    this.isHighlighted = isHighlighted;
     this.scale = scale.apply(cells.stream().map(DotPlot::value).toList());
     rows = cells.stream().map(Cell::row).distinct().toList();
     columns = cells.stream().map(Cell::column).distinct().toList();
     labels = MARGIN + LETTER_WIDTH * rows.stream().mapToInt(String::length).max().orElse(0);
-    // Where a row has many dots, a legend stands above them, and a figure before the first.
+    // With several dots per row, reserves space for a legend above and a value on the left.
     left = labels + (columns.size() > 1 ? 50 : MARGIN);
     top = HEADING + (columns.size() > 1 ? 26 : 0);
     bottom = top + ROW_HEIGHT * rows.size();
   }
 
   /**
-   * Draws those cells that have a value.
+   * Draws the cells that have a value.
    *
-   * @param axis what the scale measures, with its unit
-   * @param isOurs of the name of a row or a column
+   * @param axis the axis label, with its unit
+   * @param isHighlighted whether to highlight the row or column of that name
    */
   static String draw(
       Table table,
       String title,
       String axis,
       Function<List<Double>, Scale> scale,
-      Predicate<String> isOurs) {
+      Predicate<String> isHighlighted) {
     List<Cell> cells = table.cells().stream().filter(cell -> cell.value() != null).toList();
-    return new DotPlot(cells, scale, isOurs).draw(title, axis);
+    return new DotPlot(cells, scale, isHighlighted).draw(title, axis);
   }
 
   private String draw(String title, String axis) {
@@ -109,7 +110,7 @@ final class DotPlot {
     if (columns.size() > 1) {
       legend();
     }
-    for (double mark : scale.marks()) {
+    for (double mark : scale.ticks()) {
       add(
           "<line class='grid' x1='%1$.1f' x2='%1$.1f' y1='%2$d' y2='%3$d'/>",
           x(mark), top - 6, bottom);
@@ -123,7 +124,7 @@ final class DotPlot {
   private void legend() {
     double x = MARGIN + 8;
     for (String column : columns) {
-      dot(x, 50, column, isOurs.test(column));
+      dot(x, 50, column, isHighlighted.test(column));
       text(x + 12, 54, "quiet", column);
       x += 34 + LETTER_WIDTH * column.length();
     }
@@ -138,11 +139,11 @@ final class DotPlot {
             .toList();
     Cell first = dots.get(0);
     Cell last = dots.get(dots.size() - 1);
-    text(labels, y + 4, isOurs.test(row) ? "end ours" : "end", row.replace("`", ""));
+    text(labels, y + 4, isHighlighted.test(row) ? "end ours" : "end", row.replace("`", ""));
     add(
         "<line class='span' x1='%.1f' x2='%.1f' y1='%3$.1f' y2='%3$.1f'/>",
         dots.size() > 1 ? x(value(first)) : left, x(value(last)), y);
-    // The smaller ones come last, so that none is hidden.
+    // Draws the smaller dots last, so that none is hidden.
     dots.stream()
         .sorted(Comparator.comparing((Cell cell) -> columns.indexOf(cell.column())).reversed())
         .forEach(
@@ -151,17 +152,17 @@ final class DotPlot {
                     x(value(cell)),
                     y,
                     cell.column(),
-                    isOurs.test(row) || isOurs.test(cell.column())));
+                    isHighlighted.test(row) || isHighlighted.test(cell.column())));
     text(x(value(last)) + 13, y + 4, "quiet", last.text());
     if (dots.size() > 1) {
       text(x(value(first)) - 13, y + 4, "quiet end", first.text());
     }
   }
 
-  private void dot(double x, double y, String column, boolean isOurs) {
+  private void dot(double x, double y, String column, boolean isHighlighted) {
     add(
         "<circle%s cx='%.1f' cy='%.1f' r='%.1f'/>",
-        isOurs ? " class='ours'" : "", x, y, 5 + 1.5 * columns.indexOf(column));
+        isHighlighted ? " class='ours'" : "", x, y, 5 + 1.5 * columns.indexOf(column));
   }
 
   private void text(double x, double y, String style, String text) {
@@ -173,7 +174,7 @@ final class DotPlot {
   }
 
   private double x(double value) {
-    return left + scale.place(value) * (WIDTH - RIGHT - left);
+    return left + scale.position(value) * (WIDTH - RIGHT - left);
   }
 
   private static double value(Cell cell) {

@@ -8,7 +8,7 @@ import nl.tudelft.simulation.dsol.experiment.SingleReplication;
 import nl.tudelft.simulation.dsol.model.AbstractDsolModel;
 import nl.tudelft.simulation.dsol.simulators.DevsSimulator;
 
-/** DSOL of TU Delft; it simulates on a thread of its own. */
+/** DSOL from TU Delft, which simulates on its own thread. */
 final class DsolEvents implements HopCompetitor {
 
   private final DevsSimulator<Long> simulator = new DevsSimulator<>("benchmark");

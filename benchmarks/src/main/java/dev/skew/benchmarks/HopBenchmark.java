@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Messages between a hundred entities, the same ones through every contender. */
+/** Measures the same messages between 100 entities with every contender. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.Warmup;
     jvmArgs = {
       "-Xmx1g",
       "-XX:+UseSerialGC",
-      // OpenSearch's logging complains that there is nothing to log to:
+      // Suppresses OpenSearch's warning about missing log appenders.
       "-Dorg.apache.logging.log4j.simplelog.StatusLogger.level=OFF"
     })
 @Warmup(iterations = 3)
@@ -38,7 +38,7 @@ public class HopBenchmark {
   private long hops;
   private long expected;
 
-  /** What an invocation cost, beside the time on the wall that the harness takes. */
+  /** The CPU cost of an invocation, in addition to the wall time that JMH measures. */
   @AuxCounters(AuxCounters.Type.EVENTS)
   @State(Scope.Thread)
   public static class Cost {
@@ -47,7 +47,7 @@ public class HopBenchmark {
   }
 
   @Setup
-  public void work() {
+  public void setUp() {
     hops = contender.hops(pending);
     expected = Contender.trajectory(pending, hops);
   }

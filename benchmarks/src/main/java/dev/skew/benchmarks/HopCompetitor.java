@@ -1,9 +1,9 @@
 package dev.skew.benchmarks;
 
-/** One way of handing messages over in virtual time. */
+/** An implementation of message delivery in virtual time. */
 @FunctionalInterface
 interface HopCompetitor {
 
-  /** Does the work from an empty queue to its last hop. */
+  /** Runs the workload from an empty queue to its last hop. */
   void run(HopWork work);
 }

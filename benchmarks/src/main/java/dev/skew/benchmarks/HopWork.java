@@ -1,9 +1,9 @@
 package dev.skew.benchmarks;
 
 /**
- * The work that every competitor does: a fixed number of messages is under way between a hundred
- * entities; whoever gets one folds (time, entity) into a hash, draws whom to send the next one and
- * how long that takes, and sends it. Two competitors did the same if their hashes are equal.
+ * The hop workload: a fixed number of messages is in flight between 100 entities. Each receiver
+ * folds (time, entity) into a hash, then sends a message to a random entity with a random delay.
+ * Equal hashes show that two competitors did the same work.
  */
 public final class HopWork {
 
@@ -24,9 +24,9 @@ public final class HopWork {
   private long delivered;
 
   /**
-   * @param pending messages under way at any time
-   * @param hops deliveries after which the work is done
-   * @param originNanos instant of the competitor's clock that counts as 0
+   * @param pending the messages in flight at any time
+   * @param hops the total number of deliveries
+   * @param originNanos the time on the competitor's clock that counts as 0
    */
   HopWork(int pending, long hops, long originNanos) {
     this.pending = pending;
@@ -42,17 +42,17 @@ public final class HopWork {
     return pending;
   }
 
-  /** Whom the next message goes to; comes before {@link #drawDelay}. */
+  /** Draws the next recipient; must be called before {@link #drawDelay}. */
   int drawEntity() {
     return (int) (((draw() >>> 32) * ENTITIES) >>> 32);
   }
 
-  /** How long the next message takes. */
+  /** Draws the delay of the next message. */
   long drawDelay() {
     return 1 + (draw() >>> (Long.SIZE - DELAY_BITS));
   }
 
-  /** A message arrived; false when it was the last one that counts, or came after it. */
+  /** Records a delivery; returns false from the last hop on. */
   boolean deliver(long atNanos, int entity) {
     if (delivered == 0) {
       stopwatch.start();
@@ -73,7 +73,7 @@ public final class HopWork {
     return delivered == hops;
   }
 
-  /** What happened, in which order. */
+  /** The hash of all deliveries, in order. */
   long trajectory() {
     if (!isDone()) {
       throw new IllegalStateException("stopped after " + delivered + " of " + hops + " hops");
@@ -81,12 +81,12 @@ public final class HopWork {
     return hash;
   }
 
-  /** What the hops cost, from the first to the last, starting and stopping left out. */
+  /** The CPU time from the first hop to the last, excluding startup and shutdown. */
   long costNanos() {
     return stopwatch.costNanos();
   }
 
-  /** SplitMix64, as Skew's own streams. */
+  /** SplitMix64, as in Skew's random streams. */
   private long draw() {
     state += GOLDEN_GAMMA;
     long z = (state ^ (state >>> 30)) * 0xbf58476d1ce4e5b9L;

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** How the time of {@code skew import} grows with its input, and how soon it refuses too much. */
+/**
+ * Measures how {@code skew import} scales with its input, and how fast it rejects oversized input.
+ */
 public final class ImportMain {
 
   private static final int FEW = 10_000;
@@ -36,32 +38,32 @@ public final class ImportMain {
           new Format("JSONL", "jsonl", "", "{\"datetime\": \"%s\", \"message\": \"%s\"}\n"));
 
   private final String launcher;
-  private final Path folder;
+  private final Path directory;
 
-  private ImportMain(String launcher, Path folder) {
+  private ImportMain(String launcher, Path directory) {
     this.launcher = launcher;
-    this.folder = folder;
+    this.directory = directory;
   }
 
-  /** Measures and prints, from the root of the sources. The argument is another launcher. */
+  /** Run from the root of the checkout. The optional argument is another launcher. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Path folder = Files.createDirectories(Path.of("benchmarks/target/import"));
-    new ImportMain(arguments.length == 0 ? "./skew" : arguments[0], folder).run();
+    Path directory = Files.createDirectories(Path.of("benchmarks/target/import"));
+    new ImportMain(arguments.length == 0 ? "./skew" : arguments[0], directory).run();
   }
 
   private void run() throws IOException, InterruptedException {
     Table table = new Table();
-    String draft = folder.resolve("draft.yaml").toString();
+    String draft = directory.resolve("draft.yaml").toString();
     for (Format format : FORMATS) {
       compare(table, format.name(), format);
       compare(table, format.name() + ", `--write`", format, "--write", draft, "--force");
-      table.say(format.name(), "refusal", "%.1f s", seconds(file(format, TOO_MANY), BAD_INPUT));
+      table.putText(format.name(), "refusal", "%.1f s", seconds(file(format, TOO_MANY), BAD_INPUT));
     }
-    Path large = folder.resolve("large.csv");
+    Path large = directory.resolve("large.csv");
     try (RandomAccessFile sparse = new RandomAccessFile(large.toFile(), "rw")) {
       sparse.setLength(1L << 30);
     }
-    table.say("1 GiB file", "refusal", "%.1f s", seconds(large, BAD_INPUT));
+    table.putText("1 GiB file", "refusal", "%.1f s", seconds(large, BAD_INPUT));
     Files.delete(large);
     table.publish("import");
   }
@@ -70,9 +72,9 @@ public final class ImportMain {
       throws IOException, InterruptedException {
     double few = seconds(file(format, FEW), 0, options);
     double many = seconds(file(format, MANY), 0, options);
-    table.say(row, "10,000 rows", "%.1f s", few);
-    table.say(row, "100,000 rows", "%.1f s", many);
-    table.say(row, "ratio", "%.1f", many / few);
+    table.putText(row, "10,000 rows", "%.1f s", few);
+    table.putText(row, "100,000 rows", "%.1f s", many);
+    table.putText(row, "ratio", "%.1f", many / few);
   }
 
   private Path file(Format format, int rows) throws IOException {
@@ -84,15 +86,15 @@ public final class ImportMain {
                         .row()
                         .formatted(START.plusSeconds(row), MESSAGES.get(row % MESSAGES.size())))
             .collect(Collectors.joining("", format.header(), ""));
-    return Files.writeString(folder.resolve("timeline." + format.extension()), text);
+    return Files.writeString(directory.resolve("timeline." + format.extension()), text);
   }
 
   private double seconds(Path file, int exitCode, String... options)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(launcher, "import", file.toString()));
     command.addAll(List.of(options));
-    Path errors = folder.resolve("errors");
-    long began = System.nanoTime();
+    Path errors = directory.resolve("errors");
+    long startNanos = System.nanoTime();
     Process process =
         new ProcessBuilder(command)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -101,6 +103,6 @@ public final class ImportMain {
     if (process.waitFor() != exitCode) {
       throw new IOException(command + " failed: " + Files.readString(errors));
     }
-    return (System.nanoTime() - began) / 1e9;
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 }

@@ -4,9 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/**
- * What most people would write: {@link PriorityQueue} of records. The others are told beside it.
- */
+/** The usual approach, a {@link PriorityQueue} of records, to which the others are compared. */
 final class JavaQueue implements HopCompetitor {
 
   private record Message(long dueNanos, long sequence, int entity) {}

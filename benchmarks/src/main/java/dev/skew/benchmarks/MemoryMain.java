@@ -42,7 +42,7 @@ public final class MemoryMain {
 
   private record Sample(long liveBytes, long estimatedBytes) {}
 
-  /** Runs the part {@code retention} or {@code memory}, from the root of the sources. */
+  /** Runs the part {@code retention} or {@code memory}, from the root of the checkout. */
   public static void main(String[] arguments)
       throws IOException, ScenarioException, BadFileException {
     // Static data that the first sandbox initializes is shared by all later ones.
@@ -55,13 +55,15 @@ public final class MemoryMain {
   }
 
   private void retention() throws IOException, ScenarioException {
-    List<Sample> samples = measure(own("busy-day"), RulePack::standard, 30 * 60, 5 * 3600);
+    List<Sample> samples =
+        measure(benchmarkScenario("busy-day"), RulePack::standard, 30 * 60, 5 * 3600);
     double growth = (double) samples.get(1).liveBytes() / samples.get(0).liveBytes();
-    table.say("busy-day", "at 30 min", "%.1f MB", samples.get(0).liveBytes() / MEGABYTE);
-    table.say("busy-day", "at 5 h", "%.1f MB", samples.get(1).liveBytes() / MEGABYTE);
-    table.say("busy-day", "growth", "%.2fx", growth);
-    table.say("busy-day", "target", "at most %.1fx", MAX_GROWTH);
-    table.say("busy-day", "estimate at 5 h", "%.1f MB", samples.get(1).estimatedBytes() / MEGABYTE);
+    table.putText("busy-day", "at 30 min", "%.1f MB", samples.get(0).liveBytes() / MEGABYTE);
+    table.putText("busy-day", "at 5 h", "%.1f MB", samples.get(1).liveBytes() / MEGABYTE);
+    table.putText("busy-day", "growth", "%.2fx", growth);
+    table.putText("busy-day", "target", "at most %.1fx", MAX_GROWTH);
+    table.putText(
+        "busy-day", "estimate at 5 h", "%.1f MB", samples.get(1).estimatedBytes() / MEGABYTE);
     table.publish("retention");
     if (growth > MAX_GROWTH) {
       throw new IllegalStateException("the live heap grew by a factor of " + growth);
@@ -72,17 +74,17 @@ public final class MemoryMain {
     add(builtIn("truth-crisis"), 480);
     add(builtIn("retry-storm"), 110);
     add(builtIn("quiet-week"), 86_400);
-    add(own("busy-day"), 600);
-    add(own("etcd"), 3_600);
-    add(own("store"), 3_600);
-    add(own("services"), 3_600);
-    add(own("mysql-partition"), 600);
-    add(own("etcd-partition"), 300);
-    add(own("store-partition"), 300);
-    add(own("overload"), 300);
-    add(own("many-keys"), 100);
-    add(own("large-store"), 60);
-    add(own("high-rate"), 16);
+    add(benchmarkScenario("busy-day"), 600);
+    add(benchmarkScenario("etcd"), 3_600);
+    add(benchmarkScenario("store"), 3_600);
+    add(benchmarkScenario("services"), 3_600);
+    add(benchmarkScenario("mysql-partition"), 600);
+    add(benchmarkScenario("etcd-partition"), 300);
+    add(benchmarkScenario("store-partition"), 300);
+    add(benchmarkScenario("overload"), 300);
+    add(benchmarkScenario("many-keys"), 100);
+    add(benchmarkScenario("large-store"), 60);
+    add(benchmarkScenario("high-rate"), 16);
     List<RuleGroup> churn =
         RuleFile.read("churn", CHURNING_RULE, RuleFile.Dialect.DEFAULT).groups();
     add("quiet-week, rule with series churn", builtIn("quiet-week"), () -> churn, 1_800);
@@ -97,11 +99,11 @@ public final class MemoryMain {
     List<Sample> samples = measure(scenario, rules, 15, seconds);
     double first = samples.get(0).liveBytes();
     double last = samples.get(1).liveBytes();
-    table.say(row, "heap at 15 s", "%,.1f MB", first / MEGABYTE);
-    table.say(row, "initial estimate", "%.2fx", MemoryEstimate.initialBytes(scenario) / first);
-    table.say(row, "duration", "%,d s", seconds);
-    table.say(row, "final heap", "%,.1f MB", last / MEGABYTE);
-    table.say(row, "running estimate", "%.2fx", samples.get(1).estimatedBytes() / last);
+    table.putText(row, "heap at 15 s", "%,.1f MB", first / MEGABYTE);
+    table.putText(row, "initial estimate", "%.2fx", MemoryEstimate.initialBytes(scenario) / first);
+    table.putText(row, "duration", "%,d s", seconds);
+    table.putText(row, "final heap", "%,.1f MB", last / MEGABYTE);
+    table.putText(row, "running estimate", "%.2fx", samples.get(1).estimatedBytes() / last);
   }
 
   private static List<Sample> measure(
@@ -129,7 +131,7 @@ public final class MemoryMain {
     return ScenarioReader.read(Path.of("scenarios", name + ".yaml"));
   }
 
-  private static Scenario own(String name) throws ScenarioException {
+  private static Scenario benchmarkScenario(String name) throws ScenarioException {
     return ScenarioReader.read(Path.of("benchmarks", "memory", name + ".yaml"));
   }
 }

@@ -6,9 +6,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * How soon the web page is there, and how smoothly it moves: a server, with a browser beside it.
- */
+/** Measures the web UI's load time and smoothness, with a server and a browser. */
 public final class PageMain {
 
   private static final String MINUTES = "10";
@@ -16,16 +14,16 @@ public final class PageMain {
   private PageMain() {}
 
   /**
-   * Measures and prints, from the root of the sources.
+   * Run from the root of the checkout.
    *
-   * @param arguments for how many minutes to watch the page's memory, 10 unless told
+   * @param arguments the minutes for which to watch the page's memory (default: 10)
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     String minutes = arguments.length > 0 ? arguments[0] : MINUTES;
     ProcessBuilder browser =
         new ProcessBuilder("node", "visualizer/test/speed.mjs", minutes)
             .redirectError(ProcessBuilder.Redirect.INHERIT);
-    try (LoadedServer server = LoadedServer.start("-Xmx512m")) {
+    try (BenchmarkServer server = BenchmarkServer.start("-Xmx512m")) {
       browser.environment().put("SKEW_SERVER", server.address());
       Process process = browser.start();
       Table table = read(process);
@@ -36,20 +34,20 @@ public final class PageMain {
     }
   }
 
-  /** A line for each row: what, its figures and perhaps its aim, with tabs between them. */
+  /** Parses one row per line: the name, result and optional target, separated by tabs. */
   private static Table read(Process process) {
     List<String> lines =
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))
             .lines()
             .toList();
     if (lines.isEmpty()) {
-      return Table.without("Chromium is not installed");
+      return Table.notMeasured("Chromium is not installed");
     }
     Table table = new Table();
     for (String line : lines) {
-      String[] words = line.split("\t", -1);
-      table.say(words[0], "measured", "%s", words[1]);
-      table.say(words[0], "target", "%s", words[2]);
+      String[] fields = line.split("\t", -1);
+      table.putText(fields[0], "measured", "%s", fields[1]);
+      table.putText(fields[0], "target", "%s", fields[2]);
     }
     return table;
   }

@@ -22,7 +22,7 @@ final class PekkoTestScheduler implements HopCompetitor {
   private final ExplicitlyTriggeredScheduler scheduler =
       new ExplicitlyTriggeredScheduler(ConfigFactory.empty(), NoLogging.getInstance(), Thread::new);
 
-  /** The message under way in each place, to be called off once enough have arrived. */
+  /** The message in flight in each slot, to be cancelled after the last hop. */
   private final List<Cancellable> messages = new ArrayList<>();
 
   @Override
@@ -33,13 +33,13 @@ final class PekkoTestScheduler implements HopCompetitor {
     scheduler.timePasses(FiniteDuration.apply(100_000, TimeUnit.DAYS));
   }
 
-  private Cancellable send(HopWork work, int place) {
+  private Cancellable send(HopWork work, int slot) {
     int entity = work.drawEntity();
     return scheduler.scheduleOnce(
         FiniteDuration.apply(work.drawDelay(), TimeUnit.MILLISECONDS),
         () -> {
           if (work.deliver(scheduler.currentTimeMs(), entity)) {
-            messages.set(place, send(work, place));
+            messages.set(slot, send(work, slot));
           } else {
             messages.forEach(Cancellable::cancel);
           }

@@ -19,18 +19,18 @@ import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A real Prometheus on the loopback interface, with one processor and the same samples. */
+/** A real Prometheus on the loopback interface, with one CPU and the same samples. */
 final class PrometheusServer implements AutoCloseable {
 
-  private static final int STARTS_WITHIN_SECONDS = 60;
+  private static final int START_TIMEOUT_SECONDS = 60;
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final Path folder;
+  private final Path directory;
   private final Process process;
   private final String address;
 
-  private PrometheusServer(Path folder, Process process, String address) {
-    this.folder = folder;
+  private PrometheusServer(Path directory, Process process, String address) {
+    this.directory = directory;
     this.process = process;
     this.address = address;
   }
@@ -46,37 +46,37 @@ final class PrometheusServer implements AutoCloseable {
         .anyMatch(each -> Files.isExecutable(Path.of(each, program)));
   }
 
-  /** Starts one that holds what a store holds. */
+  /** Starts a server with the samples of a store. */
   static PrometheusServer start(TimeSeriesStore store) throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("skew-prometheus");
-    Path dump = folder.resolve("dump.om");
+    Path directory = Files.createTempDirectory("skew-prometheus");
+    Path dump = directory.resolve("dump.om");
     try (BufferedWriter out = Files.newBufferedWriter(dump)) {
       OpenMetricsDump.write(store, out);
     }
-    Path log = folder.resolve("log");
-    String data = folder.resolve("data").toString();
+    Path log = directory.resolve("log");
+    String data = directory.resolve("data").toString();
     Process importing =
-        started(
+        startProcess(
             log, "promtool", "tsdb", "create-blocks-from", "openmetrics", dump.toString(), data);
     if (importing.waitFor() != 0) {
       throw new IOException("promtool refused the dump:\n" + Files.readString(log));
     }
-    Path settings = Files.writeString(folder.resolve("prometheus.yml"), "global: {}\n");
+    Path settings = Files.writeString(directory.resolve("prometheus.yml"), "global: {}\n");
     String address = "127.0.0.1:" + freePort();
     Process process =
-        started(
+        startProcess(
             log,
             "prometheus",
             "--config.file=" + settings,
             "--storage.tsdb.path=" + data,
             "--storage.tsdb.retention.time=10y",
             "--web.listen-address=" + address);
-    PrometheusServer server = new PrometheusServer(folder, process, address);
+    PrometheusServer server = new PrometheusServer(directory, process, address);
     server.awaitReady(log);
     return server;
   }
 
-  private static Process started(Path log, String... command) throws IOException {
+  private static Process startProcess(Path log, String... command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("GOMAXPROCS", "1");
     return builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
@@ -89,7 +89,7 @@ final class PrometheusServer implements AutoCloseable {
   }
 
   private void awaitReady(Path log) throws IOException, InterruptedException {
-    for (int tenths = 0; tenths < 10 * STARTS_WITHIN_SECONDS; tenths++) {
+    for (int tenths = 0; tenths < 10 * START_TIMEOUT_SECONDS; tenths++) {
       try {
         if (get("/-/ready").statusCode() == 200) {
           return;
@@ -110,7 +110,7 @@ final class PrometheusServer implements AutoCloseable {
     return get("/api/v1/status/buildinfo").body().replaceFirst(".*\"version\":\"([^+\"]*).*", "$1");
   }
 
-  /** The body that a range query is answered with. */
+  /** The response body of a range query. */
   String range(String expression, long startSeconds, long endSeconds, long stepSeconds)
       throws IOException, InterruptedException {
     return get("/api/v1/query_range?query=%s&start=%d&end=%d&step=%d"
@@ -132,7 +132,7 @@ final class PrometheusServer implements AutoCloseable {
   public void close() throws IOException {
     process.destroy();
     process.onExit().join();
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (Stream<Path> files = Files.walk(directory)) {
       for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(each);
       }

@@ -17,8 +17,8 @@ final class ReferenceSeries {
     "0.005", "0.01", "0.025", "0.05", "0.1", "0.25", "0.5", "1.0", "2.5", "+Inf"
   };
 
-  /** Observations in each bucket in a step, give or take a half. */
-  private static final int[] SHARES = {10, 15, 20, 20, 15, 10, 5, 3, 1, 1};
+  /** The mean observations per bucket and step, which vary by up to half. */
+  private static final int[] MEAN_COUNTS = {10, 15, 20, 20, 15, 10, 5, 3, 1, 1};
 
   private ReferenceSeries() {}
 
@@ -31,7 +31,7 @@ final class ReferenceSeries {
       for (long at = START_SECONDS; at <= END_SECONDS; at += STEP_SECONDS) {
         long sum = 0;
         for (int bucket = 0; bucket < BOUNDS.length; bucket++) {
-          sum += SHARES[bucket] / 2 + random.nextLong(SHARES[bucket] + 1L);
+          sum += MEAN_COUNTS[bucket] / 2 + random.nextLong(MEAN_COUNTS[bucket] + 1L);
           totals[bucket] += sum;
           store.add(instance.with("le", BOUNDS[bucket]), at * 1000, totals[bucket]);
         }

@@ -15,11 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Puts the tables that were kept, and plots of them, into the README. */
+/** Inserts the saved result tables and their plots into the README. */
 public final class ReportMain {
 
-  /** Two comments with the name of a table, and what lies between them. */
-  private static final Pattern PLACE = Pattern.compile("(?s)(<!-- (\\w+) -->\n).*?(<!-- end -->)");
+  /** Matches a table's pair of marker comments and the text between them. */
+  private static final Pattern MARKERS =
+      Pattern.compile("(?s)(<!-- (\\w+) -->\n).*?(<!-- end -->)");
 
   private static final Map<String, Function<Table, String>> PLOTS =
       Map.of(
@@ -56,18 +57,18 @@ public final class ReportMain {
                   Scale::logarithmic,
                   "Skew"::equals));
 
-  private final Path folder;
+  private final Path directory;
   private final Path results;
 
   /**
-   * @param folder with the README, and {@code target/results}
+   * @param directory the directory with the README and {@code target/results}
    */
-  ReportMain(Path folder) {
-    this.folder = folder;
-    this.results = folder.resolve("target/results");
+  ReportMain(Path directory) {
+    this.directory = directory;
+    this.results = directory.resolve("target/results");
   }
 
-  /** Writes, from the root of the sources. */
+  /** Run from the root of the checkout. */
   public static void main(String[] arguments) throws IOException {
     ReportMain report = new ReportMain(Path.of("benchmarks"));
     if (Files.exists(report.results)) {
@@ -78,21 +79,21 @@ public final class ReportMain {
   }
 
   void write() throws IOException {
-    Path readme = folder.resolve("README.md");
+    Path readme = directory.resolve("README.md");
     String text = Files.readString(readme);
     StringBuilder written = new StringBuilder();
-    Matcher place = PLACE.matcher(text);
-    while (place.find()) {
-      String content = place.group(2).equals("machine") ? machine() : results(place.group(2));
-      place.appendReplacement(
-          written, Matcher.quoteReplacement(place.group(1) + content + place.group(3)));
+    Matcher markers = MARKERS.matcher(text);
+    while (markers.find()) {
+      String content = markers.group(2).equals("machine") ? machine() : results(markers.group(2));
+      markers.appendReplacement(
+          written, Matcher.quoteReplacement(markers.group(1) + content + markers.group(3)));
     }
-    Files.writeString(readme, place.appendTail(written));
+    Files.writeString(readme, markers.appendTail(written));
   }
 
   private String results(String name) throws IOException {
     Path file = results.resolve(name + ".jsonl");
-    Path plot = folder.resolve("plots").resolve(name + ".svg");
+    Path plot = directory.resolve("plots").resolve(name + ".svg");
     Files.deleteIfExists(plot);
     if (!Files.exists(file)) {
       return "Not measured in the last run.\n";
@@ -107,7 +108,7 @@ public final class ReportMain {
     return "%s\n![Plot of the table above](plots/%s.svg)\n".formatted(table.markdown(), name);
   }
 
-  /** When it was measured and on what; two days if the results are of more than one. */
+  /** The date or date range of the results, and the hardware. */
   private String machine() throws IOException {
     TreeSet<LocalDate> days = new TreeSet<>();
     try (Stream<Path> files = Files.list(results)) {
@@ -121,13 +122,13 @@ public final class ReportMain {
         "Measured on %s with %d cores (%s), %s, %s %s.%n",
         days.first().equals(days.last()) ? days.first() : days.first() + " to " + days.last(),
         Runtime.getRuntime().availableProcessors(),
-        processor(),
+        cpuModel(),
         System.getProperty("os.name"),
         System.getProperty("java.vm.name"),
         System.getProperty("java.version"));
   }
 
-  private static String processor() throws IOException {
+  private static String cpuModel() throws IOException {
     Path file = Path.of("/proc/cpuinfo");
     List<String> lines = Files.isReadable(file) ? Files.readAllLines(file) : List.of();
     return lines.stream()

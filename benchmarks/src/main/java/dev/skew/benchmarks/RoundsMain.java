@@ -18,11 +18,11 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Message hops or whole runs in rounds, each contender in a JVM of its own and all of them in each
- * round, so that a busy neighbour meets everybody; ratios are taken within a round.
+ * Benchmarks message hops or full runs in rounds. Each round runs every contender in its own JVM,
+ * so that a noisy neighbor affects all alike, and ratios are computed within a round.
  *
- * <p>Of the iterations of a round the least disturbed one counts: all do the same work, to which
- * neighbours can only add (Chen and Revels, "Robust benchmarking in noisy environments", 2016).
+ * <p>The fastest iteration of a round counts, because noise can only add time (Chen and Revels,
+ * "Robust benchmarking in noisy environments", 2016).
  */
 public final class RoundsMain {
 
@@ -33,7 +33,7 @@ public final class RoundsMain {
 
   private final int rounds;
 
-  /** Nanoseconds for a unit in every round, by what was measured. */
+  /** The nanoseconds per unit in each round, by measurement. */
   private final Map<String, List<Double>> costs = new TreeMap<>();
 
   private RoundsMain(int rounds) {
@@ -41,9 +41,9 @@ public final class RoundsMain {
   }
 
   /**
-   * Measures and prints.
+   * Runs the benchmark and prints the results.
    *
-   * @param arguments {@code hops} or {@code runs}; then how many rounds, 3 unless told
+   * @param arguments {@code hops} or {@code runs}, then the number of rounds (default: 3)
    */
   public static void main(String[] arguments) throws RunnerException, IOException {
     RoundsMain main = new RoundsMain(arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3);
@@ -63,7 +63,7 @@ public final class RoundsMain {
               measure(
                   HopBenchmark.class,
                   Map.of("contender", contender.name(), "pending", Integer.toString(pending)));
-          remember(key(contender, pending), result, "hops");
+          recordCost(key(contender, pending), result, "hops");
         }
       }
     }
@@ -78,7 +78,7 @@ public final class RoundsMain {
       }
       double cost =
           ratio(key(contender, PENDING_TO_COMPARE), key(Contender.JAVA_QUEUE, PENDING_TO_COMPARE));
-      table.say(contender.label(), "vs. PriorityQueue", "%,.2fx", cost);
+      table.putText(contender.label(), "vs. PriorityQueue", "%,.2fx", cost);
     }
     table.publish("hops");
   }
@@ -92,9 +92,9 @@ public final class RoundsMain {
       for (ClusterRun run : ClusterRun.values()) {
         progress(round, run.label());
         RunResult result = measure(ClusterBenchmark.class, Map.of("cluster", run.name()));
-        remember(run + " trace event", result, "traceEvents");
-        remember(run + " virtual nano", result, "virtualNanos");
-        remember(run + " queue event", result, "queueEvents");
+        recordCost(run + " trace event", result, "traceEvents");
+        recordCost(run + " virtual nano", result, "virtualNanos");
+        recordCost(run + " queue event", result, "queueEvents");
       }
     }
     Table table = new Table();
@@ -102,15 +102,15 @@ public final class RoundsMain {
       String label = run.label();
       double millions = NANOS_PER_SECOND / median(run + " queue event") / 1e6;
       table.put(label, "virtual : real", 1 / median(run + " virtual nano"), "%,.0f : 1");
-      table.say(label, "queue events/s", "%.2f million", millions);
-      table.say(
+      table.putText(label, "queue events/s", "%.2f million", millions);
+      table.putText(
           label, "per trace event", "%.2f µs", median(run + " trace event") / NANOS_PER_MICRO);
     }
     table.publish("runs");
     nodes();
   }
 
-  /** What an event costs by how many nodes there are, which ideally makes no difference. */
+  /** Reports the cost per event by cluster size, which is ideally constant. */
   private void nodes() throws IOException {
     Table table = new Table();
     String few = ClusterRun.NODES_10 + " trace event";
@@ -119,9 +119,9 @@ public final class RoundsMain {
       String nodes = run.label().replaceFirst(":.*", "");
       String cost = run + " trace event";
       table.put(nodes, "per trace event", median(cost) / NANOS_PER_MICRO, "%.2f µs");
-      table.say(nodes, "vs. 10 nodes", "%.2fx", ratio(cost, few));
+      table.putText(nodes, "vs. 10 nodes", "%.2fx", ratio(cost, few));
     }
-    table.say("1,000 nodes", "target", "at most 2x");
+    table.putText("1,000 nodes", "target", "at most 2x");
     table.publish("nodes");
   }
 
@@ -136,15 +136,15 @@ public final class RoundsMain {
     return new Runner(options.build()).runSingle();
   }
 
-  /** Keeps what a unit cost in the round's least disturbed iteration. */
-  private void remember(String key, RunResult result, String unit) {
-    double least = Double.POSITIVE_INFINITY;
+  /** Records the cost per unit in the round's fastest iteration. */
+  private void recordCost(String key, RunResult result, String unit) {
+    double min = Double.POSITIVE_INFINITY;
     for (BenchmarkResult fork : result.getBenchmarkResults()) {
       for (IterationResult iteration : fork.getIterationResults()) {
-        least = Math.min(least, read(iteration, "costNanos") / read(iteration, unit));
+        min = Math.min(min, read(iteration, "costNanos") / read(iteration, unit));
       }
     }
-    costs.computeIfAbsent(key, ignored -> new ArrayList<>()).add(least);
+    costs.computeIfAbsent(key, ignored -> new ArrayList<>()).add(min);
   }
 
   private static double read(IterationResult iteration, String counter) {
@@ -152,22 +152,22 @@ public final class RoundsMain {
   }
 
   private double median(String key) {
-    return Statistics.median(ofRounds(key));
+    return Statistics.median(costsByRound(key));
   }
 
-  /** The median of what one is to another in the same round. */
+  /** The median of the per-round ratios. */
   private double ratio(String key, String base) {
     return Statistics.median(
         IntStream.range(0, rounds)
-            .mapToObj(round -> ofRounds(key).get(round) / ofRounds(base).get(round))
+            .mapToObj(round -> costsByRound(key).get(round) / costsByRound(base).get(round))
             .toList());
   }
 
-  private List<Double> ofRounds(String key) {
+  private List<Double> costsByRound(String key) {
     return Objects.requireNonNull(costs.get(key), key);
   }
 
-  private void progress(int round, String what) {
-    System.err.printf(Locale.ROOT, "round %d of %d: %s%n", round, rounds, what);
+  private void progress(int round, String label) {
+    System.err.printf(Locale.ROOT, "round %d of %d: %s%n", round, rounds, label);
   }
 }

@@ -3,7 +3,7 @@ package dev.skew.benchmarks;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Where values lie on an axis that begins with 0, or with a power of ten if each step is one. */
+/** A plot axis: linear from 0, or logarithmic with one step per power of ten. */
 record Scale(double from, double to, double step, boolean isLogarithmic) {
 
   static Scale fromZero(List<Double> values) {
@@ -20,13 +20,13 @@ record Scale(double from, double to, double step, boolean isLogarithmic) {
     return new Scale(lowest, Math.max(highest, lowest + 1), 1, true);
   }
 
-  /** From 0 where the axis begins to 1 where it ends. */
-  double place(double value) {
+  /** The position of a value, from 0 at the start of the axis to 1 at its end. */
+  double position(double value) {
     return ((isLogarithmic ? Math.log10(value) : value) - from) / (to - from);
   }
 
-  /** The values that get a line and a number. */
-  List<Double> marks() {
+  /** The values of the tick marks. */
+  List<Double> ticks() {
     return IntStream.rangeClosed(0, (int) Math.round((to - from) / step))
         .mapToObj(i -> from + i * step)
         .map(mark -> isLogarithmic ? Math.pow(10, mark) : mark)

@@ -11,7 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** What a server can bear: how soon it is there, how many sandboxes it has room for, who waits. */
+/** Measures a server's startup time, sandbox capacity and command latency. */
 public final class ServerMain {
 
   private static final int STARTS = 5;
@@ -19,7 +19,7 @@ public final class ServerMain {
   private static final int STREAMS = 100;
   private static final int WARM_UPS = 400;
   private static final int COMMANDS = 1_000;
-  private static final int QUERIES_A_SECOND = 20;
+  private static final int QUERIES_PER_SECOND = 20;
   private static final long QUIET_MILLIS = 30_000;
 
   private static final String GROUP =
@@ -33,60 +33,60 @@ public final class ServerMain {
 
   private ServerMain() {}
 
-  /** Measures and prints, from the root of the sources. */
+  /** Run from the root of the checkout. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     ServerMain main = new ServerMain();
-    main.starts();
-    try (LoadedServer server = LoadedServer.start("-Xmx2g")) {
-      main.creation(server);
+    main.measureStartup();
+    try (BenchmarkServer server = BenchmarkServer.start("-Xmx2g")) {
+      main.measureCreation(server);
     }
-    try (LoadedServer server = LoadedServer.start("-Xmx2g")) {
-      main.crowd(server);
+    try (BenchmarkServer server = BenchmarkServer.start("-Xmx2g")) {
+      main.measureCapacity(server);
     }
-    try (LoadedServer server = LoadedServer.start("-Xmx512m")) {
-      main.watched(server);
+    try (BenchmarkServer server = BenchmarkServer.start("-Xmx512m")) {
+      main.measureUnderObservers(server);
     }
     main.table.publish("server");
   }
 
-  private void starts() throws IOException, InterruptedException {
+  private void measureStartup() throws IOException, InterruptedException {
     double[] millis = new double[STARTS];
     for (int i = 0; i < STARTS; i++) {
-      try (LoadedServer server = LoadedServer.start("-Xmx512m")) {
+      try (BenchmarkServer server = BenchmarkServer.start("-Xmx512m")) {
         millis[i] = server.readyMillis();
       }
     }
-    say("startup", "median %,.0f ms", Statistics.median(millis));
+    report("startup", "median %,.0f ms", Statistics.median(millis));
   }
 
-  private void creation(LoadedServer server) throws IOException, InterruptedException {
+  private void measureCreation(BenchmarkServer server) throws IOException, InterruptedException {
     double[] millis = new double[50];
     for (int i = 0; i < millis.length + 10; i++) {
-      long began = System.nanoTime();
+      long startNanos = System.nanoTime();
       server.post("/api/sandboxes", Map.of("scenario", "truth-crisis", "seed", i, "speed", 0));
-      millis[Math.max(0, i - 10)] = since(began);
+      millis[Math.max(0, i - 10)] = millisSince(startNanos);
     }
-    say("sandbox creation", Statistics.waits(millis));
+    report("sandbox creation", Statistics.formatLatencies(millis));
   }
 
-  /** Each shall have lived as long as somebody outside has waited. */
-  private void crowd(LoadedServer server) throws IOException, InterruptedException {
+  /** Checks that each of many sandboxes keeps up with real time. */
+  private void measureCapacity(BenchmarkServer server) throws IOException, InterruptedException {
     List<String> ids = new ArrayList<>();
     for (int i = 0; i < SANDBOXES; i++) {
-      ids.add(found(server, i, 1));
+      ids.add(createSandbox(server, i, 1));
     }
-    List<Double> before = instants(server, ids);
-    double cpu = server.processorSeconds();
-    long began = System.nanoTime();
+    List<Double> before = virtualSeconds(server, ids);
+    double cpu = server.cpuSeconds();
+    long startNanos = System.nanoTime();
     TimeUnit.MILLISECONDS.sleep(QUIET_MILLIS);
-    double cores = (server.processorSeconds() - cpu) / (since(began) / 1e3);
-    List<Double> after = instants(server, ids);
-    double seconds = since(began) / 1e3;
+    double cores = (server.cpuSeconds() - cpu) / (millisSince(startNanos) / 1e3);
+    List<Double> after = virtualSeconds(server, ids);
+    double seconds = millisSince(startNanos) / 1e3;
     double slowest = Double.MAX_VALUE;
     for (int i = 0; i < ids.size(); i++) {
       slowest = Math.min(slowest, (after.get(i) - before.get(i)) / seconds);
     }
-    say(
+    report(
         SANDBOXES + " sandboxes of 5 nodes at 1x",
         "slowest at %.2fx, %.2f cores, %,d MB",
         slowest,
@@ -94,7 +94,7 @@ public final class ServerMain {
         server.residentMegabytes());
   }
 
-  private static List<Double> instants(LoadedServer server, List<String> ids)
+  private static List<Double> virtualSeconds(BenchmarkServer server, List<String> ids)
       throws IOException, InterruptedException {
     List<Double> seconds = new ArrayList<>();
     for (String id : ids) {
@@ -103,52 +103,56 @@ public final class ServerMain {
     return seconds;
   }
 
-  /** Commands beside many who look; without them the same commands must make the same history. */
-  private void watched(LoadedServer server) throws IOException, InterruptedException {
-    String watched = found(server, 7, 10);
+  /**
+   * Measures commands under many observers, and checks that a replay without them has the same
+   * trace hash.
+   */
+  private void measureUnderObservers(BenchmarkServer server)
+      throws IOException, InterruptedException {
+    String watched = createSandbox(server, 7, 10);
     for (int i = 0; i < STREAMS; i++) {
       server.follow("/api/sandboxes/" + watched + "/events");
     }
     String row =
-        "command latency with %d streams and %d queries/s".formatted(STREAMS, QUERIES_A_SECOND);
-    say(row, Statistics.waits(commands(server, watched)));
-    table.say(row, "target", "p99 at most 20 ms");
-    say(
+        "command latency with %d streams and %d queries/s".formatted(STREAMS, QUERIES_PER_SECOND);
+    report(row, Statistics.formatLatencies(commands(server, watched)));
+    table.putText(row, "target", "p99 at most 20 ms");
+    report(
         "trace hash on replay without observers",
-        isSameAlone(server, watched) ? "identical" : "DIVERGED");
+        replaysIdentically(server, watched) ? "identical" : "DIVERGED");
   }
 
-  /** How long each took, while others ask for what the sandbox measures. */
-  private static double[] commands(LoadedServer server, String id)
+  /** The latency of each command, under concurrent metric queries. */
+  private static double[] commands(BenchmarkServer server, String id)
       throws IOException, InterruptedException {
     String query =
         "/api/sandboxes/%s/prometheus/api/v1/query?query=".formatted(id)
             + "sum%20by%20(instance)%20(rate(etcd_network_peer_sent_bytes_total%5B1m%5D))";
-    ScheduledExecutorService asking = Executors.newSingleThreadScheduledExecutor();
+    ScheduledExecutorService queries = Executors.newSingleThreadScheduledExecutor();
     try {
       ScheduledFuture<?> unused =
-          asking.scheduleAtFixedRate(
-              () -> server.ask(query), 0, 1_000 / QUERIES_A_SECOND, TimeUnit.MILLISECONDS);
+          queries.scheduleAtFixedRate(
+              () -> server.getAsync(query), 0, 1_000 / QUERIES_PER_SECOND, TimeUnit.MILLISECONDS);
       double[] millis = new double[COMMANDS];
       for (int i = -WARM_UPS; i < COMMANDS; i++) {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         command(server, id, Math.abs(i));
-        millis[Math.max(i, 0)] = since(began);
+        millis[Math.max(i, 0)] = millisSince(startNanos);
         TimeUnit.MILLISECONDS.sleep(50);
       }
       return millis;
     } finally {
-      asking.shutdownNow();
+      queries.shutdownNow();
     }
   }
 
-  private static void command(LoadedServer server, String id, int number)
+  private static void command(BenchmarkServer server, String id, int number)
       throws IOException, InterruptedException {
     String line = "chaos network delay --latency " + (number % 9 + 1) + "ms --duration 200ms";
     server.post("/api/sandboxes/" + id + "/commands", Map.of("command", line));
   }
 
-  private static boolean isSameAlone(LoadedServer server, String watched)
+  private static boolean replaysIdentically(BenchmarkServer server, String watched)
       throws IOException, InterruptedException {
     server.post("/api/sandboxes/" + watched + "/clock", Map.of("action", "pause"));
     Path recording = Files.createTempFile("skew-watched", ".recording");
@@ -163,7 +167,7 @@ public final class ServerMain {
     return isSame;
   }
 
-  private static String found(LoadedServer server, int seed, double speed)
+  private static String createSandbox(BenchmarkServer server, int seed, double speed)
       throws IOException, InterruptedException {
     return server
         .post("/api/sandboxes", Map.of("scenario", GROUP, "seed", seed, "speed", speed))
@@ -171,11 +175,11 @@ public final class ServerMain {
         .asText();
   }
 
-  private static double since(long beganNanos) {
-    return (System.nanoTime() - beganNanos) / 1e6;
+  private static double millisSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / 1e6;
   }
 
-  private void say(String row, String format, Object... values) {
-    table.say(row, "measured", format, values);
+  private void report(String row, String format, Object... values) {
+    table.putText(row, "measured", format, values);
   }
 }

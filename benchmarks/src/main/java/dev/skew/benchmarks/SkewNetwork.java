@@ -20,19 +20,18 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The full path: actors on machines, a timer for what the sender waits, then a datagram over a link
- * that takes the last nanosecond, which is counted, traced and hashed. Two events and two actor
- * steps a hop.
+ * The full path: an actor waits on a timer, then sends a datagram over a 1 ns link, which counts,
+ * traces and hashes it. Each hop takes two events and two actor steps.
  */
 final class SkewNetwork implements HopCompetitor {
 
   private static final Duration LINK_LATENCY = Duration.ofNanos(1);
 
-  /** What an entity may find in its mailbox. */
+  /** A message to an entity. */
   private sealed interface Command {}
 
-  /** The wait is over: send. */
-  private record Leave(NodeId to) implements Command {}
+  /** The delay has passed, so the entity sends a hop. */
+  private record Departure(NodeId to) implements Command {}
 
   private enum Arrived implements Command {
     HERE
@@ -54,7 +53,7 @@ final class SkewNetwork implements HopCompetitor {
 
     @Override
     public void describe(TraceFields fields) {
-      // There is nothing that tells one hop from another.
+      // All hops are identical.
     }
   }
 
@@ -63,7 +62,7 @@ final class SkewNetwork implements HopCompetitor {
   private final VirtualNetwork network =
       new VirtualNetwork(queue, trace, new Seed(42), LinkProfile.constant(LINK_LATENCY));
   private final EventTarget[] targets = new EventTarget[HopWork.ENTITIES];
-  private final List<Leave> departures = new ArrayList<>();
+  private final List<Departure> departures = new ArrayList<>();
 
   @Override
   public void run(HopWork work) {
@@ -71,7 +70,7 @@ final class SkewNetwork implements HopCompetitor {
       Region region = new Region("local");
       for (int entity = 0; entity < targets.length; entity++) {
         NodeId id = new NodeId(entity, "e" + entity);
-        departures.add(new Leave(id));
+        departures.add(new Departure(id));
         targets[entity] = system.target(system.spawn(entity(system, work, id), id.name()));
         network.attach(id, region, new Port(targets[entity]));
       }
@@ -93,8 +92,8 @@ final class SkewNetwork implements HopCompetitor {
   private Behavior<Command> entity(VirtualActorSystem system, HopWork work, NodeId self) {
     return Behaviors.receiveMessage(
         command -> {
-          if (command instanceof Leave leave) {
-            network.send(self, leave.to(), Channel.GOSSIP, Hop.INSTANCE);
+          if (command instanceof Departure departure) {
+            network.send(self, departure.to(), Channel.GOSSIP, Hop.INSTANCE);
           } else if (work.deliver(queue.nowNanos(), self.index())) {
             send(self.index(), work);
           } else {
@@ -104,9 +103,9 @@ final class SkewNetwork implements HopCompetitor {
         });
   }
 
-  /** What an entity would send to itself leaves from its neighbour: it shall cross a link too. */
+  /** A message to the entity itself is sent from its neighbor, so that it crosses a link too. */
   private void send(int entity, HopWork work) {
-    Leave departure = departures.get(work.drawEntity());
+    Departure departure = departures.get(work.drawEntity());
     int from = departure.to().index() == entity ? (entity + 1) % HopWork.ENTITIES : entity;
     long waitNanos = work.drawDelay() - LINK_LATENCY.toNanos();
     queue.schedule(queue.nowNanos() + waitNanos, targets[from], departure);

@@ -4,7 +4,7 @@ import umontreal.ssj.simevents.Event;
 import umontreal.ssj.simevents.Simulator;
 import umontreal.ssj.simevents.eventlist.EventList;
 
-/** SSJ of the Université de Montréal: an event is an object with a method. */
+/** SSJ from the Université de Montréal, in which an event is an object with a method. */
 final class SsjEvents implements HopCompetitor {
 
   private final Simulator simulator;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 
-/** What many measurements of one thing come to. */
+/** Summary statistics of repeated measurements. */
 final class Statistics {
 
   private Statistics() {}
@@ -18,14 +18,14 @@ final class Statistics {
   }
 
   /** Such as {@code median 7 ms, p99 25 ms}. */
-  static String waits(double... millis) {
+  static String formatLatencies(double... millis) {
     return String.format(
         Locale.ROOT, "median %,.0f ms, p99 %,.0f ms", median(millis), quantile(0.99, millis));
   }
 
-  private static double quantile(double share, double... values) {
+  private static double quantile(double fraction, double... values) {
     double[] sorted = values.clone();
     Arrays.sort(sorted);
-    return sorted[(int) (sorted.length * share)];
+    return sorted[(int) (sorted.length * fraction)];
   }
 }

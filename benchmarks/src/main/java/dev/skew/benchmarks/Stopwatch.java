@@ -5,8 +5,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 
 /**
- * Measures processor time: of the one thread that simulates, and what collecting its garbage took.
- * Neighbours on a shared machine lengthen the time on the wall, but hardly this.
+ * Measures the simulating thread's CPU time plus garbage collection time, which noisy neighbors
+ * affect much less than wall time.
  */
 final class Stopwatch {
 
@@ -29,10 +29,10 @@ final class Stopwatch {
   }
 
   private static long read() {
-    long collecting = 0;
+    long gcMillis = 0;
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-      collecting += collector.getCollectionTime();
+      gcMillis += collector.getCollectionTime();
     }
-    return THREADS.getCurrentThreadCpuTime() + collecting * NANOS_PER_MILLI;
+    return THREADS.getCurrentThreadCpuTime() + gcMillis * NANOS_PER_MILLI;
   }
 }

@@ -13,26 +13,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What was measured, in the order in which it was; printed, and kept as JSON lines. */
+/** Benchmark results in insertion order, printed as Markdown and saved as JSON lines. */
 final class Table {
 
   private static final Path RESULTS = Path.of("benchmarks/target/results");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * One figure.
+   * One result.
    *
-   * @param value what a plot shows; null for what is only read
-   * @param text the same for a reader, with its unit
+   * @param value the plotted value; null for text only
+   * @param text the formatted value, with its unit
    */
   record Cell(String row, String column, @Nullable Double value, String text) {}
 
   private final List<Cell> cells = new ArrayList<>();
 
-  /** One that says why there is none. */
-  static Table without(String reason) {
+  /** A table that only gives the reason for missing results. */
+  static Table notMeasured(String reason) {
     Table table = new Table();
-    table.say("not measured", "reason", reason);
+    table.putText("not measured", "reason", reason);
     return table;
   }
 
@@ -44,13 +44,13 @@ final class Table {
     return table;
   }
 
-  /** Adds a figure that plots show, too. */
+  /** Adds a value that is also plotted. */
   void put(String row, String column, double value, String format) {
     cells.add(new Cell(row, column, value, String.format(Locale.ROOT, format, value)));
   }
 
-  /** Adds what is only read: a ratio, an aim. */
-  void say(String row, String column, String format, Object... values) {
+  /** Adds text that is not plotted, such as a ratio or a target. */
+  void putText(String row, String column, String format, Object... values) {
     cells.add(new Cell(row, column, null, String.format(Locale.ROOT, format, values)));
   }
 
@@ -58,7 +58,7 @@ final class Table {
     return List.copyOf(cells);
   }
 
-  /** Prints the table and keeps it for the report, from the root of the sources. */
+  /** Prints the table and saves it for the report; paths are relative to the checkout. */
   void publish(String name) throws IOException {
     System.out.println("\n" + markdown());
     write(RESULTS.resolve(name + ".jsonl"));
@@ -73,7 +73,7 @@ final class Table {
     Files.write(file, lines);
   }
 
-  /** Columns are as wide as what is in them, so that it can be read as it is. */
+  /** Formats the table with padded columns, so that it is readable as plain text. */
   String markdown() {
     List<String> rows = cells.stream().map(Cell::row).distinct().toList();
     List<List<String>> columns = new ArrayList<>();

@@ -20,8 +20,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * What telemetry costs: bytes and time for each sample, and range queries beside a real Prometheus
- * that holds the same samples, by turns in the same run.
+ * Measures the bytes and time per sample, and range queries in alternation with a real Prometheus
+ * that holds the same samples.
  */
 public final class TelemetryMain {
 
@@ -40,29 +40,29 @@ public final class TelemetryMain {
 
   private TelemetryMain() {}
 
-  /** Measures and prints; without a Prometheus it says so and leaves the comparison out. */
+  /** Runs the benchmark, skipping the comparison if Prometheus is not installed. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     scrape(HOUR_NANOS);
     Table table = new Table();
     add(table, "3 min", scrape(3 * SimTime.MINUTE));
     add(table, "1 h", scrape(HOUR_NANOS));
     add(table, "24 h", scrape(24 * HOUR_NANOS));
-    table.say("1 h", "target", "at most 2 B");
-    table.say("24 h", "target", "at most 2 B");
+    table.putText("1 h", "target", "at most 2 B");
+    table.putText("24 h", "target", "at most 2 B");
     table.publish("samples");
     compare().publish("queries");
   }
 
-  /** What a store held in the end, and the processor time that all scrapes took. */
-  private record Watched(StoreSize size, long costNanos) {}
+  /** The final size of a store, and the CPU time of all scrapes. */
+  private record ScrapeCost(StoreSize size, long costNanos) {}
 
-  private static Watched scrape(long spanNanos) {
+  private static ScrapeCost scrape(long spanNanos) {
     TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
     Scraper scraper = new Scraper(store, ScrapeSettings.DEFAULT, 0);
     for (int i = 0; i < MEMBERS; i++) {
       Labels labels = Labels.of("job", "member", "instance", "member-" + i);
-      WatchedMember member =
-          new WatchedMember(new Seed(1).fork("telemetry", "member-" + i).random());
+      SyntheticExporter member =
+          new SyntheticExporter(new Seed(1).fork("telemetry", "member-" + i).random());
       scraper.add(new ScrapeTarget(labels, member, () -> ScrapeAnswer.page(0)), 0);
     }
     Stopwatch stopwatch = new Stopwatch();
@@ -71,16 +71,16 @@ public final class TelemetryMain {
       scraper.scrape(scraper.nextScrapeNanos());
     }
     stopwatch.stop();
-    return new Watched(store.size(), stopwatch.costNanos());
+    return new ScrapeCost(store.size(), stopwatch.costNanos());
   }
 
-  private static void add(Table table, String span, Watched watched) {
-    StoreSize size = watched.size();
+  private static void add(Table table, String span, ScrapeCost cost) {
+    StoreSize size = cost.size();
     double samples = size.samples();
-    table.say(span, "samples", "%,d", size.samples());
-    table.say(span, "scrape time per sample", "%,.0f ns", watched.costNanos() / samples);
-    table.say(span, "size per sample", "%.2f B", size.sampleBytes() / samples);
-    table.say(
+    table.putText(span, "samples", "%,d", size.samples());
+    table.putText(span, "scrape time per sample", "%,.0f ns", cost.costNanos() / samples);
+    table.putText(span, "size per sample", "%.2f B", size.sampleBytes() / samples);
+    table.putText(
         span,
         "with series overhead",
         "%.2f B",
@@ -89,7 +89,7 @@ public final class TelemetryMain {
 
   private static Table compare() throws IOException, InterruptedException {
     if (!PrometheusServer.isInstalled()) {
-      return Table.without("prometheus and promtool are not on PATH");
+      return Table.notMeasured("prometheus and promtool are not on PATH");
     }
     TimeSeriesStore store =
         ReferenceSeries.fill(new Seed(1).fork("telemetry", "reference").random());
@@ -111,31 +111,31 @@ public final class TelemetryMain {
     double[] ours = new double[ROUNDS];
     double[] theirs = new double[ROUNDS];
     for (int round = -WARM_UPS; round < ROUNDS; round++) {
-      long began = System.nanoTime();
+      long startNanos = System.nanoTime();
       Matrix matrix =
           engine.range(
               engine.parse(query), store, start * 1000, end * 1000, QUERY_STEP_SECONDS * 1000);
-      long turned = System.nanoTime();
+      long switchNanos = System.nanoTime();
       String body = prometheus.range(query, start, end, QUERY_STEP_SECONDS);
-      long ended = System.nanoTime();
+      long endNanos = System.nanoTime();
       if (round == -WARM_UPS) {
         requireEqual(query, matrix, new ObjectMapper().readTree(body));
       }
       if (round >= 0) {
-        ours[round] = (turned - began) / 1e6;
-        theirs[round] = (ended - turned) / 1e6;
+        ours[round] = (switchNanos - startNanos) / 1e6;
+        theirs[round] = (endNanos - switchNanos) / 1e6;
       }
     }
-    double our = Statistics.median(ours);
-    double their = Statistics.median(theirs);
+    double skewMillis = Statistics.median(ours);
+    double prometheusMillis = Statistics.median(theirs);
     String row = "`" + query + "`";
-    table.put(row, "Skew", our, "%,.0f ms");
-    table.put(row, "Prometheus " + prometheus.version(), their, "%,.0f ms");
-    table.say(row, "speedup", "%.1fx", their / our);
+    table.put(row, "Skew", skewMillis, "%,.0f ms");
+    table.put(row, "Prometheus " + prometheus.version(), prometheusMillis, "%,.0f ms");
+    table.putText(row, "speedup", "%.1fx", prometheusMillis / skewMillis);
   }
 
-  private static void requireEqual(String query, Matrix ours, JsonNode answer) {
-    JsonNode theirs = answer.path("data").path("result");
+  private static void requireEqual(String query, Matrix ours, JsonNode response) {
+    JsonNode theirs = response.path("data").path("result");
     boolean isEqual = theirs.size() == ours.series().size();
     for (int i = 0; isEqual && i < theirs.size(); i++) {
       isEqual = isEqual(ours.series().get(i), theirs.get(i).path("values"));

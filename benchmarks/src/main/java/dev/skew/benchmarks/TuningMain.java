@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How long it takes to judge all shipped alert rules by many futures of half an hour each, and what
- * a second core and a second process are worth.
+ * Measures how long it takes to evaluate all built-in alert rules on many half-hour runs, and the
+ * speedup from a second core or process.
  */
 public final class TuningMain {
 
-  /** Futures for each job, in a short run and in a long one. */
+  /** Seeds per job in a short and in a long measurement. */
   private static final int FEW = 15;
 
   private static final int MANY = 45;
 
-  /** In each all take their turn, so that a busy neighbour of the machine meets everybody. */
+  /** Each round runs all variants, so that a noisy neighbor affects them alike. */
   private static final int ROUNDS = 3;
 
   private static final String SCENARIO =
@@ -44,20 +44,22 @@ public final class TuningMain {
           fault: chaos time jump --by +5m --nodes 20%
       """;
 
-  private final Path folder;
+  private final Path directory;
 
-  private TuningMain(Path folder) {
-    this.folder = folder;
+  private TuningMain(Path directory) {
+    this.directory = directory;
   }
 
-  /** Measures and prints, from the root of the sources. */
+  /** Run from the root of the checkout. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Path folder = Files.createDirectories(Path.of("benchmarks/target/tune"));
+    Path directory = Files.createDirectories(Path.of("benchmarks/target/tune"));
     String truth = Files.readString(Path.of("scenarios/rules/truth-health.yml"));
     String async = Files.readString(Path.of("scenarios/rules/async-health.yml"));
-    Files.writeString(folder.resolve("rules.yml"), truth + async.replaceFirst("(?m)^groups:$", ""));
-    Files.writeString(folder.resolve("half-hour.yaml"), SCENARIO);
-    new TuningMain(folder).run(truth.split("- alert:").length + async.split("- alert:").length - 2);
+    Files.writeString(
+        directory.resolve("rules.yml"), truth + async.replaceFirst("(?m)^groups:$", ""));
+    Files.writeString(directory.resolve("half-hour.yaml"), SCENARIO);
+    new TuningMain(directory)
+        .run(truth.split("- alert:").length + async.split("- alert:").length - 2);
   }
 
   private void run(int rules) throws IOException, InterruptedException {
@@ -66,83 +68,83 @@ public final class TuningMain {
     double[] processes = new double[ROUNDS];
     double[] loops = new double[ROUNDS];
     for (int round = 0; round < ROUNDS; round++) {
-      double one = secondsEach(1, 1);
-      seconds[round] = secondsEach(2, 1);
+      double one = secondsPerSeed(1, 1);
+      seconds[round] = secondsPerSeed(2, 1);
       jobs[round] = one / seconds[round];
-      processes[round] = one / secondsEach(1, 2);
+      processes[round] = one / secondsPerSeed(1, 2);
       loops[round] = twoLoops();
     }
     double bound = Statistics.median(loops);
     Table table = new Table();
     String row = "1,000 seeds, " + rules + " rules, two jobs";
-    table.say(row, "measured", "%.1f min", Statistics.median(seconds) * 1_000 / 60);
-    table.say(row, "target", "at most 10 min");
-    gain(table, "two jobs vs. one", Statistics.median(jobs), bound);
-    gain(table, "two processes vs. one", Statistics.median(processes), bound);
-    table.say("two loops vs. one", "measured", "%.2fx as fast", bound);
+    table.putText(row, "measured", "%.1f min", Statistics.median(seconds) * 1_000 / 60);
+    table.putText(row, "target", "at most 10 min");
+    reportSpeedup(table, "two jobs vs. one", Statistics.median(jobs), bound);
+    reportSpeedup(table, "two processes vs. one", Statistics.median(processes), bound);
+    table.putText("two loops vs. one", "measured", "%.2fx as fast", bound);
     table.publish("tune");
   }
 
-  /** Two processors may be one that takes turns, so that no program gains more than loops do. */
-  private static void gain(Table table, String row, double gain, double bound) {
-    table.say(row, "measured", "%.2fx as fast", gain);
-    table.say(row, "target", "at least %.2fx", 0.9 * bound);
+  /** The target is relative to two plain loops, because two CPUs may share one core. */
+  private static void reportSpeedup(Table table, String row, double speedup, double bound) {
+    table.putText(row, "measured", "%.2fx as fast", speedup);
+    table.putText(row, "target", "at least %.2fx", 0.9 * bound);
   }
 
-  /** Seconds for each further future, once programs have started and are compiled. */
-  private double secondsEach(int jobs, int processes) throws IOException, InterruptedException {
-    double few = judge(jobs, processes, FEW * jobs);
-    double many = judge(jobs, processes, MANY * jobs);
+  /** The seconds per additional seed, excluding startup and JIT compilation. */
+  private double secondsPerSeed(int jobs, int processes) throws IOException, InterruptedException {
+    double few = timeTuning(jobs, processes, FEW * jobs);
+    double many = timeTuning(jobs, processes, MANY * jobs);
     return (many - few) / ((MANY - FEW) * jobs * processes);
   }
 
   /**
-   * How much sooner two loops are done side by side than one after the other. They share nothing
-   * but memory, in which they make an object a turn, as programs do.
+   * The speedup of two parallel loops over sequential ones. They share only memory, and allocate an
+   * object per iteration like a real program.
    */
   private static double twoLoops() throws InterruptedException {
     loop();
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     loop();
-    long alone = System.nanoTime() - began;
+    long alone = System.nanoTime() - startNanos;
     Thread other = new Thread(TuningMain::loop);
-    began = System.nanoTime();
+    startNanos = System.nanoTime();
     other.start();
     loop();
     other.join();
-    return 2.0 * alone / (System.nanoTime() - began);
+    return 2.0 * alone / (System.nanoTime() - startNanos);
   }
 
   private static void loop() {
     new JavaQueue().run(new HopWork(1_000, 40_000_000));
   }
 
-  /** Seconds until every one of the processes has judged the rules by its own seeds. */
-  private double judge(int jobs, int processes, int seeds)
+  /** The seconds until all processes have evaluated the rules on their seeds. */
+  private double timeTuning(int jobs, int processes, int seeds)
       throws IOException, InterruptedException {
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     List<Process> all = new ArrayList<>();
     for (int i = 0; i < processes; i++) {
       all.add(start(jobs, i * seeds + 1, (i + 1) * seeds));
     }
     for (Process each : all) {
       if (each.waitFor() != 0) {
-        throw new IOException("tune failed: " + Files.readString(folder.resolve("errors")));
+        throw new IOException("tune failed: " + Files.readString(directory.resolve("errors")));
       }
     }
-    return (System.nanoTime() - began) / 1e9;
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 
   private Process start(int jobs, int first, int last) throws IOException {
     return new ProcessBuilder(
             "./skew",
             "tune",
-            folder.resolve("rules.yml").toString(),
-            "--scenario=" + folder.resolve("half-hour.yaml"),
+            directory.resolve("rules.yml").toString(),
+            "--scenario=" + directory.resolve("half-hour.yaml"),
             "--seeds=" + first + ".." + last,
             "--jobs=" + jobs)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .redirectError(folder.resolve("errors").toFile())
+        .redirectError(directory.resolve("errors").toFile())
         .start();
   }
 }

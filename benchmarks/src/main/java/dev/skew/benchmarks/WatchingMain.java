@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What it costs to watch whole runs: bytes for each sample of the exporters that a run has, and
- * processor time with and without a monitoring system, by turns in one JVM.
+ * Measures the cost of monitoring full runs: bytes per sample, and CPU time with and without
+ * monitoring, in alternation in one JVM.
  */
 public final class WatchingMain {
 
@@ -33,14 +33,14 @@ public final class WatchingMain {
 
   private WatchingMain() {}
 
-  /** Measures and prints, from the root of the sources. */
+  /** Run from the root of the checkout. */
   public static void main(String[] arguments) throws IOException, ScenarioException {
-    RunRequest crisis = shipped("truth-crisis", OptionalLong.empty());
+    RunRequest crisis = builtIn("truth-crisis", OptionalLong.empty());
     Table sizes = new Table();
     addSize(sizes, "truth-crisis, 8 min", crisis);
-    addSize(sizes, "retry-storm, 110 s", shipped("retry-storm", OptionalLong.empty()));
-    addSize(sizes, "quiet-week, first day", shipped("quiet-week", OptionalLong.of(DAY_NANOS)));
-    sizes.say("quiet-week, first day", "target", "at most 2 B");
+    addSize(sizes, "retry-storm, 110 s", builtIn("retry-storm", OptionalLong.empty()));
+    addSize(sizes, "quiet-week, first day", builtIn("quiet-week", OptionalLong.of(DAY_NANOS)));
+    sizes.putText("quiet-week, first day", "target", "at most 2 B");
     sizes.publish("watched");
     Table costs = new Table();
     addCost(costs, "truth-crisis, 8 min", crisis);
@@ -48,7 +48,7 @@ public final class WatchingMain {
     costs.publish("watching");
   }
 
-  private static RunRequest shipped(String name, OptionalLong end)
+  private static RunRequest builtIn(String name, OptionalLong end)
       throws IOException, ScenarioException {
     Path file = Path.of("scenarios", name + ".yaml");
     Scenario scenario = ScenarioReader.read(file.toString(), Files.readString(file));
@@ -60,10 +60,10 @@ public final class WatchingMain {
     new Simulation().run(request, monitoring);
     StoreSize size = monitoring.series().size();
     double samples = size.samples();
-    table.say(label, "series", "%,d", size.series());
-    table.say(label, "samples", "%,d", size.samples());
-    table.say(label, "size per sample", "%.2f B", size.sampleBytes() / samples);
-    table.say(
+    table.putText(label, "series", "%,d", size.series());
+    table.putText(label, "samples", "%,d", size.samples());
+    table.putText(label, "size per sample", "%.2f B", size.sampleBytes() / samples);
+    table.putText(
         label,
         "with series overhead",
         "%.2f B",
@@ -72,33 +72,35 @@ public final class WatchingMain {
 
   private static void addCost(Table table, String label, RunRequest request) {
     String hash = new Simulation().run(request, RunListener.NONE).traceHash();
-    double[] alone = new double[ROUNDS];
+    double[] unmonitored = new double[ROUNDS];
     double[] scraped = new double[ROUNDS];
-    double[] judged = new double[ROUNDS];
+    double[] withRules = new double[ROUNDS];
     for (int round = -WARM_UPS; round < ROUNDS; round++) {
-      int place = Math.max(0, round);
-      alone[place] = millis(request, hash, RunListener.NONE);
-      scraped[place] = millis(request, hash, new Monitoring(request, List.of())) / alone[place] - 1;
-      judged[place] =
-          millis(request, hash, new Monitoring(request, RulePack.standard())) / alone[place] - 1;
+      int slot = Math.max(0, round);
+      unmonitored[slot] = millis(request, hash, RunListener.NONE);
+      scraped[slot] =
+          millis(request, hash, new Monitoring(request, List.of())) / unmonitored[slot] - 1;
+      withRules[slot] =
+          millis(request, hash, new Monitoring(request, RulePack.standard())) / unmonitored[slot]
+              - 1;
     }
-    table.say(label, "unmonitored", "%,.0f ms", Statistics.median(alone));
-    table.say(label, "scraped", "%+.1f %%", 100 * Statistics.median(scraped));
-    table.say(label, "target", "at most +10 %%");
-    table.say(label, "with rules", "%+.1f %%", 100 * Statistics.median(judged));
+    table.putText(label, "unmonitored", "%,.0f ms", Statistics.median(unmonitored));
+    table.putText(label, "scraped", "%+.1f %%", 100 * Statistics.median(scraped));
+    table.putText(label, "target", "at most +10 %%");
+    table.putText(label, "with rules", "%+.1f %%", 100 * Statistics.median(withRules));
   }
 
   /**
-   * Processor time of the simulating thread. What collecting its garbage took is known only by the
-   * wall, which beside other work tells more about that.
+   * The CPU time of the simulating thread. Garbage collection is excluded, because it is reported
+   * as wall time, which other load distorts.
    */
   private static double millis(RunRequest request, String hash, RunListener listener) {
-    long beganNanos = THREADS.getCurrentThreadCpuTime();
+    long startNanos = THREADS.getCurrentThreadCpuTime();
     Report report = new Simulation().run(request, listener);
-    long endedNanos = THREADS.getCurrentThreadCpuTime();
+    long endNanos = THREADS.getCurrentThreadCpuTime();
     if (!report.traceHash().equals(hash)) {
       throw new IllegalStateException("monitoring changed the trace hash");
     }
-    return (endedNanos - beganNanos) / 1e6;
+    return (endNanos - startNanos) / 1e6;
   }
 }

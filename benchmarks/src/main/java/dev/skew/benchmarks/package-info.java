@@ -1,9 +1,10 @@
 /**
- * How fast Skew is, beside others that do the same work.
+ * Benchmarks of Skew, and comparisons with other implementations of the same work.
  *
- * <p>{@link dev.skew.benchmarks.HopBenchmark} hands messages between entities through every
+ * <p>{@link dev.skew.benchmarks.HopBenchmark} passes messages between entities with every
  * competitor, {@link dev.skew.benchmarks.ClusterBenchmark} runs whole clusters, and {@link
- * dev.skew.benchmarks.Main} runs both in rounds and prints one table. Nothing imports this package.
+ * dev.skew.benchmarks.RoundsMain} runs either in rounds and prints the results. Nothing imports
+ * this package.
  */
 @NullMarked
 package dev.skew.benchmarks;

@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ClusterRunTest {
 
-  private static final OptionalLong BRIEFLY = OptionalLong.of(1_500_000_000L);
+  private static final OptionalLong END_NANOS = OptionalLong.of(1_500_000_000L);
 
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
       names = {"NODES_1000", "BEACONS_1000"})
-  void aRunTellsTheSameHistoryTwice(ClusterRun cluster) {
+  void runRepeatsItsTraceHash(ClusterRun cluster) {
     Scenario scenario = cluster.scenario();
 
     Report first = run(scenario);
@@ -31,7 +31,7 @@ class ClusterRunTest {
   }
 
   private static Report run(Scenario scenario) {
-    RunRequest request = new RunRequest(scenario, 42, List.of(), BRIEFLY);
+    RunRequest request = new RunRequest(scenario, 42, List.of(), END_NANOS);
     return new Simulation().run(request, RunListener.NONE);
   }
 }

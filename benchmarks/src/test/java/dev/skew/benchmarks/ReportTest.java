@@ -15,15 +15,15 @@ import org.w3c.dom.Document;
 
 class ReportTest {
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
-  void aTableStandsInItsPlaceWithAPlot() throws Exception {
+  void tableIsInsertedBetweenItsMarkersWithAPlot() throws Exception {
     Table queries = new Table();
     queries.put("`a < b`", "Skew", 46, "%.0f ms");
     queries.put("`a < b`", "Prometheus", 404, "%.0f ms");
-    queries.say("`a < b`", "speed", "%.1fx", 8.8);
-    keep("queries", queries);
+    queries.putText("`a < b`", "speed", "%.1fx", 8.8);
+    save("queries", queries);
 
     assertThat(report("Before.\n<!-- queries -->\nof old\n<!-- end -->\nAfter.\n"))
         .isEqualTo(
@@ -41,7 +41,7 @@ class ReportTest {
     Document plot =
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()
-            .parse(folder.resolve("plots/queries.svg").toFile());
+            .parse(directory.resolve("plots/queries.svg").toFile());
     assertThat(plot.getElementsByTagName("circle").getLength())
         .as("one for each value, and for each column in the legend")
         .isEqualTo(4);
@@ -51,37 +51,37 @@ class ReportTest {
   }
 
   @Test
-  void whatWasNotMeasuredSaysSoAndHasNoPlot() throws IOException {
-    Files.createDirectories(folder.resolve("plots"));
-    Files.writeString(folder.resolve("plots/queries.svg"), "of an earlier run");
-    keep("queries", Table.without("there is no Prometheus"));
+  void missingResultIsReportedAndHasNoPlot() throws IOException {
+    Files.createDirectories(directory.resolve("plots"));
+    Files.writeString(directory.resolve("plots/queries.svg"), "of an earlier run");
+    save("queries", Table.notMeasured("there is no Prometheus"));
 
-    String places =
+    String markers =
         Stream.of("machine", "queries", "page")
             .map("<!-- %s -->\n<!-- end -->\n"::formatted)
             .collect(Collectors.joining());
-    assertThat(report(places))
+    assertThat(report(markers))
         .containsPattern("Measured on \\d{4}-\\d\\d-\\d\\d with \\d+ cores")
         .contains("| not measured | there is no Prometheus |")
         .contains("<!-- page -->\nNot measured in the last run.\n<!-- end -->");
-    assertThat(folder.resolve("plots/queries.svg")).doesNotExist();
+    assertThat(directory.resolve("plots/queries.svg")).doesNotExist();
   }
 
   @Test
-  void scalesReachAsFarAsTheirValues() {
-    assertThat(Scale.fromZero(List.of(1.9, 5.2)).marks())
+  void scalesCoverTheirValues() {
+    assertThat(Scale.fromZero(List.of(1.9, 5.2)).ticks())
         .containsExactly(0.0, 1.0, 2.0, 3.0, 4.0, 5.0, 6.0);
-    assertThat(Scale.logarithmic(List.of(33.0, 695.0)).marks())
+    assertThat(Scale.logarithmic(List.of(33.0, 695.0)).ticks())
         .containsExactly(10.0, 100.0, 1000.0);
   }
 
-  private void keep(String name, Table table) throws IOException {
-    table.write(folder.resolve("target/results/" + name + ".jsonl"));
+  private void save(String name, Table table) throws IOException {
+    table.write(directory.resolve("target/results/" + name + ".jsonl"));
   }
 
   private String report(String readme) throws IOException {
-    Path file = Files.writeString(folder.resolve("README.md"), readme);
-    new ReportMain(folder).write();
+    Path file = Files.writeString(directory.resolve("README.md"), readme);
+    new ReportMain(directory).write();
     return Files.readString(file);
   }
 }

@@ -8,14 +8,14 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
-import dev.skew.rehearse.drill.DrillWatch;
+import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScenarioSchema;
-import dev.skew.rehearse.shell.Desk;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -58,7 +58,8 @@ class LockSystemTest {
   @Test
   void theShellListsTheLocksUntilTheFaultIsCleared() throws Exception {
     RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
-    try (Desk desk = new Desk(request, 100 * SimTime.SECOND, List.of(), RunListener.NONE)) {
+    try (SingleUserShell desk =
+        new SingleUserShell(request, 100 * SimTime.SECOND, List.of(), RunListener.NONE)) {
       assertThat(desk.type("ssh lock-0 lockctl").out().lines()).hasSizeGreaterThan(15);
       assertThat(desk.type("curl lock-0:7400/metrics").out()).contains("lock_leases ");
       assertThat(desk.type("kubectl get statefulsets").out()).containsPattern("lock +1/1");
@@ -73,7 +74,8 @@ class LockSystemTest {
   @Test
   void sharedFaultsApplyToItsNodes() throws Exception {
     RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
-    try (Desk desk = new Desk(request, 10 * SimTime.SECOND, List.of(), RunListener.NONE)) {
+    try (SingleUserShell desk =
+        new SingleUserShell(request, 10 * SimTime.SECOND, List.of(), RunListener.NONE)) {
       desk.type("chaos node crash --kind kill --nodes role:lock && sleep 30");
 
       assertThat(desk.type("ssh lock-0 lockctl").err()).contains("does not respond");
@@ -84,7 +86,7 @@ class LockSystemTest {
   @Test
   void aDrillHidesTheFaultUnderItsOwnClass() throws Exception {
     RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
-    DrillWatch watch = new DrillWatch(request);
+    DrillMonitor watch = new DrillMonitor(request);
 
     new Simulation().run(request, watch);
 
@@ -113,7 +115,7 @@ class LockSystemTest {
   }
 
   @Test
-  void mistakesAreReportedWithTheirPlace() throws Exception {
+  void errorsAreReportedWithTheirPosition() throws Exception {
     String text =
         Files.readString(SCENARIO)
             .replace("lease: 2s", "leese: 2s")

@@ -29,41 +29,39 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/**
- * A scenario as its file tells it, or otherwise: without some of what happened, and with what an
- * operator does instead.
- */
+/** A variant of a scenario, with timeline entries removed or operator commands added. */
 record AlteredRun(Scenario scenario, List<TimedCommand> commands) {
 
   static AlteredRun of(String incident) {
     return of(Path.of("incidents", incident + ".yaml"));
   }
 
-  /** Any scenario, by its file. */
+  /** Reads any scenario file. */
   static AlteredRun of(Path file) {
     return new AlteredRun(Catalog.read(file), List.of());
   }
 
-  /** Leaves entries of the timeline out, each of which must be there. */
+  /** Removes timeline entries, all of which must exist. */
   AlteredRun without(String... ids) {
     Set<String> unwanted = Set.of(ids);
     Set<String> known =
         scenario.timeline().stream().map(TimelineEntry::id).collect(Collectors.toSet());
     if (!known.containsAll(unwanted)) {
-      throw new IllegalArgumentException("asked for %s of %s".formatted(unwanted, known));
+      throw new IllegalArgumentException(
+          "unknown timeline entries in %s; expected some of %s".formatted(unwanted, known));
     }
     return with(
         scenario.timeline().stream().filter(entry -> !unwanted.contains(entry.id())).toList(),
         scenario.expect());
   }
 
-  /** Lets an operator type something, after all that has been typed so far. */
-  AlteredRun typing(int second, String line) {
+  /** Appends an operator command. */
+  AlteredRun withCommand(int second, String line) {
     TimedCommand next = new TimedCommand(Duration.ofSeconds(second).toNanos(), line);
     return new AlteredRun(scenario, Stream.concat(commands.stream(), Stream.of(next)).toList());
   }
 
-  /** Expects this instead of what the file expects. */
+  /** Replaces the scenario's expectations. */
   AlteredRun expecting(Expectation... expected) {
     return with(scenario.timeline(), List.of(expected));
   }
@@ -73,7 +71,7 @@ record AlteredRun(Scenario scenario, List<TimedCommand> commands) {
     return new Simulation().run(request, RunListener.NONE);
   }
 
-  /** What a run of the seed did not do, each with what it did instead. */
+  /** The unmet expectations of a run, each with its actual result. */
   List<String> unmet(long seed) {
     return run(seed).expectations().stream()
         .filter(ExpectationResult::failsTheRun)
@@ -81,7 +79,10 @@ record AlteredRun(Scenario scenario, List<TimedCommand> commands) {
         .toList();
   }
 
-  /** From one second to another, in the measure's own unit (seconds for durations, 1 for 100 %). */
+  /**
+   * An expectation over a range of seconds, in the measure's unit (seconds for durations, 1 for
+   * 100%).
+   */
   static Expectation measured(
       Measure measure, Comparator comparator, double value, int fromSecond, int toSecond) {
     Probe probe = new Probe.OfMeasure(measure, new Condition(comparator, value));
@@ -89,17 +90,17 @@ record AlteredRun(Scenario scenario, List<TimedCommand> commands) {
     return new Expectation(probe, span, Seeds.EVERY, null, "");
   }
 
-  /** Lets a run go on whatever becomes of a property. */
-  static Expectation whatever(Invariant invariant) {
+  /** Lets a run continue even if the invariant is violated. */
+  static Expectation allowViolation(Invariant invariant) {
     Probe probe = new Probe.OfInvariant(invariant, Verdict.OPEN);
     return new Expectation(probe, Span.WHOLE, Seeds.EVERY, null, "");
   }
 
-  /** Leaves out what follows one of its alerts by itself. */
-  AlteredRun withoutAutomatic(int remedy) {
-    List<Remedy> left = new ArrayList<>(scenario.remedies());
-    left.remove(remedy);
-    return with(scenario.timeline(), left, scenario.expect());
+  /** Removes one auto-remediation. */
+  AlteredRun withoutAutoRemediation(int remedy) {
+    List<Remedy> remaining = new ArrayList<>(scenario.remedies());
+    remaining.remove(remedy);
+    return with(scenario.timeline(), remaining, scenario.expect());
   }
 
   private AlteredRun with(List<TimelineEntry> timeline, List<Expectation> expect) {

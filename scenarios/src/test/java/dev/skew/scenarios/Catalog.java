@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The scenario files of this folder. */
+/** The scenario files of this module. */
 final class Catalog {
 
   private Catalog() {}
 
-  /** Surefire starts tests in the folder of their module. */
+  /** Surefire starts tests in the directory of their module. */
   static Path root() {
     return Path.of("").toAbsolutePath();
   }

@@ -14,17 +14,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One broken link of three is all that it takes, and what ends it. */
+/** Checks that one broken link of three causes the incident, and which actions end it. */
 @Tag("soak")
 class CloudflareIncidentTest {
 
-  private static final Pattern LEADS = Pattern.compile("(etcd-\\d) became leader in term \\d+.*");
+  private static final Pattern BECAME_LEADER =
+      Pattern.compile("(etcd-\\d) became leader in term \\d+.*");
 
   private static final int END = 540;
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void whileTheLinkIsWholeNothingHappens(long seed) {
+  void clusterIsStableWithoutThePartition(long seed) {
     AlteredRun incident = AlteredRun.of("cloudflare-2020").without("switch");
 
     List<String> unmet =
@@ -39,9 +40,9 @@ class CloudflareIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void aLinkThatIsNotMendedNeverLetsTheElectionsEnd(long seed) {
+  void electionsContinueUntilThePartitionHeals(long seed) {
     List<String> members = leaderFirst(seed);
-    AlteredRun incident = broken(members);
+    AlteredRun incident = withLeaderPartition(members);
 
     List<String> unmet =
         incident
@@ -56,9 +57,10 @@ class CloudflareIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void aMemberThatIsTakenAwayEndsThemAlthoughTheLinkStaysBroken(long seed) {
+  void stoppingTheMemberEndsTheElectionsDespiteThePartition(long seed) {
     List<String> members = leaderFirst(seed);
-    AlteredRun incident = broken(members).typing(120, "chaos node crash --nodes " + members.get(1));
+    AlteredRun incident =
+        withLeaderPartition(members).withCommand(120, "chaos node crash --nodes " + members.get(1));
 
     List<String> unmet =
         incident
@@ -73,38 +75,38 @@ class CloudflareIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void aLinkBetweenTwoFollowersIsNotMissed(long seed) {
+  void partitionBetweenTwoFollowersIsHarmless(long seed) {
     List<String> members = leaderFirst(seed);
     AlteredRun incident =
         AlteredRun.of("cloudflare-2020")
             .without("switch")
-            .typing(60, cut(members.get(1), members.get(2)));
+            .withCommand(60, partition(members.get(1), members.get(2)));
 
-    List<String> unmet = incident.expecting(quiet()).unmet(seed);
+    List<String> unmet = incident.expecting(noElections()).unmet(seed);
 
     assertThat(unmet).isEmpty();
   }
 
-  private static Expectation quiet() {
+  private static Expectation noElections() {
     return measured(Measure.ELECTIONS, Comparator.EQUAL, 0, 10, END);
   }
 
-  private static AlteredRun broken(List<String> members) {
+  private static AlteredRun withLeaderPartition(List<String> members) {
     return AlteredRun.of("cloudflare-2020")
         .without("switch")
-        .typing(60, cut(members.get(0), members.get(1)));
+        .withCommand(60, partition(members.get(0), members.get(1)));
   }
 
-  private static String cut(String one, String other) {
+  private static String partition(String one, String other) {
     return "chaos network partition --nodes " + one + " --peers " + other;
   }
 
-  /** The member that leads where nothing goes wrong, then the others. */
+  /** The leader of a fault-free run, then the other members. */
   private static List<String> leaderFirst(long seed) {
     String leader =
         AlteredRun.of("cloudflare-2020").without("switch").expecting().run(seed).timeline().stream()
             .map(TimelineEntry::text)
-            .map(LEADS::matcher)
+            .map(BECAME_LEADER::matcher)
             .filter(Matcher::matches)
             .map(matcher -> matcher.group(1))
             .reduce((earlier, later) -> later)

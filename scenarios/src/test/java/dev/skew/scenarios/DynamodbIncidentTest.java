@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Ten seconds begin it, and only a pause with a slow return after it ends it. */
+/**
+ * Checks that a ten-second disruption causes the incident, and that only a pause with gradual
+ * readmission ends it.
+ */
 @Tag("soak")
 class DynamodbIncidentTest {
 
@@ -21,7 +24,7 @@ class DynamodbIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void withoutTheDisruptionTheMetadataServiceBearsTheLoad(long seed) {
+  void withoutTheDisruptionTheMetadataServiceHandlesTheLoad(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("disruption", "pause", "readmit");
 
     List<String> unmet =
@@ -34,7 +37,7 @@ class DynamodbIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void leftAloneItStaysBrokenAlthoughTheDisruptionIsOver(long seed) {
+  void outagePersistsAfterTheDisruptionWithoutIntervention(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("pause", "readmit");
 
     List<String> unmet = incident.expecting(brokenFrom(60)).unmet(seed);
@@ -44,7 +47,7 @@ class DynamodbIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void afterAPauseAloneAllAskAtOnceAgain(long seed) {
+  void pauseAloneEndsInAThunderingHerd(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("readmit");
 
     List<String> unmet = incident.expecting(brokenFrom(210)).unmet(seed);

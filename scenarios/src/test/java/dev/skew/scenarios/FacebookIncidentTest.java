@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The loop outlives the value that began it, and ends when nobody asks any more. */
+/**
+ * Checks that the feedback loop outlasts the invalid value, and ends only when all traffic stops.
+ */
 @Tag("soak")
 class FacebookIncidentTest {
 
@@ -21,7 +23,7 @@ class FacebookIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void withoutTheInvalidValueTheCachesSpareTheDatabase(long seed) {
+  void withoutTheInvalidValueTheCachesProtectTheDatabase(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT).without("invalid-value", "site-off", "let-users-back");
 
@@ -35,7 +37,7 @@ class FacebookIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void leftAloneItStaysBrokenAlthoughTheValueIsRight(long seed) {
+  void outagePersistsAfterTheValueIsFixed(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("site-off", "let-users-back");
 
     List<String> unmet = incident.expecting(brokenFrom(60)).unmet(seed);

@@ -34,7 +34,7 @@ class FidelityScenariosTest {
   }
 
   @Test
-  void onlyTheControlVotesTwice() throws IOException {
+  void onlyTheControlScenarioUsesPreVote() throws IOException {
     assertThat(files())
         .allSatisfy(
             file ->

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dskew.frozen=REGEX} selects among all pins, by lines such as {@code 2 drill-scores
  * course/primary-down.yaml 1 ...}.
  */
-@Order(1) // The longest test starts first, so that the others run beside it.
+@Order(1) // The longest test starts first, so that the others run in parallel with it.
 class FrozenModelsTest {
 
   /** The pins that run outside the soak profile: short ones that cover every subsystem. */
@@ -43,12 +43,12 @@ class FrozenModelsTest {
           "2 drill-scores course/member-down.yaml 3 plays/");
 
   @Test
-  void frozenModelsGiveTheResultsOfTheirRelease(@TempDir Path folder) throws Exception {
+  void frozenModelsGiveTheResultsOfTheirRelease(@TempDir Path directory) throws Exception {
     Pattern selection = selection();
     List<String> pinned = pins().stream().filter(selection.asPredicate()).toList();
-    Path input = Files.write(folder.resolve("pinned"), pinned);
-    Path output = folder.resolve("actual");
-    Path log = folder.resolve("log");
+    Path input = Files.write(directory.resolve("pinned"), pinned);
+    Path output = directory.resolve("actual");
+    Path log = directory.resolve("log");
 
     Process child =
         new ProcessBuilder(command(input, output))

@@ -6,8 +6,8 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.rehearse.course.Responder;
+import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.Harm;
-import dev.skew.rehearse.drill.Outcome;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -77,7 +77,7 @@ final class FrozenRuns {
     return PinnedRun.of(pin.file(), pin.length(), report).toString();
   }
 
-  /** The reference responder types at a human pace, and the careless scripts type fast. */
+  /** The reference responder types at a human pace, and the other scripts type fast. */
   private String play(String file, long seed, String script) throws ScenarioException {
     Duration pace = script.startsWith("course/") ? Responder.HUMAN_PACE : Duration.ofSeconds(1);
     PlayedDrill played =
@@ -89,11 +89,11 @@ final class FrozenRuns {
   /** The medals and numbers of a score. Its wording can change. */
   private static String figures(Score score) {
     StringJoiner figures = new StringJoiner(" ").add(score.medal().label());
-    for (Score.Earned each : score.earned()) {
-      String what = each.what().replace(' ', '-');
+    for (Score.CategoryGrade each : score.earned()) {
+      String what = each.category().replace(' ', '-');
       figures.add(what + "=" + each.mark().medal().label() + ":" + rounded(each.mark().value()));
     }
-    Outcome outcome = score.outcome().orElseThrow();
+    DrillOutcome outcome = score.outcome().orElseThrow();
     Harm harm = outcome.harm();
     return figures
         .add("mitigated=" + rounded(outcome.mitigateSeconds()))

@@ -1,7 +1,7 @@
 package dev.skew.scenarios;
 
+import static dev.skew.scenarios.AlteredRun.allowViolation;
 import static dev.skew.scenarios.AlteredRun.measured;
-import static dev.skew.scenarios.AlteredRun.whatever;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.scenario.Expectation;
@@ -14,16 +14,19 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** It is the promotion that outlives the cut, and the merge that makes it safe to go back. */
+/**
+ * Checks that the promotion outlasts the partition, and that failing back is safe only after a
+ * merge.
+ */
 class GithubIncidentTest {
 
   private static final String INCIDENT = "github-2018";
 
-  private static final Expectation LOSSES = whatever(Invariant.ACKNOWLEDGED_WRITES);
+  private static final Expectation LOSSES = allowViolation(Invariant.ACKNOWLEDGED_WRITES);
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void theCutAloneEndsWithTheLink(long seed) {
+  void partitionAloneEndsWhenTheLinkRecovers(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT)
             .without("failover", "fence", "refused", "follow", "rebuild", "fail-back");
@@ -41,7 +44,7 @@ class GithubIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void afterThePromotionTheLinkComesBackAndNothingEnds(long seed) {
+  void divergencePersistsAfterThePromotionAlthoughTheLinkRecovers(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT).without("refused", "follow", "rebuild", "fail-back");
 
@@ -59,7 +62,7 @@ class GithubIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void beforeAMergeTheWayBackIsRefused(long seed) {
+  void failbackIsRejectedBeforeAMerge(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("rebuild").expecting(LOSSES);
 
     List<String> refusals =
@@ -71,29 +74,29 @@ class GithubIncidentTest {
     assertThat(refusals).hasSize(1);
   }
 
-  /** By hand, since MySQL Shell promotes nobody whose applier an error has stopped. */
+  /** Uses manual steps, because MySQL Shell does not promote a replica whose applier has failed. */
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void goingBackByForceBeforeAMergeLosesWhatTheWestHasWritten(long seed) {
+  void forcedFailbackBeforeAMergeLosesTheWestCoastWrites(long seed) {
     AlteredRun merged = AlteredRun.of(INCIDENT);
     AlteredRun forced =
         AlteredRun.of(INCIDENT)
             .without("rebuild", "fail-back")
-            .typing(152, "chaos replication remove-replica --nodes mysql-0")
-            .typing(153, "chaos replication read-only --off --nodes mysql-0")
-            .typing(
+            .withCommand(152, "chaos replication remove-replica --nodes mysql-0")
+            .withCommand(153, "chaos replication read-only --off --nodes mysql-0")
+            .withCommand(
                 153,
                 "chaos replication follow --source mysql-0 --nodes mysql-1,mysql-2,mysql-3"
                     + " --force");
 
-    List<String> unmetWhereMerged =
+    List<String> unmetIfMerged =
         merged
             .expecting(
                 LOSSES,
                 measured(Measure.TRANSACTIONS_LOST, Comparator.AT_MOST, 1_000, 74, 109),
                 measured(Measure.DIVERGED_REPLICAS, Comparator.EQUAL, 0, 156, 210))
             .unmet(seed);
-    List<String> unmetWhereForced =
+    List<String> unmetIfForced =
         forced
             .expecting(
                 LOSSES,
@@ -101,8 +104,8 @@ class GithubIncidentTest {
                 measured(Measure.DIVERGED_REPLICAS, Comparator.EQUAL, 3, 156, 210))
             .unmet(seed);
 
-    assertThat(unmetWhereMerged).isEmpty();
-    assertThat(unmetWhereForced).isEmpty();
+    assertThat(unmetIfMerged).isEmpty();
+    assertThat(unmetIfForced).isEmpty();
     assertThat(lost(forced, seed)).isGreaterThan(5 * lost(merged, seed));
   }
 

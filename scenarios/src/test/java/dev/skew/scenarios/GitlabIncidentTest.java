@@ -9,7 +9,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The replica falls out of the log because of the load, and only a copy brings it back. */
+/**
+ * Checks that the load makes the replica fall behind the log retention, and that only a clone
+ * restores it.
+ */
 class GitlabIncidentTest {
 
   private static final String INCIDENT = "gitlab-2017";
@@ -20,7 +23,7 @@ class GitlabIncidentTest {
     AlteredRun incident =
         AlteredRun.of(INCIDENT)
             .without("rebuild")
-            .typing(31, "chaos workload --name spam --factor 0");
+            .withCommand(31, "chaos workload --name spam --factor 0");
 
     List<String> unmet =
         incident
@@ -35,7 +38,7 @@ class GitlabIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void aReplicaThatFollowsOutlivesTheLoad(long seed) {
+  void runningReplicaSurvivesTheLoad(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("stands-still", "start-again", "rebuild");
 
     List<String> unmet =
@@ -50,11 +53,11 @@ class GitlabIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void withoutACopyItStaysBrokenAlthoughTheLoadIsGone(long seed) {
+  void withoutACloneReplicationStaysBrokenAfterTheLoad(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT)
             .without("rebuild")
-            .typing(130, "chaos replication start --thread both --nodes mysql-1");
+            .withCommand(130, "chaos replication start --thread both --nodes mysql-1");
 
     List<String> unmet =
         incident

@@ -23,12 +23,14 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The clock goes back for one instant; it is the code that measures by it that stays broken. */
+/**
+ * Checks that code that measures latency by the wall clock stays broken after one backward step.
+ */
 class LeapSecondIncidentTest {
 
   private static final Path FILE = Path.of("incidents", "leap-second-2017.yaml");
 
-  /** Of the first seeds one in which some machine had asked a resolver at the leap second. */
+  /** An early seed in which some machine has a resolver query in flight at the leap second. */
   private static final long SEED = 1;
 
   private static final long LEAP = 60;
@@ -49,7 +51,7 @@ class LeapSecondIncidentTest {
   }
 
   @Test
-  void aMonotonicClockKnowsNoLeapSecond() {
+  void monotonicClockIsUnaffectedByTheLeapSecond() {
     assertThat(panics(scenario("monotonic"))).isEmpty();
   }
 
@@ -97,11 +99,12 @@ class LeapSecondIncidentTest {
   private static Scenario scenario(String clock) {
     try {
       String text = Files.readString(Catalog.root().resolve(FILE));
-      String with = "measuresLatencyWith: ";
-      assertThat(text).contains(with + "wall-clock");
-      return ScenarioReader.read(FILE.toString(), text.replace(with + "wall-clock", with + clock));
-    } catch (IOException | ScenarioException wrong) {
-      throw new AssertionError(wrong);
+      String prefix = "measuresLatencyWith: ";
+      assertThat(text).contains(prefix + "wall-clock");
+      return ScenarioReader.read(
+          FILE.toString(), text.replace(prefix + "wall-clock", prefix + clock));
+    } catch (IOException | ScenarioException e) {
+      throw new AssertionError(e);
     }
   }
 }

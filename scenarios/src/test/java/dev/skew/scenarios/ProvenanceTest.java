@@ -11,7 +11,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** No figure of an incident is without a source; and the check would see one that is. */
+/**
+ * Checks that every figure of an incident has a source, and that the check detects missing ones.
+ */
 class ProvenanceTest {
 
   @TestFactory
@@ -65,15 +67,15 @@ class ProvenanceTest {
 
     assertThat(Provenance.problems(text))
         .containsExactly(
-            "3: a figure of no source: It took 43 seconds.",
-            "13: a figure of no source: links: { latency: 5ms }",
-            "18: a figure of no source: for: 43s",
-            "19: a figure of no source: fault: chaos network loss --probability 40% --nodes mysql-0",
-            "22: a figure of no source: - at: 40s # when it was noticed");
+            "3: figure without a source: It took 43 seconds.",
+            "13: figure without a source: links: { latency: 5ms }",
+            "18: figure without a source: for: 43s",
+            "19: figure without a source: fault: chaos network loss --probability 40% --nodes mysql-0",
+            "22: figure without a source: - at: 40s # when it was noticed");
   }
 
   @Test
-  void aGradeThatNothingStandsBehindIsFound() {
+  void invalidGradeIsFound() {
     String text =
         """
         # source owner: https://example.org/report
@@ -84,10 +86,10 @@ class ProvenanceTest {
 
     assertThat(Provenance.problems(text))
         .containsExactly(
-            "2: a grade is P or S and a source, or chosen: start: 2018-10-21T22:52:00Z # grade: M,"
+            "2: expected P or S with a source, or chosen: start: 2018-10-21T22:52:00Z # grade: M,"
                 + " owner",
-            "3: a source that the file does not declare: duration: 3m # grade: P, hearsay",
-            "4: a grade is P or S and a source, or chosen: seed: 3 # grade: P");
+            "3: undeclared source: duration: 3m # grade: P, hearsay",
+            "4: expected P or S with a source, or chosen: seed: 3 # grade: P");
   }
 
   @Test
@@ -108,7 +110,7 @@ class ProvenanceTest {
 
     assertThat(Provenance.problems(text))
         .containsExactly(
-            "6: a figure of no source: - { name: db, concurrency: 4 }",
-            "10: a figure of no source: queue: 1000");
+            "6: figure without a source: - { name: db, concurrency: 4 }",
+            "10: figure without a source: queue: 1000");
   }
 }

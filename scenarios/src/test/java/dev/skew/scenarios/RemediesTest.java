@@ -14,14 +14,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No shipped scenario ends well without its remedies. Only the soak profile tries all of them. */
+/**
+ * Checks that built-in scenarios fail without their remediation. Only the soak profile runs all of
+ * them.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class RemediesTest {
 
-  /** What operators do for another reason than to mend something. */
-  private static final Set<String> OTHERS =
+  /** Operator actions that are not remediations. */
+  private static final Set<String> NON_REMEDIES =
       Set.of(
-          "know-the-leader", // sets the stage for a known member to be cut off
+          "know-the-leader", // prepares the isolation of a known member
           "too-early", // shows that disarming NOSPACE without freeing space does not help
           "kill-query"); // shows that KILL QUERY does not end an idle transaction
 
@@ -35,8 +38,8 @@ class RemediesTest {
 
   @ParameterizedTest
   @MethodSource("automaticRemedies")
-  void withoutWhatFollowsItsAlertsAScenarioFails(Path file, int remedy) {
-    AlteredRun without = AlteredRun.of(file).withoutAutomatic(remedy);
+  void withoutItsAutoRemediationAScenarioFails(Path file, int remedy) {
+    AlteredRun without = AlteredRun.of(file).withoutAutoRemediation(remedy);
 
     assertThat(without.unmet(1)).isNotEmpty();
   }
@@ -50,7 +53,7 @@ class RemediesTest {
         .limit(PinnedRun.SOAK ? Long.MAX_VALUE : 1);
   }
 
-  /** In an unsafe scenario it is the damage that is expected. */
+  /** Skips unsafe scenarios, which expect the damage. */
   static Stream<Arguments> remedies() throws IOException {
     return Catalog.files().stream()
         .filter(file -> !file.startsWith("unsafe"))
@@ -63,7 +66,7 @@ class RemediesTest {
   }
 
   private static boolean isRemedy(TimelineEntry entry) {
-    return !OTHERS.contains(entry.id())
+    return !NON_REMEDIES.contains(entry.id())
         && entry.script().steps().stream().allMatch(step -> step.command().fault().isRemedy());
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A slow disk costs the cluster nothing, unless it is the leader's, and for as long as it is. */
+/** Checks that a slow disk affects the cluster only while it is the leader's. */
 @Tag("soak")
 class RobloxIncidentTest {
 
@@ -20,9 +20,11 @@ class RobloxIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void theSameDiskBelowAFollowerIsNotNoticed(long seed) {
+  void sameSlowDiskOnAFollowerIsHarmless(long seed) {
     AlteredRun incident =
-        AlteredRun.of(INCIDENT).without("slow-leader", "keep-out").typing(30, SLOW + "follower");
+        AlteredRun.of(INCIDENT)
+            .without("slow-leader", "keep-out")
+            .withCommand(30, SLOW + "follower");
 
     List<String> unmet =
         incident
@@ -36,7 +38,7 @@ class RobloxIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void aSlowLeaderThatIsLetLeadStaysSlowToTheEnd(long seed) {
+  void writesStaySlowWhileTheSlowLeaderRemains(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("keep-out");
 
     List<String> unmet =
@@ -51,9 +53,9 @@ class RobloxIncidentTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
-  void anotherSlowServerThatComesToLeadIsAsSlow(long seed) {
+  void transferToAnotherSlowServerDoesNotHelp(long seed) {
     AlteredRun incident =
-        AlteredRun.of(INCIDENT).without("slow-leader").typing(30, SLOW + "followers");
+        AlteredRun.of(INCIDENT).without("slow-leader").withCommand(30, SLOW + "followers");
 
     List<String> unmet =
         incident

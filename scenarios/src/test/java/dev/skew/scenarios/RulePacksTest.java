@@ -26,14 +26,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules that are shipped: those of the pages, and those that do what the pages want. */
+/** Tests the built-in rules: the examples with known defects, and their corrected versions. */
 class RulePacksTest {
 
   private static final Path RULES = Path.of("rules");
   private static final long SCRAPE_MILLIS = 15_000;
 
   @Test
-  void thePrintedRulesAreTakenAndFoundWanting() throws IOException, BadFileException {
+  void exampleRulesParseAndHaveTheKnownFindings() throws IOException, BadFileException {
     List<Finding> findings = RuleLint.findings(read("as-printed.yml"), SCRAPE_MILLIS);
 
     assertThat(findings)
@@ -52,7 +52,7 @@ class RulePacksTest {
 
   @ParameterizedTest
   @MethodSource("dev.skew.observe.alert.RulePack#standardPacks")
-  void theRulesToUseHaveNoMistakesAndSayWhoDoesWhat(RulePack pack)
+  void standardRulesPassLintAndNameATeamAndARemedy(RulePack pack)
       throws IOException, BadFileException {
     RuleFile file = read(pack.fileName());
 
@@ -73,7 +73,7 @@ class RulePacksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"findings.yml", "truth-health.yml", "async-health.yml", "mysql.yml"})
-  void alertsFireWhenTheirTestsSay(String name) throws IOException, BadFileException {
+  void alertsPassTheirUnitTests(String name) throws IOException, BadFileException {
     Path file = RULES.resolve("tests").resolve(name);
     for (Mode mode : Mode.values()) {
       RuleTestFile tests = RuleTestFile.read(name, Files.readString(file), mode);
@@ -92,15 +92,15 @@ class RulePacksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"findings.yml", "truth-health.yml", "async-health.yml", "mysql.yml"})
-  void promtoolSaysTheSameOfTheTests(String name) throws IOException, InterruptedException {
-    assumeTrue(isInstalled(), "SKIPPED: rules are NOT tried with promtool, which is not there");
+  void promtoolAlsoPassesTheUnitTests(String name) throws IOException, InterruptedException {
+    assumeTrue(isInstalled(), "SKIPPED: promtool is not installed");
 
     String file = RULES.resolve("tests").resolve(name).toString();
     Process promtool =
         new ProcessBuilder("promtool", "test", "rules", file).redirectErrorStream(true).start();
-    String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-    assertThat(promtool.waitFor()).as(said).isZero();
+    assertThat(promtool.waitFor()).as(output).isZero();
   }
 
   private static boolean isInstalled() throws InterruptedException {

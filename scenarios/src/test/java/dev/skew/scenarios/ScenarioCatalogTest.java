@@ -28,11 +28,11 @@ class ScenarioCatalogTest {
   private static final int SEEDS = Integer.getInteger("skew.seeds", PinnedRun.SOAK ? 3 : 0);
 
   /** Scenarios with more events run only in the soak profile, except for {@link #ALWAYS}. */
-  private static final long MOST_EVENTS = 150_000;
+  private static final long MAX_EVENTS = 150_000;
 
   private static final Set<String> ALWAYS = Set.of("truth-crisis.yaml", "quiet-week.yaml");
 
-  private static final String REMEDY =
+  private static final String REGENERATE_HINT =
       "if the change is intended, regenerate with -Dskew.pin (see CONTRIBUTING.md)";
 
   @BeforeAll
@@ -47,7 +47,7 @@ class ScenarioCatalogTest {
     assertThat(PinnedRun.readAll(Model.DEFAULT))
         .filteredOn(pin -> pin.length() == Length.FULL)
         .extracting(PinnedRun::file)
-        .as(REMEDY)
+        .as(REGENERATE_HINT)
         .isNotEmpty()
         .hasSameElementsAs(Catalog.files().stream().map(Catalog::name).toList());
   }
@@ -63,7 +63,7 @@ class ScenarioCatalogTest {
 
   private static boolean runsByDefault(String name, List<PinnedRun> pins) {
     return ALWAYS.contains(name)
-        || pins.stream().noneMatch(pin -> pin.file().equals(name) && pin.events() > MOST_EVENTS);
+        || pins.stream().noneMatch(pin -> pin.file().equals(name) && pin.events() > MAX_EVENTS);
   }
 
   private static void verify(Path file, List<PinnedRun> allPins) {
@@ -84,10 +84,10 @@ class ScenarioCatalogTest {
     assertThat(
             Stream.concat(pinned.stream(), additional)
                 .filter(report -> report.verdict() == Report.Verdict.FAILED)
-                .map(report -> inWords(file, report)))
+                .map(report -> describeFailure(file, report)))
         .isEmpty();
     assertThat(pinned.stream().map(report -> PinnedRun.of(name, length, report)))
-        .as("trace hash of %s; %s", name, REMEDY)
+        .as("trace hash of %s; %s", name, REGENERATE_HINT)
         .isNotEmpty()
         .containsExactlyElementsOf(pins);
     if (length == Length.FULL) {
@@ -97,18 +97,17 @@ class ScenarioCatalogTest {
     }
   }
 
-  private static String inWords(Path file, Report report) {
-    StringBuilder words =
-        new StringBuilder("./skew run scenarios/").append(file).append(" --seed ");
-    words.append(report.seed());
+  private static String describeFailure(Path file, Report report) {
+    StringBuilder text = new StringBuilder("./skew run scenarios/").append(file).append(" --seed ");
+    text.append(report.seed());
     for (ExpectationResult each : report.expectations()) {
       if (each.failsTheRun()) {
-        words.append("\n    not met: ").append(each.what()).append(": ").append(each.detail());
+        text.append("\n    not met: ").append(each.what()).append(": ").append(each.detail());
       }
     }
     for (ViolationReport each : report.violations()) {
-      words.append("\n    violated: ").append(each.invariant()).append(": ").append(each.detail());
+      text.append("\n    violated: ").append(each.invariant()).append(": ").append(each.detail());
     }
-    return words.toString();
+    return text.toString();
   }
 }

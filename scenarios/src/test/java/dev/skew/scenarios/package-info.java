@@ -1,4 +1,4 @@
-/** Runs every scenario of the catalog and holds it to what it expects of itself. */
+/** Runs every scenario of the catalog and checks its expectations. */
 @NullMarked
 package dev.skew.scenarios;
 

@@ -2,44 +2,44 @@ package dev.skew.kernel;
 
 import com.google.errorprone.annotations.FormatMethod;
 
-/** Invariants that are checked in every run, not only in tests. */
+/** Assertions that are enabled in every run, not only in tests. */
 public final class Checks {
 
   private Checks() {}
 
   /**
-   * Stops the run with a programmer's error when an invariant does not hold.
+   * Fails the run if an invariant is violated, which indicates a bug.
    *
-   * @throws AssertionError with the formatted message when {@code holds} is false
+   * @throws AssertionError with the formatted message if {@code condition} is false
    */
   @FormatMethod
-  public static void check(boolean holds, String message, Object... values) {
-    if (!holds) {
+  public static void check(boolean condition, String message, Object... values) {
+    if (!condition) {
       throw new AssertionError(String.format(message, values));
     }
   }
 
-  /** The same for one number, which is not boxed while the invariant holds. */
+  /** Overload that avoids boxing one number. */
   @FormatMethod
-  public static void check(boolean holds, String message, long value) {
-    if (!holds) {
+  public static void check(boolean condition, String message, long value) {
+    if (!condition) {
       throw new AssertionError(String.format(message, value));
     }
   }
 
-  /** The same for two numbers, which are not boxed while the invariant holds. */
+  /** Overload that avoids boxing two numbers. */
   @FormatMethod
-  public static void check(boolean holds, String message, long one, long other) {
-    if (!holds) {
-      throw new AssertionError(String.format(message, one, other));
+  public static void check(boolean condition, String message, long first, long second) {
+    if (!condition) {
+      throw new AssertionError(String.format(message, first, second));
     }
   }
 
-  /** The same for three numbers, which are not boxed while the invariant holds. */
+  /** Overload that avoids boxing three numbers. */
   @FormatMethod
-  public static void check(boolean holds, String message, long one, long other, long third) {
-    if (!holds) {
-      throw new AssertionError(String.format(message, one, other, third));
+  public static void check(boolean condition, String message, long first, long second, long third) {
+    if (!condition) {
+      throw new AssertionError(String.format(message, first, second, third));
     }
   }
 }

@@ -5,20 +5,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first event in which two runs of what should be one history differ.
+ * The first event at which two runs that should be identical differ.
  *
- * @param index of the event, from 0
- * @param first what the first run has there, or null when it had ended
- * @param second what the second run has there, or null when it had ended
- * @param common the events before it, oldest first, as lines of JSON
+ * @param index the event's index, from 0
+ * @param first the first run's event, or null if that run had ended
+ * @param second the second run's event, or null if that run had ended
+ * @param common the preceding events as JSON lines, oldest first
  */
 public record Divergence(
     long index, @Nullable Moment first, @Nullable Moment second, List<String> common) {
 
   /**
-   * An event of a run.
+   * A timestamped event of a run.
    *
-   * @param line the event as a line of JSON, its instant included
+   * @param line the event as a JSON line, including its time
    */
   public record Moment(long atNanos, String kind, String line) {
 
@@ -27,11 +27,11 @@ public record Divergence(
     }
   }
 
-  /** Something that can be run again from its beginning. */
+  /** A repeatable run. */
   @FunctionalInterface
   public interface History {
 
-    /** Runs it once; the listener is told every trace event. */
+    /** Runs once, passing every trace event to the listener. */
     void run(TraceListener listener);
   }
 
@@ -42,17 +42,16 @@ public record Divergence(
   /**
    * Runs a history twice.
    *
-   * @return where the second run leaves the first, or empty when the two are equal
+   * @return the first difference, or empty if the runs are equal
    */
   public static Optional<Divergence> between(History history) {
     return between(history, history);
   }
 
   /**
-   * Runs two histories, one after the other. The events of the first are kept until the second has
-   * come to them.
+   * Runs two histories in sequence, buffering the events of the first.
    *
-   * @return where the second leaves the first, or empty when the two are equal
+   * @return the first difference, or empty if the runs are equal
    */
   public static Optional<Divergence> between(History first, History second) {
     HistoryComparison comparison = new HistoryComparison();
@@ -61,7 +60,7 @@ public record Divergence(
     return comparison.result();
   }
 
-  /** The whole as text for people. */
+  /** Returns a human-readable description. */
   public String report() {
     StringBuilder text = new StringBuilder("two runs differ at event ").append(index).append('\n');
     for (String line : common) {

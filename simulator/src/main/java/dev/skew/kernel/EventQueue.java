@@ -6,18 +6,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulation's only source of time: what is due, ordered by (virtual time, sequence).
+ * The simulation's only source of time: pending events, ordered by (virtual time, sequence).
  *
- * <p>A hierarchical timing wheel over all 63 bits of time (Varghese and Lauck, SOSP 1987), read as
- * a radix heap (Ahuja, Mehlhorn, Orlin, Tarjan, JACM 1990): an event lies in the bucket named by
- * the highest base-64 digit in which its due time differs from {@code base}, the time of the last
- * event that ran, and by the value of that digit. Time never goes back, so an event only ever moves
- * to lower levels, at most ten times and in practice twice. Buckets are lists in the order of
- * arrival and are redistributed in that order, and events due at one instant always share a bucket:
- * the sequence orders them without being stored.
+ * <p>A hierarchical timing wheel over all 63 bits of time (Varghese and Lauck, SOSP 1987), used as
+ * a radix heap (Ahuja, Mehlhorn, Orlin, Tarjan, JACM 1990). An event's bucket is given by the
+ * position and value of the highest base-64 digit in which its due time differs from {@code base},
+ * the time of the last event that ran. Time is monotonic, so an event only moves to lower levels,
+ * at most ten times and typically twice. Buckets are FIFO lists, and events with equal due times
+ * share a bucket, so the sequence need not be stored.
  *
- * <p>Events live in slots that are used again: scheduling allocates nothing. Not safe for threads:
- * a sandbox has one.
+ * <p>Event slots are reused, so scheduling allocates nothing. Not thread-safe.
  */
 public final class EventQueue {
 
@@ -26,7 +24,7 @@ public final class EventQueue {
   private static final int LEVELS = 11;
   private static final int NONE = -1;
 
-  /** Says that the next event has to be searched for. */
+  /** Sentinel for {@code nextNanos}: the next event must be searched for. */
   private static final long UNKNOWN = Long.MIN_VALUE;
 
   private static final int SLOT_BITS = 24;
@@ -60,7 +58,7 @@ public final class EventQueue {
     Arrays.fill(heads, NONE);
   }
 
-  /** Nanoseconds of virtual time since the sandbox began. */
+  /** Returns the virtual time in nanoseconds since the start of the run. */
   public long nowNanos() {
     return nowNanos;
   }
@@ -69,12 +67,12 @@ public final class EventQueue {
     return size == 0;
   }
 
-  /** How many events are pending. */
+  /** Returns the number of pending events. */
   public int size() {
     return size;
   }
 
-  /** When the next event is due, or {@link Long#MAX_VALUE} when there is none. */
+  /** Returns the due time of the next event, or {@link Long#MAX_VALUE} if there is none. */
   public long nextDueNanos() {
     if (nextNanos == UNKNOWN) {
       findNext();
@@ -83,16 +81,15 @@ public final class EventQueue {
   }
 
   /**
-   * Folds the due times of all events that ran, and so changes with any of them; sequence numbers
-   * are left out, so that what is scheduled for later leaves everything before it as it was.
+   * Returns a hash of the due times of all executed events. Sequence numbers are excluded, so
+   * scheduling a later event does not change the hash before it runs.
    */
   public long history() {
     return history;
   }
 
   /**
-   * Schedules an event; events due at the same instant run in the order in which they were
-   * scheduled.
+   * Schedules an event; events with the same due time run in scheduling order.
    *
    * @param dueNanos virtual time, not before now
    * @return a handle for {@link #cancel}
@@ -101,7 +98,7 @@ public final class EventQueue {
     if (dueNanos < nowNanos) {
       check(false, "event due at %d ns, before now %d ns", dueNanos, nowNanos);
     }
-    int slot = takeSlot();
+    int slot = allocateSlot();
     long handle = sequence++ << SLOT_BITS | slot;
     dueTimes[slot] = dueNanos;
     handles[slot] = handle;
@@ -116,13 +113,13 @@ public final class EventQueue {
     return handle;
   }
 
-  /** What a pending event carries; null when it carries nothing, has run or was cancelled. */
+  /** Returns a pending event's payload; null if it has none, has run or was canceled. */
   public @Nullable Object payload(long handle) {
     int slot = (int) handle & SLOT_MASK;
     return slot < slotCount && handles[slot] == handle ? payloads[slot] : null;
   }
 
-  /** Forgets an event; returns false when it has run or was cancelled before. */
+  /** Cancels an event; returns false if it has already run or been canceled. */
   public boolean cancel(long handle) {
     int slot = (int) handle & SLOT_MASK;
     if (slot >= slotCount || handles[slot] != handle) {
@@ -130,18 +127,18 @@ public final class EventQueue {
     }
     unlink(slot, bucketOf(dueTimes[slot]));
     if (slot == nextSlot) {
-      forgetNext();
+      invalidateNext();
     }
     releaseSlot(slot);
     return true;
   }
 
-  /** How many events have run. */
+  /** Returns the number of executed events. */
   public long ranCount() {
     return ranCount;
   }
 
-  /** Moves time to the next event and runs it; returns false when there is none. */
+  /** Advances time to the next event and runs it; returns false if there is none. */
   public boolean runNext() {
     if (nextNanos == UNKNOWN) {
       findNext();
@@ -151,7 +148,7 @@ public final class EventQueue {
       return false;
     }
     long dueNanos = nextNanos;
-    takeOut(slot, dueNanos);
+    removeNext(slot, dueNanos);
     nowNanos = dueNanos;
     ranCount++;
     history = Long.rotateLeft((history ^ dueNanos) * 0x9fb21c651e98df25L, 29);
@@ -164,14 +161,14 @@ public final class EventQueue {
     return true;
   }
 
-  /** Moves time forward when nothing is due before {@code nanos}. */
+  /** Advances time; no event may be due before {@code nanos}. */
   public void advanceTo(long nanos) {
     check(nanos >= nowNanos, "time cannot go back from %d ns to %d ns", nowNanos, nanos);
     check(nextDueNanos() >= nanos, "an event is due before %d ns", nanos);
     nowNanos = nanos;
   }
 
-  /** The first event of the lowest bucket that has any; in level 0 all of a bucket are equal. */
+  /** Finds the earliest event in the lowest non-empty bucket; a level 0 bucket has one due time. */
   private void findNext() {
     if (occupiedLevels == 0) {
       nextSlot = NONE;
@@ -180,26 +177,26 @@ public final class EventQueue {
     }
     int level = Integer.numberOfTrailingZeros(occupiedLevels);
     int digit = Long.numberOfTrailingZeros(occupiedDigits[level]);
-    int least = heads[level << DIGIT_BITS | digit];
-    long leastNanos = dueTimes[least];
+    int earliest = heads[level << DIGIT_BITS | digit];
+    long earliestNanos = dueTimes[earliest];
     if (level > 0) {
-      for (int slot = successors[least]; slot != NONE; slot = successors[slot]) {
-        if (dueTimes[slot] < leastNanos) {
-          least = slot;
-          leastNanos = dueTimes[slot];
+      for (int slot = successors[earliest]; slot != NONE; slot = successors[slot]) {
+        if (dueTimes[slot] < earliestNanos) {
+          earliest = slot;
+          earliestNanos = dueTimes[slot];
         }
       }
     }
-    nextSlot = least;
-    nextNanos = leastNanos;
+    nextSlot = earliest;
+    nextNanos = earliestNanos;
   }
 
-  /** Removes the next event and moves those of its bucket to where they lie as seen from it. */
-  private void takeOut(int slot, long dueNanos) {
+  /** Removes the next event and redistributes the rest of its bucket relative to its due time. */
+  private void removeNext(int slot, long dueNanos) {
     int bucket = bucketOf(dueNanos);
     unlink(slot, bucket);
     base = dueNanos;
-    forgetNext();
+    invalidateNext();
     int rest = heads[bucket];
     if (rest == NONE) {
       return;
@@ -214,23 +211,23 @@ public final class EventQueue {
   }
 
   private void redistribute(int first) {
-    int least = first;
-    long leastNanos = Long.MAX_VALUE;
+    int earliest = first;
+    long earliestNanos = Long.MAX_VALUE;
     for (int slot = first; slot != NONE; ) {
       int following = successors[slot];
       long time = dueTimes[slot];
-      if (time < leastNanos) {
-        least = slot;
-        leastNanos = time;
+      if (time < earliestNanos) {
+        earliest = slot;
+        earliestNanos = time;
       }
       append(slot, time);
       slot = following;
     }
-    nextSlot = least;
-    nextNanos = leastNanos;
+    nextSlot = earliest;
+    nextNanos = earliestNanos;
   }
 
-  private void forgetNext() {
+  private void invalidateNext() {
     nextSlot = NONE;
     nextNanos = UNKNOWN;
   }
@@ -286,7 +283,7 @@ public final class EventQueue {
     }
   }
 
-  private int takeSlot() {
+  private int allocateSlot() {
     int slot = firstFree;
     if (slot != NONE) {
       firstFree = successors[slot];

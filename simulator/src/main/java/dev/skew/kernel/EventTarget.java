@@ -2,10 +2,10 @@ package dev.skew.kernel;
 
 import org.jspecify.annotations.Nullable;
 
-/** Whoever an event of the queue is for. */
+/** The handler of a scheduled event. */
 @FunctionalInterface
 public interface EventTarget {
 
-  /** Handles an event at {@link EventQueue#nowNanos()}; {@code payload} is what was scheduled. */
+  /** Handles an event at {@link EventQueue#nowNanos()}, with the payload it was scheduled with. */
   void onEvent(@Nullable Object payload);
 }

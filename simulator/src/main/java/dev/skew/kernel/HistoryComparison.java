@@ -8,101 +8,102 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares two runs event by event while they go on, each on a thread of its own or one after the
- * other. Only what one of them is ahead of the other is kept, and nothing once they have parted.
+ * Compares two runs event by event, whether they run concurrently or in sequence. Only events that
+ * the other run has not reached are buffered, and none after the runs diverge.
  */
 public final class HistoryComparison {
 
-  private static final int MOST_COMMON = 10;
-  private static final int BATCH = 1_024;
+  private static final int MAX_COMMON_EVENTS = 10;
+  private static final int BATCH_SIZE = 1_024;
 
-  /** An event may hold what changes later, so that its digest is taken at once. */
+  /** An event may reference mutable state, so its digest is computed immediately. */
   private record Entry(long atNanos, TraceEvent event, long digest) {}
 
   private final Side first = new Side();
   private final Side second = new Side();
   private final Deque<Entry> common = new ArrayDeque<>();
   private long index;
-  private volatile boolean isParted;
+  private volatile boolean hasDiverged;
 
   /** One of the two runs. */
   private final class Side implements TraceListener {
 
-    /** The run's own. */
-    private final List<Entry> fresh = new ArrayList<>(BATCH);
+    /** Accessed only by this run's thread. */
+    private final List<Entry> batch = new ArrayList<>(BATCH_SIZE);
 
-    /** What the other run has yet to come to; guarded by the comparison. */
-    private final Deque<Entry> ahead = new ArrayDeque<>();
+    /** Events that the other run has not reached; guarded by the comparison's lock. */
+    private final Deque<Entry> unmatched = new ArrayDeque<>();
 
     @Override
     public void onTraceEvent(long atNanos, TraceEvent event) {
-      if (isParted) {
+      if (hasDiverged) {
         return;
       }
-      fresh.add(new Entry(atNanos, event, digest(atNanos, event)));
-      if (fresh.size() == BATCH) {
+      batch.add(new Entry(atNanos, event, digest(atNanos, event)));
+      if (batch.size() == BATCH_SIZE) {
         compare(this);
       }
     }
 
-    private void forgetAllButTheNext() {
-      Entry next = ahead.remove();
-      ahead.clear();
-      ahead.add(next);
+    private void retainOnlyNext() {
+      Entry next = unmatched.remove();
+      unmatched.clear();
+      unmatched.add(next);
     }
   }
 
-  /** Is to hear of all that happens in the first run. */
+  /** Returns the listener for all events of the first run. */
   public TraceListener first() {
     return first;
   }
 
-  /** Is to hear of all that happens in the second run. */
+  /** Returns the listener for all events of the second run. */
   public TraceListener second() {
     return second;
   }
 
   /**
-   * Tells, once both have ended, where the second run leaves the first.
+   * Returns the first difference; call it after both runs have ended.
    *
-   * @return empty when the two are equal
+   * @return empty if the runs are equal
    */
   public synchronized Optional<Divergence> result() {
     compare(first);
     compare(second);
-    return first.ahead.isEmpty() && second.ahead.isEmpty()
+    return first.unmatched.isEmpty() && second.unmatched.isEmpty()
         ? Optional.empty()
         : Optional.of(divergence());
   }
 
   private synchronized void compare(Side side) {
-    if (!isParted) {
-      side.ahead.addAll(side.fresh);
+    if (!hasDiverged) {
+      side.unmatched.addAll(side.batch);
     }
-    side.fresh.clear();
-    while (!isParted && !first.ahead.isEmpty() && !second.ahead.isEmpty()) {
-      if (first.ahead.element().digest() == second.ahead.element().digest()) {
-        common.addLast(first.ahead.remove());
-        second.ahead.remove();
+    side.batch.clear();
+    while (!hasDiverged && !first.unmatched.isEmpty() && !second.unmatched.isEmpty()) {
+      if (first.unmatched.element().digest() == second.unmatched.element().digest()) {
+        common.addLast(first.unmatched.remove());
+        second.unmatched.remove();
         index++;
-        if (common.size() > MOST_COMMON) {
+        if (common.size() > MAX_COMMON_EVENTS) {
           common.removeFirst();
         }
       } else {
-        isParted = true;
-        first.forgetAllButTheNext();
-        second.forgetAllButTheNext();
+        hasDiverged = true;
+        first.retainOnlyNext();
+        second.retainOnlyNext();
       }
     }
   }
 
-  /** Events are put into words at the end, when nothing that they hold changes any more. */
+  /** Events are formatted only at the end, when the state they reference no longer changes. */
   private Divergence divergence() {
     List<String> lines =
         common.stream()
             .map(each -> Divergence.Moment.of(each.atNanos(), each.event()).line())
             .toList();
-    return new Divergence(index, moment(first.ahead.peek()), moment(second.ahead.peek()), lines);
+    return new Divergence(
+        index, moment(first.unmatched.peek()), moment(second.unmatched.peek()), lines);
   }
 
   private static Divergence.@Nullable Moment moment(@Nullable Entry entry) {

@@ -19,7 +19,7 @@ public final class RandomSource {
     return mix(state);
   }
 
-  /** Uniform in [0, bound); Lemire's multiply-shift, whose bias below 2^-32 nobody can see. */
+  /** Uniform in [0, bound), by Lemire's multiply-shift; its bias below 2^-32 is negligible. */
   public int nextInt(int bound) {
     if (bound <= 0) {
       throw new IllegalArgumentException("bound must be positive, got " + bound);
@@ -41,7 +41,7 @@ public final class RandomSource {
     return (nextLong() >>> 11) * 0x1.0p-53;
   }
 
-  /** True with the given probability; draws once, whatever the probability. */
+  /** Returns true with the given probability; always consumes one random value. */
   public boolean nextBoolean(double probability) {
     return nextDouble() < probability;
   }

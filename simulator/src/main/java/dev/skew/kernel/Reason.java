@@ -3,10 +3,10 @@ package dev.skew.kernel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message in a trace event, with what the trace hash needs to be independent of its wording.
+ * A message in a trace event, with a code that makes the trace hash independent of its wording.
  *
  * @param code identifies the kind of message and never changes
- * @param text what users read
+ * @param text the text shown to users
  * @param releasedText the wording of the first release, which model 1 hashes
  */
 public record Reason(String code, String text, String releasedText) {
@@ -26,7 +26,7 @@ public record Reason(String code, String text, String releasedText) {
     return code.isEmpty();
   }
 
-  /** By text, so that an event equals one that a caller builds from a plain string. */
+  /** Compares by text, so that an event equals one that a caller builds from a plain string. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Reason reason && text.equals(reason.text);

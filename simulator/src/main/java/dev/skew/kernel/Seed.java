@@ -1,8 +1,8 @@
 package dev.skew.kernel;
 
 /**
- * Where chance comes from. Streams are forked by (purpose, name), so that one more consumer leaves
- * every other stream as it was.
+ * The source of all randomness. Streams are forked by (purpose, name), so adding a consumer does
+ * not affect other streams.
  *
  * @param value any 64 bits
  */
@@ -18,9 +18,7 @@ public record Seed(long value) {
     return new RandomSource(value);
   }
 
-  /**
-   * FNV-1a over UTF-16 units: 64 bits, so that names collide less than {@code hashCode} lets them.
-   */
+  /** 64-bit FNV-1a over UTF-16 units, which collides less often than {@code hashCode}. */
   private static long digest(String text) {
     long hash = 0xcbf29ce484222325L;
     for (int i = 0; i < text.length(); i++) {

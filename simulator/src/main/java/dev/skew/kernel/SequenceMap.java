@@ -9,81 +9,79 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by numbers that are handed out in sequence, of which only a recent few are in use at a
- * time: requests under way by their ids. A ring, so that looking up costs no hashing, no boxing and
- * hardly ever a cache miss; its size is the distance between the oldest number in use and the
- * newest. Only the lower bits of a number need be in sequence; two in use must not share them.
+ * A map for sequential keys of which only a few recent ones are live, such as the IDs of in-flight
+ * requests. It is a ring buffer that spans the oldest to the newest live key, so lookups need no
+ * hashing or boxing. Only the low bits of a key must be sequential, and they must differ between
+ * live keys.
  */
 public final class SequenceMap<T> {
 
-  private static final int FIRST_CAPACITY = 16;
-  private static final int MOST = 1 << 26;
+  private static final int INITIAL_CAPACITY = 16;
+  private static final int MAX_CAPACITY = 1 << 26;
 
-  private long[] numbers = new long[FIRST_CAPACITY];
-  private @Nullable Object[] values = new Object[FIRST_CAPACITY];
+  private long[] keys = new long[INITIAL_CAPACITY];
+  private @Nullable Object[] values = new Object[INITIAL_CAPACITY];
   private int size;
 
-  /** Sets the value of a number. */
-  public void put(long number, T value) {
-    int place = placeOf(number);
-    while (values[place] != null && numbers[place] != number) {
+  public void put(long key, T value) {
+    int slot = slotOf(key);
+    while (values[slot] != null && keys[slot] != key) {
       grow();
-      place = placeOf(number);
+      slot = slotOf(key);
     }
-    size += values[place] == null ? 1 : 0;
-    numbers[place] = number;
-    values[place] = value;
+    size += values[slot] == null ? 1 : 0;
+    keys[slot] = key;
+    values[slot] = value;
   }
 
-  /** The value of a number, null when it has none. */
+  /** Returns the value for a key, or null. */
   @SuppressWarnings("unchecked") // only put fills the array
-  public @Nullable T get(long number) {
-    int place = placeOf(number);
-    return numbers[place] == number ? (T) values[place] : null;
+  public @Nullable T get(long key) {
+    int slot = slotOf(key);
+    return keys[slot] == key ? (T) values[slot] : null;
   }
 
-  /** Takes the value of a number away and returns it, null when there was none. */
-  public @Nullable T remove(long number) {
-    T value = get(number);
+  /** Removes and returns the value for a key, or null. */
+  public @Nullable T remove(long key) {
+    T value = get(key);
     if (value != null) {
-      values[placeOf(number)] = null;
+      values[slotOf(key)] = null;
       size--;
     }
     return value;
   }
 
-  /** All values, in the order of their numbers. */
+  /** Returns all values in key order. */
   @SuppressWarnings("unchecked") // only put fills the array
   public List<T> values() {
-    List<Integer> places = new ArrayList<>(size);
+    List<Integer> slots = new ArrayList<>(size);
     for (int i = 0; i < values.length; i++) {
       if (values[i] != null) {
-        places.add(i);
+        slots.add(i);
       }
     }
-    places.sort(Comparator.comparingLong(place -> numbers[place]));
-    return places.stream().map(place -> (T) Objects.requireNonNull(values[place])).toList();
+    slots.sort(Comparator.comparingLong(slot -> keys[slot]));
+    return slots.stream().map(slot -> (T) Objects.requireNonNull(values[slot])).toList();
   }
 
-  /** How many numbers have a value. */
   public int size() {
     return size;
   }
 
-  private int placeOf(long number) {
-    return (int) number & (numbers.length - 1);
+  private int slotOf(long key) {
+    return (int) key & (keys.length - 1);
   }
 
   private void grow() {
-    check(numbers.length < MOST, "numbers in use lie further apart than %d", MOST);
-    long[] oldNumbers = numbers;
+    check(keys.length < MAX_CAPACITY, "live keys span more than %d", MAX_CAPACITY);
+    long[] oldKeys = keys;
     @Nullable Object[] oldValues = values;
-    numbers = new long[2 * oldNumbers.length];
-    values = new Object[numbers.length];
-    for (int i = 0; i < oldNumbers.length; i++) {
+    keys = new long[2 * oldKeys.length];
+    values = new Object[keys.length];
+    for (int i = 0; i < oldKeys.length; i++) {
       if (oldValues[i] != null) {
-        numbers[placeOf(oldNumbers[i])] = oldNumbers[i];
-        values[placeOf(oldNumbers[i])] = oldValues[i];
+        keys[slotOf(oldKeys[i])] = oldKeys[i];
+        values[slotOf(oldKeys[i])] = oldValues[i];
       }
     }
   }

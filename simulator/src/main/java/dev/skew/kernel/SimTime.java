@@ -3,9 +3,9 @@ package dev.skew.kernel;
 import java.time.Duration;
 
 /**
- * An instant of virtual time. Hot paths carry the bare {@code long}, always named {@code ...Nanos}.
+ * A point in virtual time. Hot paths use a plain {@code long}, always named {@code ...Nanos}.
  *
- * @param nanos nanoseconds since the sandbox began, never negative
+ * @param nanos nanoseconds since the start of the run, never negative
  */
 public record SimTime(long nanos) implements Comparable<SimTime> {
 

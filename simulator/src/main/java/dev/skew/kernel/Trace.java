@@ -7,28 +7,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of a run: every event is folded into the hash and shown to whoever watches. The hash
- * also holds the instants of everything that the queue ran, so that what nobody records still
- * counts; what is scheduled and has not run yet does not.
+ * The trace of a run, which hashes every event and passes it to listeners. The hash also covers the
+ * times of all executed queue events, including untraced ones, but not pending events.
  */
 public final class Trace {
 
-  private static final int LATEST = 20;
+  private static final int RECENT_COUNT = 20;
 
   private final EventQueue queue;
   private final TraceHash hash;
-  private final List<Seat> seats = new ArrayList<>();
-  private final Map<Class<?>, TraceListener[]> audiences = new HashMap<>(); // never iterated
-  private final @Nullable TraceEvent[] latest = new @Nullable TraceEvent[LATEST];
-  private final long[] latestNanos = new long[LATEST];
-  private int oldest; // of the latest
+  private final List<Subscription> subscriptions = new ArrayList<>();
+  private final Map<Class<?>, TraceListener[]> listenersByType = new HashMap<>(); // never iterated
+  private final @Nullable TraceEvent[] recent = new @Nullable TraceEvent[RECENT_COUNT];
+  private final long[] recentNanos = new long[RECENT_COUNT];
+  private int oldest; // index into recent
   private long eventCount;
 
-  /** A listener and the kinds of events that it wants to be told of. */
-  private record Seat(TraceListener listener, List<Class<? extends TraceEvent>> subjects) {
+  /** A listener and the event types that it subscribes to. */
+  private record Subscription(
+      TraceListener listener, List<Class<? extends TraceEvent>> eventTypes) {
 
-    boolean isFor(Class<?> event) {
-      return subjects.stream().anyMatch(subject -> subject.isAssignableFrom(event));
+    boolean accepts(Class<?> event) {
+      return eventTypes.stream().anyMatch(eventType -> eventType.isAssignableFrom(event));
     }
   }
 
@@ -41,60 +41,60 @@ public final class Trace {
     this.hash = new TraceHash(hashing);
   }
 
-  /** Records an event at the present virtual instant. */
+  /** Records an event at the current virtual time. */
   public void record(TraceEvent event) {
     long atNanos = queue.nowNanos();
     eventCount++;
     hash.begin(atNanos, event.kind());
     event.describe(hash);
-    latest[oldest] = event;
-    latestNanos[oldest] = atNanos;
-    oldest = oldest + 1 == LATEST ? 0 : oldest + 1;
-    for (TraceListener listener : audienceOf(event.getClass())) {
+    recent[oldest] = event;
+    recentNanos[oldest] = atNanos;
+    oldest = oldest + 1 == RECENT_COUNT ? 0 : oldest + 1;
+    for (TraceListener listener : listenersFor(event.getClass())) {
       listener.onTraceEvent(atNanos, event);
     }
   }
 
   /**
-   * Adds a watcher of all events; the hash is the same with and without it. Watchers are told in
-   * the order in which they were added.
+   * Adds a listener for all events. Listeners are called in registration order and do not affect
+   * the hash.
    */
   public void listen(TraceListener listener) {
     listen(listener, List.of(TraceEvent.class));
   }
 
   /**
-   * Adds a watcher of some events: most are of a few kinds, which most watchers do not care for.
+   * Adds a listener for some event types, which saves calls for frequent, irrelevant events.
    *
-   * @param subjects the kinds of events that it wants to be told of
+   * @param eventTypes the event types to receive
    */
-  public void listen(TraceListener listener, List<Class<? extends TraceEvent>> subjects) {
-    seats.add(new Seat(listener, List.copyOf(subjects)));
-    audiences.clear();
+  public void listen(TraceListener listener, List<Class<? extends TraceEvent>> eventTypes) {
+    subscriptions.add(new Subscription(listener, List.copyOf(eventTypes)));
+    listenersByType.clear();
   }
 
-  /** Tells once more of the latest {@value #LATEST} events, the oldest first. */
+  /** Replays the last {@value #RECENT_COUNT} events to a listener, oldest first. */
   public void recall(TraceListener listener) {
-    for (int i = 0; i < LATEST; i++) {
-      int place = (oldest + i) % LATEST;
-      TraceEvent event = latest[place];
+    for (int i = 0; i < RECENT_COUNT; i++) {
+      int index = (oldest + i) % RECENT_COUNT;
+      TraceEvent event = recent[index];
       if (event != null) {
-        listener.onTraceEvent(latestNanos[place], event);
+        listener.onTraceEvent(recentNanos[index], event);
       }
     }
   }
 
-  private TraceListener[] audienceOf(Class<?> event) {
-    TraceListener[] known = audiences.get(event);
-    if (known == null) {
-      known =
-          seats.stream()
-              .filter(seat -> seat.isFor(event))
-              .map(Seat::listener)
+  private TraceListener[] listenersFor(Class<?> event) {
+    TraceListener[] listeners = listenersByType.get(event);
+    if (listeners == null) {
+      listeners =
+          subscriptions.stream()
+              .filter(subscription -> subscription.accepts(event))
+              .map(Subscription::listener)
               .toArray(TraceListener[]::new);
-      audiences.put(event, known);
+      listenersByType.put(event, listeners);
     }
-    return known;
+    return listeners;
   }
 
   public long eventCount() {
@@ -111,8 +111,8 @@ public final class Trace {
   }
 
   /** Listens to the events of one type. */
-  public <E extends TraceEvent> void on(Class<E> subject, Handler<E> handler) {
-    listen((atNanos, event) -> handler.accept(atNanos, subject.cast(event)), List.of(subject));
+  public <E extends TraceEvent> void on(Class<E> eventType, Handler<E> handler) {
+    listen((atNanos, event) -> handler.accept(atNanos, eventType.cast(event)), List.of(eventType));
   }
 
   /** Receives the events of one type. */

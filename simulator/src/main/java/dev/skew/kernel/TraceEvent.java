@@ -1,11 +1,11 @@
 package dev.skew.kernel;
 
-/** Something that happened in the simulated world, at the instant at which it is recorded. */
+/** An event in the simulation, timestamped when it is recorded. */
 public interface TraceEvent {
 
-  /** The kind, in kebab-case, as it stands in trace files: {@code message-delivered}. */
+  /** The kind in kebab-case, as written in trace files: {@code message-delivered}. */
   String kind();
 
-  /** Puts every field, always the same ones in the same order. */
+  /** Writes all fields, always the same ones in the same order. */
   void describe(TraceFields fields);
 }

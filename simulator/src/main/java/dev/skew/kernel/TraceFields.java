@@ -3,9 +3,8 @@ package dev.skew.kernel;
 import java.util.List;
 
 /**
- * Receives the fields of a trace event in a fixed order. One description serves both the hash and
- * the trace file, so that nothing can be in one and not in the other. Names are kebab-case
- * literals.
+ * Receives the fields of a trace event in a fixed order. The hash and the trace file use the same
+ * description, so they cover the same fields. Names are kebab-case literals.
  */
 public interface TraceFields {
 
@@ -15,12 +14,12 @@ public interface TraceFields {
 
   TraceFields put(String name, boolean value);
 
-  /** A message for people. Trace files show its text; the hash does not depend on the wording. */
+  /** Writes a message. Trace files show its text; the hash does not depend on the wording. */
   default TraceFields putReason(String name, Reason reason) {
     return put(name, reason.text());
   }
 
-  /** Several values of one field, numbers or names, in this order. */
+  /** Writes a list of numbers or names as one field. */
   default TraceFields putAll(String name, List<?> values) {
     for (Object value : values) {
       if (value instanceof Number number) {

@@ -1,14 +1,13 @@
 package dev.skew.kernel;
 
 /**
- * Folds a history into 64 bits, order included. The arithmetic is on {@code long} alone and strings
- * enter by {@link String#hashCode}, which the language defines: equal on every JVM. One step is a
- * bijection of the state for every value, and costs a few cycles: it is taken a dozen times an
- * event.
+ * An order-sensitive 64-bit hash of a trace. It uses only {@code long} arithmetic and {@link
+ * String#hashCode}, so it is the same on every JVM. Each step is a bijection of the state, and must
+ * be cheap because an event takes about a dozen.
  */
 public final class TraceHash implements TraceFields {
 
-  /** Odd, so that multiplying by it loses nothing; from Steele and Vigna's mixers (2021). */
+  /** Odd, so that multiplication is invertible; from Steele and Vigna's mixers (2021). */
   private static final long MULTIPLIER = 0xd1342543de82ef95L;
 
   private final TraceHashing hashing;

@@ -1,6 +1,6 @@
 package dev.skew.kernel;
 
-/** How the parts of a trace event that are written for people enter the trace hash. */
+/** How the human-readable parts of a trace event are hashed. */
 public enum TraceHashing {
   /** Messages and type names are hashed as the first release spelled them. */
   RELEASED_TEXT,

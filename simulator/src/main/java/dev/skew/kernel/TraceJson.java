@@ -3,12 +3,10 @@ package dev.skew.kernel;
 import java.util.List;
 
 /**
- * Writes a trace event as one line of JSON: the instant in seconds with nine decimals, the kind,
- * then the fields in the order in which the event tells them. Equal histories give equal text on
- * every machine, because nothing here depends on a locale, a clock or an order of hashing.
+ * Writes a trace event as one JSON line: the time in seconds with nine decimals, the kind, then the
+ * fields in order. The output does not depend on the locale, clock or hash order.
  *
- * <p>The instant is a string: a JSON number would lose nanoseconds in readers that take every
- * number for a double.
+ * <p>The time is a string, because readers that parse numbers as doubles would lose nanoseconds.
  */
 public final class TraceJson implements TraceFields {
 
@@ -17,7 +15,7 @@ public final class TraceJson implements TraceFields {
 
   private final StringBuilder line = new StringBuilder(256);
 
-  /** The event as a line, without the line break. The text is good until the next call. */
+  /** Returns the event as a line without a line break; valid until the next call. */
   public CharSequence lineOf(long atNanos, TraceEvent event) {
     line.setLength(0);
     line.append("{\"at\":\"");
@@ -28,14 +26,14 @@ public final class TraceJson implements TraceFields {
     return line.append('}');
   }
 
-  /** The event's fields alone, as an object. The text is good until the next call. */
+  /** Returns only the event's fields, as an object; valid until the next call. */
   public CharSequence fieldsOf(TraceEvent event) {
     line.setLength(0);
     event.describe(this);
     if (line.isEmpty()) {
       return "{}";
     }
-    line.setCharAt(0, '{'); // in the place of the comma before the first field
+    line.setCharAt(0, '{'); // replaces the comma before the first field
     return line.append('}');
   }
 
@@ -81,12 +79,12 @@ public final class TraceJson implements TraceFields {
 
   private void appendSeconds(long nanos) {
     line.append(nanos / NANOS_PER_SECOND).append('.');
-    // Adding a second puts a digit in front that keeps the zeros; it is then taken away.
+    // Adding one second preserves leading zeros; the extra digit is then deleted.
     int point = line.length();
     line.append(NANOS_PER_SECOND + nanos % NANOS_PER_SECOND).deleteCharAt(point);
   }
 
-  /** RFC 8259, section 7; halves of surrogate pairs that stand alone are written as escapes. */
+  /** RFC 8259, section 7; lone surrogates are escaped. */
   private void appendString(String text) {
     line.append('"');
     for (int i = 0; i < text.length(); i++) {

@@ -1,6 +1,6 @@
 package dev.skew.kernel;
 
-/** Watches a trace. What it does must not reach back into the world. */
+/** Receives trace events. A listener must not affect the simulation. */
 @FunctionalInterface
 public interface TraceListener {
 

@@ -1,9 +1,9 @@
 /**
- * Time, order, chance and trace: the ground every other package stands on.
+ * Virtual time, event ordering, randomness and tracing, on which all other packages build.
  *
  * <p>{@link dev.skew.kernel.EventQueue} is the only source of time, {@link dev.skew.kernel.Seed}
- * the only source of chance, and {@link dev.skew.kernel.Trace} the only record of what happened.
- * This package imports nothing of Skew, no Pekko, no {@code java.io}, no threads and no wall clock.
+ * the only source of randomness, and {@link dev.skew.kernel.Trace} the only record of events. This
+ * package uses no other Skew package, Pekko, {@code java.io}, threads or wall clock.
  */
 @NullMarked
 package dev.skew.kernel;

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The results on the fidelity page are those of the transcripts. */
+/** Checks that the results on the fidelity page match the transcripts. */
 class FidelityPageTest {
 
   private static final Path PAGE = Rig.PROJECT.resolve("docs/fidelity.md");

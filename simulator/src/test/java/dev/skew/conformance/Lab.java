@@ -34,8 +34,8 @@ final class Lab implements Side {
     this.input = bastion.outputWriter(UTF_8);
   }
 
-  /** Why this machine cannot run a lab. */
-  static Optional<String> obstacle() throws IOException, InterruptedException {
+  /** Returns the reason why this machine cannot run a lab, if any. */
+  static Optional<String> unavailableReason() throws IOException, InterruptedException {
     return Rig.requires(TOOLS, Map.of());
   }
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A command, and how its answer is reduced to facts that both sides can share. */
+/** A command, and the reduction of its output to facts that are comparable on both sides. */
 sealed interface Probe {
 
   String command();

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * The real programs give the recorded facts of every transcript. With {@code -Dupdate=true}, they
- * replace those facts.
+ * Checks that the real programs produce the recorded facts of every transcript; {@code
+ * -Dupdate=true} records them again.
  */
 @Tag("soak")
 @Isolated // Other work would cause latency alerts.
@@ -37,13 +37,13 @@ class RealTranscriptTest {
   /** A lab mostly waits, so many fit on two cores. */
   private static final int LABS = Integer.getInteger("labs", 9);
 
-  private final ExecutorService starting = Executors.newFixedThreadPool(2);
-  private final ExecutorService playing = Executors.newFixedThreadPool(LABS);
+  private final ExecutorService startPool = Executors.newFixedThreadPool(2);
+  private final ExecutorService playPool = Executors.newFixedThreadPool(LABS);
 
   @TestFactory
-  List<DynamicTest> realProgramsGiveTheRecordedFacts(@TempDir Path scratch) throws Exception {
-    Optional<String> obstacle = Lab.obstacle();
-    assumeTrue(obstacle.isEmpty(), obstacle.orElse(""));
+  List<DynamicTest> realProgramsProduceTheRecordedFacts(@TempDir Path scratch) throws Exception {
+    Optional<String> unavailableReason = Lab.unavailableReason();
+    assumeTrue(unavailableReason.isEmpty(), unavailableReason.orElse(""));
     Path cache = Files.createDirectory(scratch.resolve("cache"));
     Map<Rig, List<Transcript>> byRig =
         Transcript.selected().stream()
@@ -73,7 +73,7 @@ class RealTranscriptTest {
     for (Transcript each : transcripts) {
       starts.add(() -> Lab.start(each, Files.createTempDirectory(scratch, "lab"), cache));
     }
-    List<Future<Lab>> labs = starting.invokeAll(starts);
+    List<Future<Lab>> labs = startPool.invokeAll(starts);
 
     List<Callable<List<List<String>>>> plays = new ArrayList<>();
     for (int i = 0; i < labs.size(); i++) {
@@ -81,7 +81,7 @@ class RealTranscriptTest {
       Future<Lab> lab = labs.get(i);
       plays.add(() -> play(transcript, lab.get()));
     }
-    List<Future<List<List<String>>>> results = playing.invokeAll(plays);
+    List<Future<List<List<String>>>> results = playPool.invokeAll(plays);
 
     List<DynamicTest> tests = new ArrayList<>();
     for (int i = 0; i < results.size(); i++) {
@@ -115,7 +115,7 @@ class RealTranscriptTest {
 
   @AfterEach
   void stopLabs() {
-    starting.shutdownNow();
-    playing.shutdownNow();
+    startPool.shutdownNow();
+    playPool.shutdownNow();
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** Reads the shell scripts that the project teaches. */
+/** Reads the shell scripts in the project's documentation, runbooks and courses. */
 final class Recipes {
 
   private Recipes() {}

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The scripts that deploy the real programs of a system, and the rules that watch both sides. */
+/** The scripts that deploy the real programs of a system, and the alert rules for both sides. */
 record Rig(Path directory) {
 
   static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
@@ -32,9 +32,9 @@ record Rig(Path directory) {
   }
 
   /**
-   * Builds what the labs of this rig share.
+   * Builds the files that the labs of this rig share.
    *
-   * @return what is not installed
+   * @return a description of missing prerequisites, if any
    * @throws IOException if everything is installed, but the build fails
    */
   Optional<String> prepare(Path cache) throws IOException, InterruptedException {

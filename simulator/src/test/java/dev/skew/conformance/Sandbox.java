@@ -3,8 +3,8 @@ package dev.skew.conformance;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.shell.Desk;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -13,12 +13,12 @@ import java.util.List;
 /** The simulated side. */
 final class Sandbox implements Side {
 
-  private final Desk desk;
+  private final SingleUserShell desk;
 
   Sandbox(Scenario scenario, long seed, String rules) throws BadFileException {
     RuleFile file = RuleFile.read("rules.yml", rules, scenario.monitoring().dialect());
     desk =
-        new Desk(
+        new SingleUserShell(
             RunRequest.of(scenario, seed),
             WARM_UP.toNanos(),
             List.of(),

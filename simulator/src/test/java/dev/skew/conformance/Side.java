@@ -10,7 +10,7 @@ interface Side extends AutoCloseable {
   /** How long the cluster is healthy before the first step of a transcript. */
   Duration WARM_UP = Duration.ofSeconds(30);
 
-  /** Runs a command whose standard output is not a terminal, and waits for its end. */
+  /** Runs a command whose standard output is not a terminal, and waits for it to exit. */
   ShellAnswer run(String command) throws IOException, InterruptedException;
 
   @Override

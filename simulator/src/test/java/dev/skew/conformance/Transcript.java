@@ -16,12 +16,15 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An experiment: a fault, the commands that follow it, and what real servers answered. */
+/** An experiment: a fault, the commands that follow it, and the responses of real servers. */
 record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> steps) {
 
   private static final Path LOGS = Path.of("target/conformance");
 
-  /** Those in whose name the regular expression {@code -Dtranscripts} is found; by default all. */
+  /**
+   * Returns the transcripts whose name matches the regular expression {@code -Dtranscripts}; by
+   * default all.
+   */
   static List<Transcript> selected() throws IOException {
     return matching(System.getProperty("transcripts", ""));
   }
@@ -62,7 +65,7 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
   }
 
   /**
-   * Runs all steps, and logs the full answers in {@code target/conformance}.
+   * Runs all steps, and logs their full output in {@code target/conformance}.
    *
    * @return the facts of each step
    */
@@ -115,7 +118,9 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
     return mismatches;
   }
 
-  /** The file with other recorded facts. Those that still agree keep their values. */
+  /**
+   * Returns the file's lines with newly recorded facts; facts that still agree keep their values.
+   */
   List<String> withRecorded(List<List<String>> facts) {
     List<String> rewritten = new ArrayList<>();
     int next = 0;

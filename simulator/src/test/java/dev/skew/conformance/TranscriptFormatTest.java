@@ -20,7 +20,7 @@ class TranscriptFormatTest {
   Path directory;
 
   @Test
-  void aCommandGivesItsExitCodeAndTheSelectedOutput() throws IOException {
+  void aCommandYieldsItsExitCodeAndTheSelectedOutput() throws IOException {
     Probe probe = probe("$ status\n? fields State\n? match ERROR \\d+");
 
     ShellAnswer answer = new ShellAnswer("   State:  Yes\nStates: 2\n", "ERROR 13 (HY000)\n", 1);

@@ -13,10 +13,10 @@ final class ApiCheck {
   private static final Set<String> FIXED =
       Set.of("class", "interface", "enum", "record", "annotation", "inner", "static");
 
-  /** Flags that take something from a program when they are added. */
+  /** Flags whose addition is a breaking change. */
   private static final List<String> RESTRICTIONS = List.of("protected", "final", "abstract");
 
-  /** Flags that take something from a program when they are removed. */
+  /** Flags whose removal is a breaking change. */
   private static final List<String> PERMISSIONS = List.of("open", "varargs");
 
   private final List<String> breaks = new ArrayList<>();
@@ -62,12 +62,13 @@ final class ApiCheck {
     type.supertypes().forEach(each -> current.put(each.getName(), type.entry(each)));
     type.members().forEach((name, member) -> current.put(name, type.entry(member)));
     for (ApiEntry entry : entries) {
-      String place = released.name() + (entry.is("supertype") ? " extends " : "#") + entry.name();
+      String location =
+          released.name() + (entry.is("supertype") ? " extends " : "#") + entry.name();
       ApiEntry now = current.remove(entry.name());
       if (now == null) {
-        breaks.add(place + ": missing");
+        breaks.add(location + ": missing");
       } else {
-        compare(place, entry, now, released.isOpen());
+        compare(location, entry, now, released.isOpen());
       }
     }
     if (released.isOpen()) {
@@ -78,27 +79,27 @@ final class ApiCheck {
     }
   }
 
-  private void compare(String place, ApiEntry released, ApiEntry now, boolean overridable) {
-    same(place, "kind", released.flagsAmong(FIXED), now.flagsAmong(FIXED));
-    same(place, "signature", released.generics(), now.generics());
+  private void compare(String location, ApiEntry released, ApiEntry now, boolean overridable) {
+    checkSame(location, "kind", released.flagsAmong(FIXED), now.flagsAmong(FIXED));
+    checkSame(location, "signature", released.generics(), now.generics());
     // Removing a checked exception is a break too: a catch block for it no longer compiles.
-    same(place, "exceptions", released.exceptions(), now.exceptions());
+    checkSame(location, "exceptions", released.exceptions(), now.exceptions());
     for (String flag : RESTRICTIONS) {
       boolean matters = overridable || !now.is("method") || flag.equals("protected");
       if (matters && now.is(flag) && !released.is(flag)) {
-        breaks.add(place + ": now " + flag);
+        breaks.add(location + ": now " + flag);
       }
     }
     for (String flag : PERMISSIONS) {
       if (released.is(flag) && !now.is(flag)) {
-        breaks.add(place + ": no longer " + flag);
+        breaks.add(location + ": no longer " + flag);
       }
     }
   }
 
-  private void same(String place, String what, String released, String now) {
+  private void checkSame(String location, String aspect, String released, String now) {
     if (!released.equals(now)) {
-      breaks.add("%s: %s changed from '%s' to '%s'".formatted(place, what, released, now));
+      breaks.add("%s: %s changed from '%s' to '%s'".formatted(location, aspect, released, now));
     }
   }
 }

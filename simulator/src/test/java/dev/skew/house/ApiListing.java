@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes the offered signatures of a release. Run it with the release, not the current build, on
+ * Writes the public API signatures of a release. Run it with the release, not the current build, on
  * the class path:
  *
  * <pre>
@@ -52,7 +52,7 @@ final class ApiListing {
           "rehearse.simulation.SimulationRunner");
 
   /** The types that docs/extending.md names or its example imports. */
-  private static final List<String> OF_EXTENSIONS =
+  private static final List<String> EXTENSION_TYPES =
       List.of(
           "kernel.SimTime",
           "kernel.TraceEvent",
@@ -99,7 +99,7 @@ final class ApiListing {
           "world.node.WalDisk",
           "world.topology.NodeId");
 
-  private static final Set<String> OF_OBJECT = new ApiType(Object.class).members().keySet();
+  private static final Set<String> OBJECT_MEMBERS = new ApiType(Object.class).members().keySet();
 
   private ApiListing() {}
 
@@ -126,7 +126,7 @@ final class ApiListing {
                   .filter(supertype -> !isImplied(each, supertype))
                   .sorted(Comparator.comparing(Class::getName))
                   .map(type::entry),
-              offered(type).stream().map(type::entry))
+              apiMembers(type).stream().map(type::entry))
           .forEach(entry -> lines.add("  " + entry.line()));
     }
     return lines;
@@ -134,7 +134,7 @@ final class ApiListing {
 
   private static List<String> rootNames(Path classes) throws IOException {
     List<String> names = new ArrayList<>(TYPES);
-    names.addAll(OF_EXTENSIONS);
+    names.addAll(EXTENSION_TYPES);
     for (String name : PACKAGES) {
       try (Stream<Path> files = Files.list(classes.resolve((ROOT + name).replace('.', '/')))) {
         files
@@ -154,20 +154,20 @@ final class ApiListing {
   }
 
   /** The members that Skew declares, and all that a subclass must implement. */
-  private static List<Member> offered(ApiType type) {
-    List<Member> offered = new ArrayList<>();
+  private static List<Member> apiMembers(ApiType type) {
+    List<Member> apiMembers = new ArrayList<>();
     type.members()
         .forEach(
             (name, member) -> {
               boolean own =
                   member.getDeclaringClass().getName().startsWith(ROOT)
                       && !member.isSynthetic()
-                      && (name.startsWith("<init>") || !OF_OBJECT.contains(name));
+                      && (name.startsWith("<init>") || !OBJECT_MEMBERS.contains(name));
               if (own || (type.entry().isOpen() && type.entry(member).is("abstract"))) {
-                offered.add(member);
+                apiMembers.add(member);
               }
             });
-    return offered;
+    return apiMembers;
   }
 
   private static List<Class<?>> reachable(List<Class<?>> roots) {
@@ -185,14 +185,14 @@ final class ApiListing {
         pending.add(type.getComponentType());
       } else if (type.getName().startsWith(ROOT) && ApiType.isVisible(type)) {
         found.add(type);
-        pending.addAll(mentionedBy(type));
+        pending.addAll(referencedBy(type));
       }
     }
     found.sort(Comparator.comparing(Class::getName));
     return found;
   }
 
-  private static List<Type> mentionedBy(Class<?> type) {
+  private static List<Type> referencedBy(Class<?> type) {
     ApiType api = new ApiType(type);
     List<Type> types = new ArrayList<>(api.supertypes());
     Stream.ofNullable(type.getGenericSuperclass()).forEach(types::add);
@@ -202,7 +202,7 @@ final class ApiListing {
     if (type.isSealed()) {
       types.addAll(List.of(type.getPermittedSubclasses()));
     }
-    for (Member member : offered(api)) {
+    for (Member member : apiMembers(api)) {
       types.addAll(ApiType.signature(member));
       if (member instanceof Executable code) {
         types.addAll(List.of(code.getGenericExceptionTypes()));

@@ -11,51 +11,49 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/**
- * Proves that the bans of {@link ArchitectureTest} can fail: each sees the offence planted here.
- */
+/** Checks that each ban of {@link ArchitectureTest} detects a deliberate violation. */
 class ArchitectureBansTest {
 
-  private static final JavaClass OFFENDER = new ClassFileImporter().importClass(Offender.class);
+  private static final JavaClass VIOLATING = new ClassFileImporter().importClass(Violating.class);
 
-  private static final JavaClass INNOCENT = new ClassFileImporter().importClass(Innocent.class);
+  private static final JavaClass COMPLIANT = new ClassFileImporter().importClass(Compliant.class);
 
   @Test
-  void seesTheMachinesClock() {
-    assertThat(offences(OFFENDER, ArchitectureTest.WALL_CLOCK)).isEqualTo(2);
-    assertThat(offences(INNOCENT, ArchitectureTest.WALL_CLOCK)).isZero();
+  void detectsWallClockReads() {
+    assertThat(violations(VIOLATING, ArchitectureTest.WALL_CLOCK)).isEqualTo(2);
+    assertThat(violations(COMPLIANT, ArchitectureTest.WALL_CLOCK)).isZero();
   }
 
   @Test
-  void seesChanceThatNoSeedDecides() {
-    assertThat(offences(OFFENDER, ArchitectureTest.FOREIGN_CHANCE)).isEqualTo(4);
-    assertThat(offences(INNOCENT, ArchitectureTest.FOREIGN_CHANCE)).isZero();
+  void detectsUnseededRandomness() {
+    assertThat(violations(VIOLATING, ArchitectureTest.UNSEEDED_RANDOMNESS)).isEqualTo(4);
+    assertThat(violations(COMPLIANT, ArchitectureTest.UNSEEDED_RANDOMNESS)).isZero();
   }
 
   @Test
-  void seesArithmeticThatMayDifferBetweenJvms() {
-    assertThat(offences(OFFENDER, ArchitectureTest.LOOSE_MATH)).isEqualTo(1);
-    assertThat(offences(INNOCENT, ArchitectureTest.LOOSE_MATH)).isZero();
+  void detectsArithmeticThatMayDifferBetweenJvms() {
+    assertThat(violations(VIOLATING, ArchitectureTest.NON_STRICT_MATH)).isEqualTo(1);
+    assertThat(violations(COMPLIANT, ArchitectureTest.NON_STRICT_MATH)).isZero();
   }
 
-  private static long offences(JavaClass type, DescribedPredicate<JavaAccess<?>> ban) {
+  private static long violations(JavaClass type, DescribedPredicate<JavaAccess<?>> ban) {
     return type.getAccessesFromSelf().stream().filter(ban).count();
   }
 
-  /** Does all that the world must not do. */
-  static final class Offender {
+  /** Makes every banned call. */
+  static final class Violating {
 
-    String offend() {
+    String callBanned() {
       long clock = System.nanoTime() + Instant.now().toEpochMilli();
-      double chance = Math.random() + new Random(clock).nextDouble();
-      return UUID.randomUUID() + ":" + Math.log(chance);
+      double random = Math.random() + new Random(clock).nextDouble();
+      return UUID.randomUUID() + ":" + Math.log(random);
     }
   }
 
-  /** Does nearly the same, in the way that is allowed. */
-  static final class Innocent {
+  /** Makes similar calls that are allowed. */
+  static final class Compliant {
 
-    String behave(double value) {
+    String callAllowed(double value) {
       return Instant.ofEpochMilli(0) + ":" + StrictMath.log(value) + Math.sqrt(value);
     }
   }

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The architecture, as a list. A package may use the packages named before it and no others. */
+/** Enforces the architecture: a package may use only the packages listed before it. */
 @AnalyzeClasses(
     packages = ArchitectureTest.ROOT,
     importOptions = ImportOption.DoNotIncludeTests.class)
@@ -147,23 +147,23 @@ class ArchitectureTest {
   private static final String FIDELITY = ROOT + ".system.etcd.fidelity";
 
   /**
-   * These run and watch the child processes that answer SQL. They see copies of tables and no
-   * simulation, and only {@code EngineProcess} reads the clock, for the deadline of a query.
+   * The classes that manage the SQL child processes. They see only copies of tables, and only
+   * {@code EngineProcess} reads the clock, for query deadlines.
    */
   private static final String SQL_PROCESSES = ROOT + "\\.observe\\.sql\\.Engine(Main|Pool|Process)";
 
-  /** Where actors live, or are driven from. */
-  private static final String[] PEKKO_IS_SEEN_IN =
+  /** The packages that define or run actors. */
+  private static final String[] PEKKO_PACKAGES =
       packages("kernel.pekko", "world.node", "world.workload", "serve..");
 
-  /** What drives actors from outside, and needs no more of them than a reference to tell. */
-  private static final String[] TELLS_ACTORS =
+  /** The packages that only send messages to actors, and so need only {@code ActorRef}. */
+  private static final String[] ACTOR_REF_PACKAGES =
       packages("rehearse.simulation", "rehearse.run", "system.etcd.fidelity");
 
-  /** Puts the state of Pekko's own source of chance in the hands of a seed. */
-  private static final String TAMES_CHANCE = ROOT + ".kernel.pekko.ThreadRandom";
+  /** The class that seeds the random generator used by Pekko. */
+  private static final String PEKKO_RANDOM_SEEDER = ROOT + ".kernel.pekko.ThreadRandom";
 
-  /** Steps and arithmetic: nothing but values in and values out. */
+  /** The packages without I/O or threads. */
   private static final String[] PURE =
       packages(
           "kernel",
@@ -180,7 +180,7 @@ class ArchitectureTest {
           "world.check",
           "observe.promql");
 
-  /** The pure protocol of each system, by folder. */
+  /** The pure protocol of each system, by system package. */
   private static final Map<String, String> PROTOCOLS =
       Map.of(
           "etcd",
@@ -193,7 +193,7 @@ class ArchitectureTest {
           "world.service");
 
   /** The shared classes that may use a protocol. */
-  private static final List<String> USE_A_PROTOCOL =
+  private static final List<String> SHARED_PROTOCOL_USERS =
       List.of(
           // The Java API exposes its merge policy.
           "rehearse.scenario.StoreSettings",
@@ -202,20 +202,20 @@ class ArchitectureTest {
           // Tables hash values as the store does, so that they can be joined with its conflicts.
           "observe.table.WrittenValue",
           // The cost ledger prices the store's conflicts.
-          "rehearse.ledger.Tally");
+          "rehearse.ledger.ConflictCounter");
 
   static final DescribedPredicate<JavaAccess<?>> WALL_CLOCK =
       callTo(
-          "the machine's clock",
+          "the wall clock",
           target ->
               isMember(target, System.class, "currentTimeMillis", "nanoTime")
                   || (target.getOwner().getPackageName().equals("java.time")
                       && (target.getName().equals("now")
                           || target.getName().startsWith("system"))));
 
-  static final DescribedPredicate<JavaAccess<?>> FOREIGN_CHANCE =
+  static final DescribedPredicate<JavaAccess<?>> UNSEEDED_RANDOMNESS =
       callTo(
-          "chance that no seed decides",
+          "unseeded randomness",
           target ->
               isMember(target, Math.class, "random")
                   || isMember(target, java.util.UUID.class, "randomUUID")
@@ -224,8 +224,10 @@ class ArchitectureTest {
                   || target.getOwner().isAssignableTo(java.util.Random.class)
                   || target.getOwner().getName().startsWith("java.util.SplittableRandom"));
 
-  /** What {@link Math} may compute differently from one JVM to the next; StrictMath may not. */
-  static final DescribedPredicate<JavaAccess<?>> LOOSE_MATH =
+  /**
+   * The {@link Math} functions whose results may differ between JVMs, unlike those of StrictMath.
+   */
+  static final DescribedPredicate<JavaAccess<?>> NON_STRICT_MATH =
       callTo(
           "arithmetic that may differ between JVMs (use StrictMath)",
           target ->
@@ -253,7 +255,7 @@ class ArchitectureTest {
 
   static final DescribedPredicate<JavaAccess<?>> ASK =
       callTo(
-          "ask, which answers on a foreign pool (use messages and timers)",
+          "ask, which completes on another pool (use messages and timers)",
           target ->
               target.getName().startsWith("ask")
                   && target.getOwner().getPackageName().startsWith("org.apache.pekko"));
@@ -275,7 +277,7 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static void everyPackageHasItsPlaceInTheOrder(JavaClasses classes) {
+  static void everyPackageIsListedInTheOrder(JavaClasses classes) {
     Set<String> found = new TreeSet<>();
     classes.forEach(type -> found.add(type.getPackageName().substring(ROOT.length() + 1)));
 
@@ -316,7 +318,7 @@ class ArchitectureTest {
                     describe(
                         "are not listed",
                         type ->
-                            USE_A_PROTOCOL.stream()
+                            SHARED_PROTOCOL_USERS.stream()
                                 .noneMatch(name -> type.getName().startsWith(ROOT + "." + name))))
                 .should()
                 .dependOnClassesThat()
@@ -343,7 +345,7 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static void everyPackageIsNullMarkedAndSaysWhatItIsFor(JavaClasses classes) {
+  static void everyPackageIsNullMarked(JavaClasses classes) {
     Set<JavaPackage> found = new TreeSet<>(java.util.Comparator.comparing(JavaPackage::getName));
     classes.forEach(type -> found.add(type.getPackage()));
 
@@ -353,12 +355,12 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static void pekkoIsSeenOnlyWhereActorsLive(JavaClasses classes) {
+  static void onlyActorPackagesUsePekko(JavaClasses classes) {
     noClasses()
         .that()
-        .resideOutsideOfPackages(PEKKO_IS_SEEN_IN)
+        .resideOutsideOfPackages(PEKKO_PACKAGES)
         .and()
-        .resideOutsideOfPackages(TELLS_ACTORS)
+        .resideOutsideOfPackages(ACTOR_REF_PACKAGES)
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.pekko..")
@@ -366,10 +368,10 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static void rehearsalsKnowOfPekkoOnlyTheReference(JavaClasses classes) {
+  static void messageSendersUseOnlyActorRef(JavaClasses classes) {
     noClasses()
         .that()
-        .resideInAnyPackage(TELLS_ACTORS)
+        .resideInAnyPackage(ACTOR_REF_PACKAGES)
         .should()
         .dependOnClassesThat(
             resideInAPackage("org.apache.pekko..")
@@ -381,7 +383,7 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static void pekkoHttpPersistenceAndClusterAreSeenOnlyInServe(JavaClasses classes) {
+  static void onlyServeUsesPekkoHttpPersistenceAndCluster(JavaClasses classes) {
     noClasses()
         .that()
         .resideOutsideOfPackage(ROOT + ".serve..")
@@ -417,7 +419,7 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static void theWorldStartsNoThreadsAndNoFutures(JavaClasses classes) {
+  static void simulatedCodeUsesNoThreadsOrFutures(JavaClasses classes) {
     noClasses()
         .that()
         .resideInAnyPackage(packages("world..", "observe..", "system.."))
@@ -436,7 +438,7 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static void nothingBelowServeReadsTheMachinesClock(JavaClasses classes) {
+  static void onlyServeReadsTheWallClock(JavaClasses classes) {
     noClasses()
         .that()
         .resideOutsideOfPackage(ROOT + ".serve..")
@@ -448,24 +450,24 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static void nothingBelowServeDrawsFromAnythingButItsSeed(JavaClasses classes) {
+  static void onlyServeUsesUnseededRandomness(JavaClasses classes) {
     noClasses()
         .that()
         .resideOutsideOfPackage(ROOT + ".serve..")
         .and()
-        .doNotHaveFullyQualifiedName(TAMES_CHANCE)
+        .doNotHaveFullyQualifiedName(PEKKO_RANDOM_SEEDER)
         .should()
-        .accessTargetWhere(FOREIGN_CHANCE)
+        .accessTargetWhere(UNSEEDED_RANDOMNESS)
         .check(classes);
   }
 
   @ArchTest
-  static void theWorldComputesTheSameOnEveryJvm(JavaClasses classes) {
+  static void simulatedCodeComputesTheSameOnEveryJvm(JavaClasses classes) {
     noClasses()
         .that()
         .resideInAnyPackage(packages("kernel..", "world..", "observe..", "system.."))
         .should()
-        .accessTargetWhere(LOOSE_MATH)
+        .accessTargetWhere(NON_STRICT_MATH)
         .check(classes);
   }
 
@@ -478,7 +480,7 @@ class ArchitectureTest {
   }
 
   private static DescribedPredicate<JavaAccess<?>> callTo(
-      String what, java.util.function.Predicate<AccessTarget> which) {
-    return describe(what, access -> which.test(access.getTarget()));
+      String description, java.util.function.Predicate<AccessTarget> predicate) {
+    return describe(description, access -> predicate.test(access.getTarget()));
   }
 }

@@ -40,20 +40,21 @@ final class MethodLengths {
                   manager.getJavaFileObjectsFromPaths(paths));
       SourcePositions positions = Trees.instance(task).getSourcePositions();
       for (CompilationUnitTree unit : task.parse()) {
-        new Measure(max, unit, positions, found).scan(unit, null);
+        new LengthScanner(max, unit, positions, found).scan(unit, null);
       }
     }
     return found;
   }
 
-  private static final class Measure extends TreeScanner<Void, Void> {
+  private static final class LengthScanner extends TreeScanner<Void, Void> {
 
     private final int max;
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
     private final List<String> found;
 
-    Measure(int max, CompilationUnitTree unit, SourcePositions positions, List<String> found) {
+    LengthScanner(
+        int max, CompilationUnitTree unit, SourcePositions positions, List<String> found) {
       this.max = max;
       this.unit = unit;
       this.positions = positions;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A program compiled against the offered Java API of a release keeps working unchanged.
+ * Checks that a program compiled against the Java API of a release keeps working unchanged.
  *
  * <p>To add a release, write {@code releases/COMMIT/api/signatures.txt} with {@link ApiListing}. A
  * release can also have a {@code UserProgram.java}, compiled against it into {@code program.jar},
@@ -38,7 +38,7 @@ class ReleasedApiTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void everyReleasedSignatureIsStillOffered(Path api) throws IOException {
+  void everyReleasedSignatureStillExists(Path api) throws IOException {
     List<String> signatures = Files.readAllLines(api.resolve("signatures.txt"));
 
     assertThat(signatures).hasSizeGreaterThan(1000);

@@ -22,19 +22,20 @@ class ReleasedExtensionTest {
   private static final String SCENARIO = API.resolve("stuck-locks.yaml").toString();
 
   @Test
-  void itsScenarioGivesTheReleasedHashUnderTheReleasedModel(@TempDir Path folder) throws Exception {
-    assertThat(skew(folder, "run", SCENARIO, "--seed=1", "--model=2", "--format=json"))
+  void itsScenarioGivesTheReleasedHashUnderTheReleasedModel(@TempDir Path directory)
+      throws Exception {
+    assertThat(skew(directory, "run", SCENARIO, "--seed=1", "--model=2", "--format=json"))
         .contains("\"verdict\":\"passed\"", "\"traceHash\":\"8fc93bf9dfb9ac20\"");
   }
 
   @Test
-  void checkKnowsItsSectionAndItsMetric(@TempDir Path folder) throws Exception {
-    assertThat(skew(folder, "check", SCENARIO, API.resolve("lock-rules.yml").toString()))
+  void checkRecognizesItsSectionAndItsMetric(@TempDir Path directory) throws Exception {
+    assertThat(skew(directory, "check", SCENARIO, API.resolve("lock-rules.yml").toString()))
         .contains("stuck-locks.yaml: ok", "1 of 1 alert can be exercised");
   }
 
   @Test
-  void itsToolExporterAndFaultWorkUnderTheDefaultModel(@TempDir Path folder) throws Exception {
+  void itsToolExporterAndFaultWorkUnderTheDefaultModel(@TempDir Path directory) throws Exception {
     String script =
         """
         ssh lock-0 lockctl | wc -l
@@ -45,13 +46,13 @@ class ReleasedExtensionTest {
         """;
 
     String output =
-        skew(folder, "shell", "--scenario", SCENARIO, "--seed=1", "--at=100s", "-c", script);
+        skew(directory, "shell", "--scenario", SCENARIO, "--seed=1", "--at=100s", "-c", script);
 
     assertThat(output.lines()).containsExactly("20", "lock_leases 20", "3");
   }
 
-  /** A JVM finds its systems once, so the extension needs a JVM of its own. */
-  private static String skew(Path folder, String... arguments) throws Exception {
+  /** Runs Skew in a new JVM, because a JVM discovers systems only once. */
+  private static String skew(Path directory, String... arguments) throws Exception {
     String classPath =
         System.getProperty("java.class.path") + File.pathSeparator + API.resolve("lock.jar");
     List<String> command = new ArrayList<>();
@@ -59,8 +60,8 @@ class ReleasedExtensionTest {
     Collections.addAll(command, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
     Collections.addAll(command, "-cp", classPath, Main.class.getName());
     Collections.addAll(command, arguments);
-    Path out = folder.resolve("out");
-    Path err = folder.resolve("err");
+    Path out = directory.resolve("out");
+    Path err = directory.resolve("err");
     Process child =
         new ProcessBuilder(command)
             .redirectOutput(out.toFile())

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The project's own text files, without what is built or fetched.
+ * The project's text files, excluding build output and dependencies.
  *
- * @param files in the order of their paths
+ * @param files sorted by path
  */
 record SourceTree(Path root, List<File> files) {
 
@@ -39,17 +39,18 @@ record SourceTree(Path root, List<File> files) {
    */
   record File(Path path, List<String> lines) {}
 
-  /** The nearest folder above the working directory that holds the launcher. */
+  /** Returns the nearest ancestor of the working directory that contains the launcher. */
   static Path findRoot() {
-    Path folder = Path.of("").toAbsolutePath();
-    while (!Files.exists(folder.resolve("skew")) || !Files.exists(folder.resolve("pom.xml"))) {
-      Path parent = folder.getParent();
+    Path directory = Path.of("").toAbsolutePath();
+    while (!Files.exists(directory.resolve("skew"))
+        || !Files.exists(directory.resolve("pom.xml"))) {
+      Path parent = directory.getParent();
       if (parent == null) {
-        throw new IllegalStateException("no folder with skew and pom.xml above the working one");
+        throw new IllegalStateException("no parent directory contains skew and pom.xml");
       }
-      folder = parent;
+      directory = parent;
     }
-    return folder;
+    return directory;
   }
 
   static SourceTree read(Path root) throws IOException {
@@ -58,8 +59,8 @@ record SourceTree(Path root, List<File> files) {
         root,
         new SimpleFileVisitor<>() {
           @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return SKIPPED.contains(String.valueOf(folder.getFileName()))
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            return SKIPPED.contains(String.valueOf(directory.getFileName()))
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;
           }

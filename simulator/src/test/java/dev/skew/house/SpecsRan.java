@@ -14,21 +14,20 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Fails the build when a specification on disk did not run. The runner that lets ScalaTest run
- * beside JUnit drops a specification whose constructor throws, without a word, and Surefire's
- * default includes skip every {@code *Spec}: in both cases the build would stay green.
+ * Fails the build if a Scala spec on disk did not run. The ScalaTest runner for JUnit silently
+ * drops a spec whose constructor throws, and Surefire's default includes skip every {@code *Spec}.
  *
- * <p>Runs after the tests, since it reads what they leave behind.
+ * <p>Runs after the tests, because it reads their reports.
  */
 public final class SpecsRan {
 
   private SpecsRan() {}
 
   /**
-   * Throws when a specification has no fresh report with tests in it.
+   * Throws if a spec has no report from this build, or one without tests.
    *
-   * @param arguments the folder of sources, the folder of reports, and the instant at which the
-   *     build began, as {@link Instant#parse} reads it
+   * @param arguments the source directory, the report directory, and the build's start time in the
+   *     format of {@link Instant#parse}
    */
   public static void main(String[] arguments) throws IOException {
     if (System.getProperty("test") != null || System.getProperty("skipTests") != null) {
@@ -43,12 +42,14 @@ public final class SpecsRan {
     System.out.println("Every specification on disk ran.");
   }
 
-  /** One line for each specification under {@code sources} that did not run since {@code began}. */
-  static List<String> problems(Path sources, Path reports, Instant began) throws IOException {
+  /**
+   * Returns one line for each spec under {@code sources} that has not run since {@code buildStart}.
+   */
+  static List<String> problems(Path sources, Path reports, Instant buildStart) throws IOException {
     List<String> problems = new ArrayList<>();
     for (String specification : specifications(sources)) {
       Path report = reports.resolve("TEST-" + specification + ".xml");
-      problem(report, began).ifPresent(text -> problems.add(specification + " " + text));
+      problem(report, buildStart).ifPresent(text -> problems.add(specification + " " + text));
     }
     return problems;
   }
@@ -67,11 +68,11 @@ public final class SpecsRan {
     }
   }
 
-  private static Optional<String> problem(Path report, Instant began) throws IOException {
+  private static Optional<String> problem(Path report, Instant buildStart) throws IOException {
     if (!Files.exists(report)) {
       return Optional.of("did not run: no report. Does its constructor throw?");
     }
-    if (Files.getLastModifiedTime(report).toInstant().isBefore(began)) {
+    if (Files.getLastModifiedTime(report).toInstant().isBefore(buildStart)) {
       return Optional.of("did not run in this build: its report is older.");
     }
     return testsIn(report) > 0 ? Optional.empty() : Optional.of("ran, but holds no tests.");

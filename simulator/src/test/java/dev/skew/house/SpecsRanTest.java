@@ -11,61 +11,61 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plants what {@link SpecsRan} is there to catch. */
+/** Checks that {@link SpecsRan} detects specs that did not run. */
 class SpecsRanTest {
 
-  private static final Instant BEGAN = Instant.parse("2026-11-01T10:00:00Z");
+  private static final Instant BUILD_START = Instant.parse("2026-11-01T10:00:00Z");
 
   private Path sources;
   private Path reports;
 
   @BeforeEach
-  void plantOneSpecification(@TempDir Path folder) throws IOException {
-    sources = Files.createDirectory(folder.resolve("scala"));
-    reports = Files.createDirectory(folder.resolve("reports"));
+  void createOneSpecification(@TempDir Path directory) throws IOException {
+    sources = Files.createDirectory(directory.resolve("scala"));
+    reports = Files.createDirectory(directory.resolve("reports"));
     Files.createDirectories(sources.resolve("dev/skew"));
     Files.writeString(sources.resolve("dev/skew/QueueSpec.scala"), "class QueueSpec");
   }
 
   @Test
   void acceptsASpecificationThatRan() throws IOException {
-    report(3, BEGAN.plusSeconds(5));
+    writeReport(3, BUILD_START.plusSeconds(5));
 
-    assertThat(SpecsRan.problems(sources, reports, BEGAN)).isEmpty();
+    assertThat(SpecsRan.problems(sources, reports, BUILD_START)).isEmpty();
   }
 
   @Test
-  void namesASpecificationWithoutReport() throws IOException {
-    assertThat(SpecsRan.problems(sources, reports, BEGAN))
+  void reportsASpecificationWithoutReport() throws IOException {
+    assertThat(SpecsRan.problems(sources, reports, BUILD_START))
         .singleElement()
         .asString()
         .startsWith("dev.skew.QueueSpec did not run: no report");
   }
 
   @Test
-  void namesASpecificationWhoseReportIsOfAnEarlierBuild() throws IOException {
-    report(3, BEGAN.minusSeconds(1));
+  void reportsASpecificationWithAStaleReport() throws IOException {
+    writeReport(3, BUILD_START.minusSeconds(1));
 
-    assertThat(SpecsRan.problems(sources, reports, BEGAN))
+    assertThat(SpecsRan.problems(sources, reports, BUILD_START))
         .singleElement()
         .asString()
         .startsWith("dev.skew.QueueSpec did not run in this build");
   }
 
   @Test
-  void namesASpecificationWithoutTests() throws IOException {
-    report(0, BEGAN.plusSeconds(5));
+  void reportsASpecificationWithoutTests() throws IOException {
+    writeReport(0, BUILD_START.plusSeconds(5));
 
-    assertThat(SpecsRan.problems(sources, reports, BEGAN))
+    assertThat(SpecsRan.problems(sources, reports, BUILD_START))
         .containsExactly("dev.skew.QueueSpec ran, but holds no tests.");
   }
 
   @Test
-  void hasNothingToSayWhereThereAreNoSpecifications() throws IOException {
-    assertThat(SpecsRan.problems(reports.resolve("absent"), reports, BEGAN)).isEmpty();
+  void acceptsAMissingSourceDirectory() throws IOException {
+    assertThat(SpecsRan.problems(reports.resolve("absent"), reports, BUILD_START)).isEmpty();
   }
 
-  private void report(int tests, Instant writtenAt) throws IOException {
+  private void writeReport(int tests, Instant writtenAt) throws IOException {
     Path report = reports.resolve("TEST-dev.skew.QueueSpec.xml");
     Files.writeString(report, "<testsuite name=\"QueueSpec\" tests=\"" + tests + "\"/>");
     Files.setLastModifiedTime(report, FileTime.from(writtenAt));

@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What matters in the look of the tree is checked, not only asked for. */
+/** Enforces the style rules of the source tree. */
 class TidyTest {
 
   private static final int FILE_LINES_MAX = 500;
   private static final int METHOD_LINES_MAX = 60;
 
-  // Put together from pieces, so that this file does not offend against itself.
+  // Concatenated so that the patterns do not match this file.
   private static final Pattern REMINDER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
   private static final Pattern CONSOLE =
       Pattern.compile("System\\.(out|err)\\b|printStackTrace\\(");
@@ -40,7 +40,7 @@ class TidyTest {
 
   @Test
   void filesAreShort() {
-    assertThat(offences(SourceTree::isCode, TidyTest::tooLong)).isEmpty();
+    assertThat(violations(SourceTree::isCode, TidyTest::tooLong)).isEmpty();
   }
 
   @Test
@@ -49,12 +49,12 @@ class TidyTest {
   }
 
   @Test
-  void nothingIsLeftForLater() {
+  void noReminderCommentsRemain() {
     assertThat(lines(SourceTree::isText, line -> REMINDER.matcher(line).find())).isEmpty();
   }
 
   @Test
-  void linesEndWhereTheirTextEnds() {
+  void linesHaveNoTrailingWhitespace() {
     assertThat(
             lines(
                 file -> SourceTree.isText(file) && !file.toString().endsWith(".md"),
@@ -80,8 +80,8 @@ class TidyTest {
   }
 
   @Test
-  void everyLinkInADocumentLeadsSomewhere() {
-    assertThat(offences(file -> file.toString().endsWith(".md"), this::brokenLinks)).isEmpty();
+  void documentsHaveNoBrokenLinks() {
+    assertThat(violations(file -> file.toString().endsWith(".md"), this::brokenLinks)).isEmpty();
   }
 
   private static List<String> tooLong(SourceTree.File file) {
@@ -102,14 +102,14 @@ class TidyTest {
     return broken;
   }
 
-  /** Every line that offends, with its place. */
-  private static List<String> lines(Predicate<Path> which, Predicate<String> offends) {
-    return offences(
-        which,
+  /** Returns each violating line, with its location. */
+  private static List<String> lines(Predicate<Path> fileFilter, Predicate<String> violates) {
+    return violations(
+        fileFilter,
         file -> {
           List<String> found = new ArrayList<>();
           for (int i = 0; i < file.lines().size(); i++) {
-            if (offends.test(file.lines().get(i))) {
+            if (violates.test(file.lines().get(i))) {
               found.add(file.path() + ": " + (i + 1) + ": " + file.lines().get(i).strip());
             }
           }
@@ -117,10 +117,10 @@ class TidyTest {
         });
   }
 
-  private static List<String> offences(
-      Predicate<Path> which, java.util.function.Function<SourceTree.File, List<String>> rule) {
+  private static List<String> violations(
+      Predicate<Path> fileFilter, java.util.function.Function<SourceTree.File, List<String>> rule) {
     return tree.files().stream()
-        .filter(file -> which.test(file.path()))
+        .filter(file -> fileFilter.test(file.path()))
         .flatMap(file -> rule.apply(file).stream())
         .toList();
   }

@@ -1,6 +1,6 @@
 /**
- * Guards of the house itself: the order of the packages, the tidiness of the tree, and the proof
- * that every specification ran. They read sources, classes and reports, and nothing else.
+ * Checks of the project itself: package order, source style, API compatibility and that every spec
+ * ran.
  */
 @NullMarked
 package dev.skew.house;

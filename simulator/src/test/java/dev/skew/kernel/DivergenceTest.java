@@ -28,7 +28,7 @@ class DivergenceTest {
   }
 
   @Test
-  void namesTheFirstEventThatDiffers() {
+  void reportsTheFirstEventThatDiffers() {
     AtomicInteger runs = new AtomicInteger();
 
     Optional<Divergence> found =
@@ -49,7 +49,7 @@ class DivergenceTest {
   }
 
   @Test
-  void comparesRunsThatGoOnSideBySide() throws InterruptedException {
+  void comparesConcurrentRuns() throws InterruptedException {
     HistoryComparison comparison = new HistoryComparison();
     Thread other = new Thread(() -> run(comparison.first(), 20_000, -1));
     other.start();
@@ -60,7 +60,7 @@ class DivergenceTest {
   }
 
   @Test
-  void seesThatARunEndedEarly() {
+  void detectsAShorterSecondRun() {
     AtomicInteger runs = new AtomicInteger();
 
     Divergence divergence =
@@ -74,7 +74,7 @@ class DivergenceTest {
   }
 
   @Test
-  void seesThatARunWentOn() {
+  void detectsALongerSecondRun() {
     AtomicInteger runs = new AtomicInteger();
 
     Divergence divergence =
@@ -86,13 +86,14 @@ class DivergenceTest {
     assertThat(Objects.requireNonNull(divergence.second()).line()).contains("\"number\":5");
   }
 
-  private static void run(TraceListener listener, int steps, int odd) {
+  private static void run(TraceListener listener, int steps, int divergingStep) {
     EventQueue queue = new EventQueue();
     Trace trace = new Trace(queue);
     trace.listen(listener);
     for (int i = 0; i < steps; i++) {
       int number = i;
-      queue.schedule(10L * i, payload -> trace.record(new Step(number == odd ? -1 : number)), null);
+      queue.schedule(
+          10L * i, payload -> trace.record(new Step(number == divergingStep ? -1 : number)), null);
     }
     while (queue.runNext()) {}
   }

@@ -13,7 +13,7 @@ class EventQueueTest {
   private final List<Object> ran = new ArrayList<>();
 
   @Test
-  void refusesThePast() {
+  void rejectsTimesInThePast() {
     queue.advanceTo(10);
 
     assertThatThrownBy(() -> queue.schedule(9, ran::add, "late"))
@@ -23,7 +23,7 @@ class EventQueueTest {
   }
 
   @Test
-  void doesNotSkipWhatIsDue() {
+  void doesNotAdvancePastADueEvent() {
     queue.schedule(5, ran::add, "due");
 
     assertThatThrownBy(() -> queue.advanceTo(6)).hasMessage("an event is due before 6 ns");
@@ -34,7 +34,7 @@ class EventQueueTest {
   }
 
   @Test
-  void reachesTheEndOfTime() {
+  void runsEventsUpToTheMaximumTime() {
     queue.schedule(Long.MAX_VALUE, ran::add, "last");
     queue.schedule(Long.MAX_VALUE - 1, ran::add, "last but one");
     queue.schedule(0, ran::add, "first");
@@ -58,7 +58,7 @@ class EventQueueTest {
   }
 
   @Test
-  void whatIsScheduledLaterLeavesHistoryAsItWas() {
+  void pendingEventsDoNotAffectTheHistoryHash() {
     EventQueue other = new EventQueue();
     other.schedule(99, payload -> {}, null);
     queue.schedule(3, ran::add, "same");

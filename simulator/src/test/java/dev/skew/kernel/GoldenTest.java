@@ -7,10 +7,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Values that must never change: histories are found again by their seeds. */
+/** Values that must never change, because runs are reproduced from their seeds. */
 class GoldenTest {
 
-  private record Fact(long number, String text, boolean flag) implements TraceEvent {
+  private record SampleEvent(long number, String text, boolean flag) implements TraceEvent {
 
     @Override
     public String kind() {
@@ -24,7 +24,7 @@ class GoldenTest {
   }
 
   @Test
-  void drawsWhatSplitMixDraws() {
+  void matchesTheSplitMixReferenceValues() {
     RandomSource random = new Seed(1_234_567).random();
 
     long[] drawn = LongStream.generate(random::nextLong).limit(5).toArray();
@@ -40,7 +40,7 @@ class GoldenTest {
   }
 
   @Test
-  void drawsTheSameOfEveryKind() {
+  void everyDistributionYieldsItsGoldenValue() {
     RandomSource random = new Seed(42).random();
 
     assertThat(random.nextInt(1_000)).isEqualTo(741);
@@ -78,14 +78,14 @@ class GoldenTest {
   }
 
   @Test
-  void foldsAHistoryIntoTheSameDigits() {
+  void traceHashMatchesItsGoldenValue() {
     EventQueue queue = new EventQueue();
     Trace trace = new Trace(queue);
 
     assertThat(trace.hash()).isEqualTo("b8e005efc18279d4");
-    trace.record(new Fact(1, "one", true));
+    trace.record(new SampleEvent(1, "one", true));
     queue.advanceTo(1_000);
-    trace.record(new Fact(-2, "zwö", false));
+    trace.record(new SampleEvent(-2, "zwö", false));
 
     assertThat(trace.hash()).isEqualTo("e14f5f584cae54e5");
     assertThat(trace.eventCount()).isEqualTo(2);
@@ -93,20 +93,20 @@ class GoldenTest {
 
   @Test
   void hashesDependOnOrderAndTime() {
-    Fact one = new Fact(1, "x", true);
-    Fact two = new Fact(2, "x", true);
+    SampleEvent one = new SampleEvent(1, "x", true);
+    SampleEvent two = new SampleEvent(2, "x", true);
 
     assertThat(hashOf(0, one, two)).isNotEqualTo(hashOf(0, two, one));
     assertThat(hashOf(0, one, two)).isNotEqualTo(hashOf(1, one, two));
     assertThat(hashOf(5, one, two)).isEqualTo(hashOf(5, one, two));
   }
 
-  private static String hashOf(long atNanos, Fact... facts) {
+  private static String hashOf(long atNanos, SampleEvent... events) {
     EventQueue queue = new EventQueue();
     Trace trace = new Trace(queue);
     queue.advanceTo(atNanos);
-    for (Fact fact : facts) {
-      trace.record(fact);
+    for (SampleEvent event : events) {
+      trace.record(event);
     }
     return trace.hash();
   }

@@ -11,7 +11,7 @@ class SequenceMapTest {
   private final SequenceMap<String> map = new SequenceMap<>();
 
   @Test
-  void findsWhatWasPutUntilItIsRemoved() {
+  void returnsAValueUntilItIsRemoved() {
     map.put(7, "seven");
 
     assertThat(map.get(7)).isEqualTo("seven");
@@ -22,7 +22,7 @@ class SequenceMapTest {
   }
 
   @Test
-  void aNumberPutTwiceHasTheLaterValue() {
+  void putOverwritesThePreviousValue() {
     map.put(3, "one");
     map.put(3, "other");
 
@@ -31,9 +31,9 @@ class SequenceMapTest {
   }
 
   @Test
-  void valuesComeInTheOrderOfTheirNumbers() {
-    for (long number = 14; number < 20; number++) {
-      map.put(number, "v" + number);
+  void valuesAreInKeyOrder() {
+    for (long key = 14; key < 20; key++) {
+      map.put(key, "v" + key);
     }
     map.remove(17);
 
@@ -41,7 +41,7 @@ class SequenceMapTest {
   }
 
   @Test
-  void numbersThatShareAPlaceInTheRingAreToldApart() {
+  void distinguishesKeysThatShareASlot() {
     map.put(1, "old");
     map.put(1 + (1L << 20), "new");
 
@@ -51,18 +51,18 @@ class SequenceMapTest {
   }
 
   @Test
-  void holdsWhatAMapHoldsWhileAFewStayForLong() {
+  void matchesAHashMapWithSomeLongLivedKeys() {
     Map<Long, String> model = new HashMap<>();
     RandomSource random = new Seed(42).random();
 
-    for (long number = 0; number < 20_000; number++) {
-      map.put(number, "value " + number);
-      model.put(number, "value " + number);
-      long ended = number - random.nextInt(3_000);
+    for (long key = 0; key < 20_000; key++) {
+      map.put(key, "value " + key);
+      model.put(key, "value " + key);
+      long ended = key - random.nextInt(3_000);
       assertThat(map.remove(ended)).isEqualTo(model.remove(ended));
     }
 
     assertThat(map.size()).isEqualTo(model.size());
-    model.forEach((number, value) -> assertThat(map.get(number)).isEqualTo(value));
+    model.forEach((key, value) -> assertThat(map.get(key)).isEqualTo(value));
   }
 }

@@ -10,8 +10,8 @@ class TraceJsonTest {
   private final TraceJson json = new TraceJson();
 
   @Test
-  void writesTheInstantTheKindAndTheFieldsInTheirOrder() {
-    assertThat(json.lineOf(12_345_678_901L, new Noted("plain", -7, true)))
+  void writesTimeKindAndFieldsInOrder() {
+    assertThat(json.lineOf(12_345_678_901L, new SampleEvent("plain", -7, true)))
         .hasToString(
             "{\"at\":\"12.345678901\",\"kind\":\"noted\","
                 + "\"text\":\"plain\",\"number\":-7,\"flag\":true}");
@@ -45,37 +45,37 @@ class TraceJsonTest {
   }
 
   @Test
-  void escapesWhatJsonCannotHold() {
+  void escapesQuotesBackslashesAndControlCharacters() {
     assertThat(text("say \"hi\" \\ twice")).isEqualTo("say \\\"hi\\\" \\\\ twice");
     assertThat(text("a\nb\tc\u0001")).isEqualTo("a\\nb\\tc\\u0001");
   }
 
   @Test
-  void keepsLettersOfAllScriptsButNoHalvesOfThem() {
+  void keepsUnicodeButEscapesLoneSurrogates() {
     assertThat(text("Zürich 時計 \ud83d\ude00")).isEqualTo("Zürich 時計 \ud83d\ude00");
     assertThat(text("a\ud83d")).isEqualTo("a\\ud83d");
     assertThat(text("\ude00b")).isEqualTo("\\ude00b");
   }
 
   @Test
-  void startsEveryLineAnew() {
-    String first = json.lineOf(1, new Noted("one", 1, true)).toString();
-    json.lineOf(2, new Noted("two", 2, false));
+  void resetsTheBufferForEveryLine() {
+    String first = json.lineOf(1, new SampleEvent("one", 1, true)).toString();
+    json.lineOf(2, new SampleEvent("two", 2, false));
 
-    assertThat(json.lineOf(1, new Noted("one", 1, true))).hasToString(first);
+    assertThat(json.lineOf(1, new SampleEvent("one", 1, true))).hasToString(first);
   }
 
   private String at(long nanos) {
-    String line = json.lineOf(nanos, new Noted("", 0, false)).toString();
+    String line = json.lineOf(nanos, new SampleEvent("", 0, false)).toString();
     return line.substring("{\"at\":\"".length(), line.indexOf("\",\"kind"));
   }
 
   private String text(String text) {
-    String line = json.lineOf(0, new Noted(text, 0, false)).toString();
+    String line = json.lineOf(0, new SampleEvent(text, 0, false)).toString();
     return line.substring(line.indexOf("\"text\":\"") + 8, line.indexOf("\",\"number"));
   }
 
-  private record Noted(String text, long number, boolean flag) implements TraceEvent {
+  private record SampleEvent(String text, long number, boolean flag) implements TraceEvent {
 
     @Override
     public String kind() {

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 
 class TraceTest {
 
-  private interface OfShips extends TraceEvent {}
+  private interface ShipEvent extends TraceEvent {}
 
-  private record Sailed(String kind) implements OfShips {
+  private record Sailed(String kind) implements ShipEvent {
     @Override
     public void describe(TraceFields fields) {}
   }
 
-  private record Landed(String kind) implements OfShips {
+  private record Landed(String kind) implements ShipEvent {
     @Override
     public void describe(TraceFields fields) {}
   }
@@ -26,10 +26,10 @@ class TraceTest {
   }
 
   private final Trace trace = new Trace(new EventQueue());
-  private final List<String> told = new ArrayList<>();
+  private final List<String> received = new ArrayList<>();
 
   private TraceListener named(String name) {
-    return (atNanos, event) -> told.add(name + " " + event.kind());
+    return (atNanos, event) -> received.add(name + " " + event.kind());
   }
 
   private void recordAll() {
@@ -39,14 +39,14 @@ class TraceTest {
   }
 
   @Test
-  void watchersAreToldOfWhatTheyAskedForInTheOrderInWhichTheyCame() {
-    trace.listen(named("harbour"), List.of(OfShips.class));
+  void listenersReceiveSubscribedEventsInRegistrationOrder() {
+    trace.listen(named("harbour"), List.of(ShipEvent.class));
     trace.listen(named("diary"));
     trace.listen(named("gauge"), List.of(Rained.class, Sailed.class));
 
     recordAll();
 
-    assertThat(told)
+    assertThat(received)
         .containsExactly(
             "harbour sailed",
             "diary sailed",
@@ -58,33 +58,33 @@ class TraceTest {
   }
 
   @Test
-  void whoComesLaterIsToldFromThenOn() {
+  void aLateListenerReceivesOnlyLaterEvents() {
     trace.record(new Rained("rained"));
     trace.listen(named("gauge"), List.of(Rained.class));
     trace.record(new Rained("rained again"));
 
-    assertThat(told).containsExactly("gauge rained again");
+    assertThat(received).containsExactly("gauge rained again");
   }
 
   @Test
-  void whoAsksLaterIsToldOfTheLatest() {
+  void recallReplaysTheMostRecentEvents() {
     for (int i = 1; i <= 21; i++) {
       trace.record(new Sailed("ship " + i));
     }
 
     trace.recall(named("inquiry"));
 
-    assertThat(told)
+    assertThat(received)
         .hasSize(20)
         .startsWith("inquiry ship 2", "inquiry ship 3")
         .endsWith("inquiry ship 21");
   }
 
   @Test
-  void whoWatchesDoesNotChangeTheHash() {
+  void listenersDoNotChangeTheHash() {
     Trace unwatched = new Trace(new EventQueue());
     unwatched.record(new Sailed("sailed"));
-    trace.listen(named("harbour"), List.of(OfShips.class));
+    trace.listen(named("harbour"), List.of(ShipEvent.class));
 
     trace.record(new Sailed("sailed"));
 

@@ -36,21 +36,21 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Asks a real Prometheus 2 and this program the same of the same dump, at an instant and over the
- * whole run: every expression of the shipped rules, and queries of every kind about what is there.
+ * Compares Skew with a real Prometheus 2 on the same dump, with instant and range queries: every
+ * expression of the built-in rules, and generated queries of every kind.
  */
 class PrometheusTest {
 
-  private static final int QUESTIONS = 200;
+  private static final int QUERY_COUNT = 200;
   private static final long STEP_MILLIS = 7_100;
 
   private final PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V2));
   private final List<String> differences = new ArrayList<>();
-  private int answered;
+  private int nonEmptyResults;
 
-  @TempDir Path folder = Path.of("");
+  @TempDir Path directory = Path.of("");
 
-  /** Scenarios and how many seconds of them. */
+  /** The scenarios, and how many seconds of each to run. */
   static Stream<Arguments> runs() {
     return Stream.of(
             Arguments.of("truth-crisis", 50L),
@@ -61,26 +61,28 @@ class PrometheusTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void prometheusGivesTheSameAnswers(String scenario, long seconds)
+  void prometheusReturnsTheSameResults(String scenario, long seconds)
       throws IOException, InterruptedException, ScenarioException, OpenMetricsException {
     RealTools.require("promtool", "prometheus");
-    Path dump = folder.resolve("run.om");
+    Path dump = directory.resolve("run.om");
     try (Writer out = Files.newBufferedWriter(dump)) {
-      OpenMetricsDump.write(WatchedRun.of(scenario, seconds).series(), out);
+      OpenMetricsDump.write(MonitoredRuns.of(scenario, seconds).series(), out);
     }
     TimeSeriesStore store = read(dump);
     RandomSource random = new Seed(1).fork("questions", scenario).random();
-    Set<String> queries = shippedExpressions();
-    queries.addAll(new Questions(store, random).draw(QUESTIONS));
+    Set<String> queries = builtInExpressions();
+    queries.addAll(new QueryGenerator(store, random).generate(QUERY_COUNT));
 
-    try (RealPrometheus prometheus = RealPrometheus.over(dump, folder)) {
+    try (RealPrometheus prometheus = RealPrometheus.startOnDump(dump, directory)) {
       for (String query : queries) {
         compare(query, store, prometheus, random);
       }
     }
 
     assertThat(differences).isEmpty();
-    assertThat(answered).as("queries with an answer").isGreaterThan(QUESTIONS / 2);
+    assertThat(nonEmptyResults)
+        .as("queries with a non-empty result")
+        .isGreaterThan(QUERY_COUNT / 2);
   }
 
   @ParameterizedTest
@@ -88,11 +90,11 @@ class PrometheusTest {
   void promtoolFindsTheSameAlerts(String scenario, long seconds)
       throws IOException, InterruptedException, ScenarioException {
     RealTools.require("promtool");
-    ScrapedRun run = WatchedRun.of(scenario, seconds).scrapedRun(scenario);
+    ScrapedRun run = MonitoredRuns.of(scenario, seconds).scrapedRun(scenario);
 
     for (RulePack pack :
         Soak.ENABLED ? RulePack.values() : new RulePack[] {RulePack.TRUTH_HEALTH}) {
-      Path tests = folder.resolve(pack + "-tests.yml");
+      Path tests = directory.resolve(pack + "-tests.yml");
       try (Writer out = Files.newBufferedWriter(tests)) {
         Path rules = Path.of("../scenarios/rules", pack.fileName()).toAbsolutePath();
         RuleTestWriter.write(run, pack.groups(), List.of(rules.toString()), out);
@@ -109,7 +111,7 @@ class PrometheusTest {
     }
   }
 
-  private static Set<String> shippedExpressions() {
+  private static Set<String> builtInExpressions() {
     Set<String> expressions = new LinkedHashSet<>();
     for (RulePack pack : RulePack.values()) {
       for (RuleGroup group : pack.groups()) {
@@ -121,7 +123,7 @@ class PrometheusTest {
     return expressions;
   }
 
-  /** An alert that does not fire says nothing, but what it compares does. */
+  /** Adds subexpressions too, because an alert that does not fire returns nothing to compare. */
   private static void addParts(Expr expression, Set<String> into) {
     if (PromqlEngine.typeOf(expression) == ValueType.VECTOR) {
       into.add(PromqlEngine.format(expression));
@@ -135,15 +137,21 @@ class PrometheusTest {
     long start = store.oldestMillis().orElseThrow();
     long end = store.newestMillis().orElseThrow();
     long at = start + random.nextLong(end - start);
-    Answer instant = Answer.ours(() -> engine.instant(engine.parse(query), store, at));
-    Answer range =
-        Answer.ours(() -> engine.range(engine.parse(query), store, start, end, STEP_MILLIS));
-    note(query + " at " + at, instant, Answer.theirs(prometheus.instant(query, at)));
-    note(query, range, Answer.theirs(prometheus.range(query, start, end, STEP_MILLIS)));
-    answered += range.points().isEmpty() ? 0 : 1;
+    ComparableResult instant =
+        ComparableResult.ofSkew(() -> engine.instant(engine.parse(query), store, at));
+    ComparableResult range =
+        ComparableResult.ofSkew(
+            () -> engine.range(engine.parse(query), store, start, end, STEP_MILLIS));
+    recordIfDifferent(
+        query + " at " + at, instant, ComparableResult.ofPrometheus(prometheus.instant(query, at)));
+    recordIfDifferent(
+        query,
+        range,
+        ComparableResult.ofPrometheus(prometheus.range(query, start, end, STEP_MILLIS)));
+    nonEmptyResults += range.points().isEmpty() ? 0 : 1;
   }
 
-  private void note(String query, Answer ours, Answer theirs) {
+  private void recordIfDifferent(String query, ComparableResult ours, ComparableResult theirs) {
     if (!ours.agreesWith(theirs)) {
       differences.add("%s%n  ours:   %s%n  theirs: %s".formatted(query, ours, theirs));
     }

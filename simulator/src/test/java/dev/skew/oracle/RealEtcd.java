@@ -73,7 +73,7 @@ final class RealEtcd implements AutoCloseable {
     }
   }
 
-  /** The body of a page of the first member. */
+  /** Returns the body of an HTTP GET to the first member. */
   String page(String path) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(clientUrls.get(0) + path))

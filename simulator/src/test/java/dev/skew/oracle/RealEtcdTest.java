@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.ScrapedScenario;
-import dev.skew.rehearse.shell.Desk;
 import dev.skew.rehearse.shell.ShellAnswer;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.testkit.Poll;
 import java.nio.file.Path;
 import java.util.List;
@@ -166,7 +166,7 @@ class RealEtcdTest {
   @Test
   void etcdctlHasTheRealOutputErrorsAndExitCodes(@TempDir Path directory) throws Exception {
     try (RealEtcd etcd = new RealEtcd(directory, 1);
-        Desk desk = desk("")) {
+        SingleUserShell desk = desk("")) {
       Poll.until(() -> etcd.etcdctl("endpoint health").exitCode() == 0);
 
       SoftAssertions softly = new SoftAssertions();
@@ -182,7 +182,7 @@ class RealEtcdTest {
   @Test
   void aFullDatabaseNeedsCompactionDefragAndDisarm(@TempDir Path directory) throws Exception {
     try (RealEtcd etcd = new RealEtcd(directory, 1, "--quota-backend-bytes=65536");
-        Desk desk = desk("consensus: { backend: { quota: 64KiB } }")) {
+        SingleUserShell desk = desk("consensus: { backend: { quota: 64KiB } }")) {
       Poll.until(() -> etcd.etcdctl("endpoint health").exitCode() == 0);
 
       String real = fillAndRecover(etcd::etcdctl);
@@ -273,9 +273,9 @@ class RealEtcdTest {
         .formatted(members, version, sections);
   }
 
-  private Desk desk(String sections) {
-    return new Desk(
-        RunRequest.of(Plays.read(scenario(1, sections)), 1),
+  private SingleUserShell desk(String sections) {
+    return new SingleUserShell(
+        RunRequest.of(TestScenarios.read(scenario(1, sections)), 1),
         5 * SimTime.SECOND,
         List.of(),
         RunListener.NONE);

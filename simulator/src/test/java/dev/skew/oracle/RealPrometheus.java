@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A server over a dump, on a port that was free, for as long as it is not closed. */
+/** A real Prometheus server on a free loopback port, which runs until it is closed. */
 final class RealPrometheus implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** It takes any free port and says which. */
+  /** The server binds any free port and logs it. */
   private static final Pattern ADDRESS =
       Pattern.compile("msg=\"Listening on\" address=(127\\.0\\.0\\.1:\\d+)");
 
@@ -36,31 +36,32 @@ final class RealPrometheus implements AutoCloseable {
   }
 
   /**
-   * Makes blocks of an OpenMetrics dump, and waits until a server answers from them.
+   * Converts an OpenMetrics dump to blocks, and starts a server on them.
    *
-   * @param folder an empty one, for all that it writes
+   * @param directory an empty directory for its files
    */
-  static RealPrometheus over(Path dump, Path folder) throws IOException, InterruptedException {
-    Path blocks = folder.resolve("blocks");
+  static RealPrometheus startOnDump(Path dump, Path directory)
+      throws IOException, InterruptedException {
+    Path blocks = directory.resolve("blocks");
     RealTools.promtool("tsdb", "create-blocks-from", "openmetrics", dump, blocks);
-    return start("{}", folder);
+    return start("{}", directory);
   }
 
   /** Starts a server with this configuration and waits until it is ready. */
-  static RealPrometheus start(String configuration, Path folder) throws IOException {
-    Path log = folder.resolve("log");
+  static RealPrometheus start(String configuration, Path directory) throws IOException {
+    Path log = directory.resolve("log");
     Process process =
         new ProcessBuilder(
                 "prometheus",
                 "--config.file="
-                    + Files.writeString(folder.resolve("prometheus.yml"), configuration),
-                "--storage.tsdb.path=" + folder.resolve("blocks"),
+                    + Files.writeString(directory.resolve("prometheus.yml"), configuration),
+                "--storage.tsdb.path=" + directory.resolve("blocks"),
                 "--storage.tsdb.retention.time=100y",
                 "--web.listen-address=127.0.0.1:0")
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-    // Whoever ends the tests early must not leave it behind.
+    // Kills the server even if the tests are aborted.
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     RealPrometheus server = new RealPrometheus(process, log);
     try {
@@ -80,14 +81,14 @@ final class RealPrometheus implements AutoCloseable {
   }
 
   private boolean isReady() throws IOException {
-    Matcher said = ADDRESS.matcher(Files.readString(log));
-    if (!said.find()) {
+    Matcher listening = ADDRESS.matcher(Files.readString(log));
+    if (!listening.find()) {
       return false;
     }
-    address = "http://" + said.group(1);
-    HttpRequest question = HttpRequest.newBuilder(URI.create(address + "/-/ready")).build();
+    address = "http://" + listening.group(1);
+    HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/-/ready")).build();
     try {
-      return http.send(question, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+      return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
     } catch (ConnectException e) {
       return false;
     } catch (InterruptedException e) {
@@ -95,28 +96,28 @@ final class RealPrometheus implements AutoCloseable {
     }
   }
 
-  /** What it answers to a query at an instant: status, and data or error. */
+  /** Runs an instant query, and returns the full JSON response. */
   JsonNode instant(String query, long atMillis) throws IOException, InterruptedException {
-    return ask("query", "query=" + encoded(query) + "&time=" + seconds(atMillis));
+    return post("query", "query=" + encoded(query) + "&time=" + seconds(atMillis));
   }
 
-  /** The same for each step of a span. */
+  /** Runs a range query, and returns the full JSON response. */
   JsonNode range(String query, long startMillis, long endMillis, long stepMillis)
       throws IOException, InterruptedException {
-    return ask(
+    return post(
         "query_range",
         "query=%s&start=%s&end=%s&step=%s"
             .formatted(
                 encoded(query), seconds(startMillis), seconds(endMillis), seconds(stepMillis)));
   }
 
-  private JsonNode ask(String what, String form) throws IOException, InterruptedException {
-    HttpRequest question =
-        HttpRequest.newBuilder(URI.create(address + "/api/v1/" + what))
+  private JsonNode post(String endpoint, String form) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(address + "/api/v1/" + endpoint))
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString(form))
             .build();
-    return JSON.readTree(http.send(question, HttpResponse.BodyHandlers.ofString()).body());
+    return JSON.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
   }
 
   private static String encoded(String text) {
@@ -127,7 +128,7 @@ final class RealPrometheus implements AutoCloseable {
     return millis / 1000 + ".%03d".formatted(millis % 1000);
   }
 
-  /** It has nothing to lose. */
+  /** Kills the server, whose data is disposable. */
   @Override
   public void close() {
     process.destroyForcibly().onExit().join();

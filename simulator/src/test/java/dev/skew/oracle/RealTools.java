@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The programs of Prometheus, as they are installed on this machine. */
+/** Runs the real programs that are installed on this machine. */
 public final class RealTools {
 
   private RealTools() {}
 
-  /** Ends a test that has nobody to ask, and says so where people look. */
+  /** Skips the test, with a message on standard error, if a program is not installed. */
   public static void require(String... programs) throws InterruptedException {
     for (String program : programs) {
       if (!isInstalled(program)) {
@@ -38,15 +38,15 @@ public final class RealTools {
     }
   }
 
-  /** Runs promtool to its end, which must be a good one. */
+  /** Runs promtool and asserts that it succeeds. */
   public static void promtool(Object... arguments) throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder("promtool").redirectErrorStream(true);
     for (Object each : arguments) {
       builder.command().add(each.toString());
     }
     Process promtool = builder.start();
-    String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-    assertThat(promtool.waitFor()).as(said).isZero();
+    assertThat(promtool.waitFor()).as(output).isZero();
   }
 }

@@ -99,7 +99,7 @@ class RelabelingTest {
 
   @Test
   @Tag("soak")
-  void prometheusStoresTheSameSeries(@TempDir Path folder) throws Exception {
+  void prometheusStoresTheSameSeries(@TempDir Path directory) throws Exception {
     RealTools.require("prometheus");
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -116,7 +116,7 @@ class RelabelingTest {
         });
     server.start();
     DiscoveredTarget target = target(server.getAddress().getPort());
-    try (RealPrometheus prometheus = RealPrometheus.start(configuration(target), folder)) {
+    try (RealPrometheus prometheus = RealPrometheus.start(configuration(target), directory)) {
       List<String> expected = new ArrayList<>();
       for (int i = 0; i < cases().size(); i++) {
         expected.addAll(scrape(profile(cases().get(i), i), target));

@@ -1,6 +1,6 @@
 /**
- * What the real tools of Prometheus say of the same series, where they are installed. Everything
- * that Skew claims to answer as they do is asked twice here.
+ * Differential tests against the real Prometheus tools, node_exporter and etcd, where they are
+ * installed.
  */
 @NullMarked
 package dev.skew.oracle;

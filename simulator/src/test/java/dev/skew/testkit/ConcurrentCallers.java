@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 public final class ConcurrentCallers {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String ORDER =
+  private static final String CREATE_REQUEST =
 """
 {"speed": 0,
  "scenario": {"name": "three", "duration": "1h", "topology": {"nodes": [{"role": "etcd", "count": 3}]}},
@@ -38,7 +38,8 @@ public final class ConcurrentCallers {
 
   /** Needs servers without sandboxes, and leaves them so. */
   public void assertEveryChangeIsAppliedOnce() {
-    String sandbox = "/api/sandboxes/" + call("POST", "/api/sandboxes", ORDER).path("id").asText();
+    String sandbox =
+        "/api/sandboxes/" + call("POST", "/api/sandboxes", CREATE_REQUEST).path("id").asText();
     call("POST", sandbox + "/clock", "{\"action\": \"step\", \"by\": \"15s\"}");
     Poll.until(() -> get(sandbox).path("virtualSeconds").asInt() == 15);
     String alert =
@@ -63,7 +64,7 @@ public final class ConcurrentCallers {
     repeat(4, "POST", sandbox + "/drill/hint", i -> "{}");
     repeat(2, "POST", sandbox + "/runbooks/split-brain/steps/10", i -> "");
     repeat(2, "POST", sandbox + "/forks", i -> "{\"at\": \"1s\"}");
-    repeat(2, "POST", "/api/sandboxes", i -> ORDER);
+    repeat(2, "POST", "/api/sandboxes", i -> CREATE_REQUEST);
     repeat(2, "POST", "/api/recordings?speed=0", i -> recording);
     repeat(2, "PUT", "/api/maturity/answers", i -> "{\"playbooks\": 1}");
     sent.forEach(CompletableFuture::join);

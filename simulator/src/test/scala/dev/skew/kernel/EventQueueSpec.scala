@@ -7,16 +7,16 @@ import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.collection.mutable
 import scala.collection.mutable.ArrayBuffer
 
-/** The queue against a list that is kept sorted by (time, order of scheduling). */
+/** Compares the queue with a list sorted by (time, scheduling order). */
 class EventQueueSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   sealed private trait Act
   private case class Schedule(delay: Long) extends Act
   private case class Cancel(which: Int) extends Act
   private case object Run extends Act
-  private case class Advance(share: Int) extends Act
+  private case class Advance(percent: Int) extends Act
 
-  /** Ties, neighbours, powers of the wheel's base, and leaps to the end of time. */
+  /** Ties, adjacent times, powers of the wheel's base, and jumps to the maximum time. */
   private val delays: Gen[Long] = Gen.frequency(
     4 -> Gen.choose(0L, 3L),
     4 -> Gen.choose(0L, 200L),
@@ -25,7 +25,7 @@ class EventQueueSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     1 -> Gen.choose(Long.MaxValue / 2, Long.MaxValue)
   )
 
-  /** One later stands for never. */
+  /** Long.MaxValue itself means never. */
   private val LastInstant = Long.MaxValue - 1
 
   private val acts: Gen[Act] = Gen.frequency(
@@ -70,10 +70,10 @@ class EventQueueSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
         val had = expected.size > ran.size
         assert(queue.runNext() == had)
         ()
-      case Advance(share) =>
-        val idle = math.min(queue.nowNanos, LastInstant - share) + share
+      case Advance(percent) =>
+        val idle = math.min(queue.nowNanos, LastInstant - percent) + percent
         val until = model.headOption.fold(idle)(_._1._1)
-        val to = queue.nowNanos + math.max(0L, until - queue.nowNanos) / 100 * share
+        val to = queue.nowNanos + math.max(0L, until - queue.nowNanos) / 100 * percent
         queue.advanceTo(to)
         assert(queue.nowNanos == to)
         ()
@@ -98,7 +98,7 @@ class EventQueueSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("events of one instant run in the order in which they were scheduled") {
+  property("events with the same due time run in scheduling order") {
     forAll(delays, Gen.choose(1, 200)) { (due, count) =>
       val queue = new EventQueue
       val ran = ArrayBuffer.empty[Int]
@@ -110,7 +110,7 @@ class EventQueueSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("what an event schedules for its own instant runs after what was there") {
+  property("an event scheduled for the current time runs after those already due") {
     forAll(Gen.choose(1, 50)) { count =>
       val queue = new EventQueue
       val ran = ArrayBuffer.empty[Int]

@@ -8,11 +8,11 @@ import java.util.List;
 /** The world of a sandbox without a server. It is in this package to reach the constructor. */
 public final class StandaloneWorld implements AutoCloseable {
 
-  private final World world;
+  private final SandboxRun world;
 
   public StandaloneWorld(RunRequest request, List<RuleGroup> rules) {
     this.world =
-        new World(
+        new SandboxRun(
             request,
             List.of(),
             MonitoringSetup.of(rules),

@@ -8,8 +8,7 @@ import org.apache.pekko.dispatch.Mailbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the payload of an event to an actor. An idle actor gets it at once, in the event itself;
- * otherwise it goes the usual way, through the mailbox.
+ * Delivers an event's payload to an actor: directly if it is idle, otherwise through its mailbox.
  */
 final class ActorTarget implements EventTarget {
 
@@ -32,7 +31,7 @@ final class ActorTarget implements EventTarget {
       throw new IllegalArgumentException("cannot send null to actor " + ref.path());
     }
     Mailbox mailbox = cell.mailbox();
-    // Open means: not suspended, not closed, not scheduled; and whatever has messages is scheduled.
+    // Open means not suspended, closed or scheduled; a mailbox with messages is scheduled.
     if (mailbox.currentStatus() == Mailbox.Open() && executor.isIdle()) {
       executor.invoke(cell, mailbox, Envelope.apply(payload, noSender));
     } else {

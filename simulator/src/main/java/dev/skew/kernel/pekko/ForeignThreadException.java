@@ -1,6 +1,6 @@
 package dev.skew.kernel.pekko;
 
-/** A thread that does not own the virtual actor system handed it work: determinism is lost. */
+/** Thrown when a thread other than the owner submits work, which would break determinism. */
 public final class ForeignThreadException extends IllegalStateException {
 
   private static final long serialVersionUID = 1L;

@@ -7,9 +7,9 @@ import org.apache.pekko.actor.typed.internal.RestartSupervisor;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
- * How long a restart with backoff waits, by Pekko's formula and a draw of the seed's own. Pekko
- * draws by {@code ThreadLocalRandom.nextDouble}, whose arithmetic JDK 17 and 25 do not share; so
- * what it leaves of the thread's state is replaced as well.
+ * Computes restart backoff with Pekko's formula and seeded jitter. Pekko uses {@code
+ * ThreadLocalRandom.nextDouble}, which differs between JDK 17 and 25, so the thread's generator is
+ * also reseeded afterward.
  */
 final class RestartDelays {
 
@@ -21,23 +21,20 @@ final class RestartDelays {
     this.threadRandom = threadRandom;
   }
 
-  /**
-   * The delay that takes the place of the one that Pekko drew.
-   *
-   * @param drawn the latter
-   */
-  FiniteDuration delayOf(RestartSupervisor<?, ?> supervisor, FiniteDuration drawn) {
+  /** Returns the delay to use instead of the one that Pekko computed. */
+  FiniteDuration delayOf(RestartSupervisor<?, ?> supervisor, FiniteDuration pekkoDelay) {
     if (!(supervisor.org$apache$pekko$actor$typed$internal$RestartSupervisor$$strategy
         instanceof SupervisorStrategy.Backoff backoff)) {
-      return drawn;
+      return pekkoDelay;
     }
     // The supervisor has counted this restart already.
-    int before =
+    int previousRestarts =
         supervisor.org$apache$pekko$actor$typed$internal$RestartSupervisor$$restartCount() - 1;
-    FiniteDuration least =
-        RestartSupervisor.calculateDelay(before, backoff.minBackoff(), backoff.maxBackoff(), 0);
-    threadRandom.renew(random.nextLong());
+    FiniteDuration baseDelay =
+        RestartSupervisor.calculateDelay(
+            previousRestarts, backoff.minBackoff(), backoff.maxBackoff(), 0);
+    threadRandom.reseed(random.nextLong());
     double factor = 1 + random.nextDouble() * backoff.randomFactor();
-    return FiniteDuration.apply(Math.round(least.toNanos() * factor), TimeUnit.NANOSECONDS);
+    return FiniteDuration.apply(Math.round(baseDelay.toNanos() * factor), TimeUnit.NANOSECONDS);
   }
 }

@@ -2,19 +2,19 @@ package dev.skew.kernel.pekko;
 
 import dev.skew.kernel.SimTime;
 
-/** Something went wrong inside virtual time; nothing runs in that sandbox afterwards. */
+/** Thrown when a run fails in virtual time; its actor system cannot run again. */
 public final class RunFailedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   private final long atNanos;
 
-  RunFailedException(long atNanos, String what, Throwable cause) {
-    super("run stopped at " + new SimTime(atNanos) + ": " + what, cause);
+  RunFailedException(long atNanos, String reason, Throwable cause) {
+    super("run stopped at " + new SimTime(atNanos) + ": " + reason, cause);
     this.atNanos = atNanos;
   }
 
-  /** Virtual time at which it was noticed. */
+  /** Returns the virtual time at which the failure was detected. */
   public long atNanos() {
     return atNanos;
   }

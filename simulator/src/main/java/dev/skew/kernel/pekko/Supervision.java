@@ -15,8 +15,8 @@ import org.apache.pekko.actor.typed.internal.adapter.ActorAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at how actors are supervised, since Pekko tells nobody: refuses what would make a run
- * depend on the machine, and sees to it that no supervisor restarts a broken invariant away.
+ * Inspects actors' supervisors, which Pekko does not expose, to reject strategies that depend on
+ * the wall clock and to keep restarts from hiding invariant violations.
  */
 final class Supervision {
 
@@ -27,9 +27,9 @@ final class Supervision {
   }
 
   /**
-   * Looks at the behavior that an actor has before its next message.
+   * Inspects an actor's behavior before its next message.
    *
-   * @return the behavior that it has now: the same, or one with a guard in it
+   * @return the current behavior, with a guard inserted if needed
    */
   Behavior<?> inspect(ActorCell cell, ActorAdapter<?> adapter) {
     return adapter.currentBehavior() instanceof InterceptorImpl<?, ?> layers
@@ -44,7 +44,7 @@ final class Supervision {
     while (layer instanceof InterceptorImpl<?, ?> intercepted) {
       BehaviorInterceptor<?, ?> interceptor = intercepted.interceptor();
       if (interceptor instanceof RestartSupervisor<?, ?> supervisor) {
-        refuseWindow(cell, supervisor);
+        rejectRestartWindow(cell, supervisor);
       }
       if (hidesInvariants(interceptor)) {
         hiding = intercepted;
@@ -54,14 +54,14 @@ final class Supervision {
       layer = intercepted.nestedBehavior();
     }
     if (hiding != null) {
-      @SuppressWarnings("unchecked") // interceptors pass on what they are told, whatever it is
+      @SuppressWarnings("unchecked") // interceptors forward messages of any type
       Behavior<T> guarded = (Behavior<T>) guarded(layers, hiding, new Guard(executor, cell));
       adapter.org$apache$pekko$actor$typed$internal$adapter$ActorAdapter$$behavior_$eq(guarded);
     }
     return adapter.currentBehavior();
   }
 
-  /** Puts the guard right below the innermost supervisor that would hide what it is to see. */
+  /** Inserts the guard directly below the innermost supervisor that would hide a violation. */
   @SuppressWarnings({"unchecked", "ReferenceEquality"})
   private static Behavior<?> guarded(
       InterceptorImpl<?, ?> layers, InterceptorImpl<?, ?> hiding, Guard guard) {
@@ -74,20 +74,20 @@ final class Supervision {
     return outer.replaceNested(nested);
   }
 
-  /** Whoever stops an actor leaves its failure to the dispatcher, which knows what to do. */
+  /** A stopping supervisor hides nothing, because the failure reaches the dispatcher. */
   private static boolean hidesInvariants(BehaviorInterceptor<?, ?> interceptor) {
     return (interceptor instanceof RestartSupervisor || interceptor instanceof ResumeSupervisor)
         && ((AbstractSupervisor<?, ?>) interceptor)
             .isInstanceOfTheThrowableClass(new AssertionError("an example"));
   }
 
-  /** Pekko measures the window by {@code System.nanoTime}: so many restarts of a slow machine. */
-  private void refuseWindow(ActorCell cell, RestartSupervisor<?, ?> supervisor) {
+  /** Pekko measures the window with {@code System.nanoTime}, so it depends on machine speed. */
+  private void rejectRestartWindow(ActorCell cell, RestartSupervisor<?, ?> supervisor) {
     if (supervisor.org$apache$pekko$actor$typed$internal$RestartSupervisor$$strategy
             instanceof SupervisorStrategy.Restart restart
         && !restart.unlimitedRestarts()) {
       executor.fail(
-          "actor " + Labels.ofPath(cell.self()) + " has a restart limit with a time window",
+          "actor " + TraceNames.ofPath(cell.self()) + " has a restart limit with a time window",
           new UnsupportedOperationException(
               "withLimit("
                   + restart.maxRestarts()
@@ -99,7 +99,7 @@ final class Supervision {
     }
   }
 
-  /** Ends the run when an invariant breaks below it, whatever is done about it above. */
+  /** Fails the run if the wrapped behavior violates an invariant, regardless of supervision. */
   private static final class Guard extends BehaviorInterceptor<Object, Object> {
 
     private final VirtualExecutor executor;
@@ -117,7 +117,7 @@ final class Supervision {
       try {
         return target.apply(context, message);
       } catch (Throwable thrown) {
-        note(thrown);
+        failOnViolation(thrown);
         throw thrown;
       }
     }
@@ -128,14 +128,15 @@ final class Supervision {
       try {
         return target.apply(context, signal);
       } catch (Throwable thrown) {
-        note(thrown);
+        failOnViolation(thrown);
         throw thrown;
       }
     }
 
-    private void note(Throwable thrown) {
-      if (UnstashException.unwrap(thrown) instanceof AssertionError broken) {
-        executor.fail("actor " + Labels.ofPath(cell.self()) + " failed: " + broken, broken);
+    private void failOnViolation(Throwable thrown) {
+      if (UnstashException.unwrap(thrown) instanceof AssertionError violation) {
+        executor.fail(
+            "actor " + TraceNames.ofPath(cell.self()) + " failed: " + violation, violation);
       }
     }
 

@@ -7,16 +7,16 @@ import java.lang.reflect.Field;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Makes {@link ThreadLocalRandom} repeat inside a run. Pekko draws from it the uid of every actor,
- * by whose hash watchers and children are ordered; there is no setting to replace it. The state of
- * the thread is put back after the run.
+ * Makes {@link ThreadLocalRandom} deterministic during a run, and restores the thread's state
+ * afterward. Pekko uses it for actor UIDs, whose hashes order watchers and children, and has no
+ * setting to replace it.
  */
 final class ThreadRandom {
 
   private static final Access ACCESS = Access.open();
 
   private long state;
-  private long outside;
+  private long savedState;
 
   ThreadRandom(long seed) {
     this.state = seed;
@@ -24,17 +24,17 @@ final class ThreadRandom {
 
   void enter() {
     ThreadLocalRandom.current();
-    outside = ACCESS.get(Thread.currentThread());
+    savedState = ACCESS.get(Thread.currentThread());
     ACCESS.put(Thread.currentThread(), state);
   }
 
   void leave() {
     state = ACCESS.get(Thread.currentThread());
-    ACCESS.put(Thread.currentThread(), outside);
+    ACCESS.put(Thread.currentThread(), savedState);
   }
 
-  /** Goes on from another state, in the middle of a run. */
-  void renew(long newState) {
+  /** Replaces the generator's state during a run. */
+  void reseed(long newState) {
     ACCESS.put(Thread.currentThread(), newState);
   }
 
@@ -62,27 +62,27 @@ final class ThreadRandom {
                 MethodType.methodType(void.class, Object.class, long.class, long.class));
         return new Access(
             reader.bindTo(unsafe), writer.bindTo(unsafe), (long) offset.invoke(unsafe, seed));
-      } catch (Throwable refused) {
+      } catch (Throwable e) {
         throw new IllegalStateException(
             "this JVM hides the state of ThreadLocalRandom, which virtual time must seed;"
                 + " JDK 17 to 25 give access to it through jdk.unsupported",
-            refused);
+            e);
       }
     }
 
     long get(Thread thread) {
       try {
         return (long) reader.invoke((Object) thread, offset);
-      } catch (Throwable refused) {
-        throw new IllegalStateException(refused);
+      } catch (Throwable e) {
+        throw new IllegalStateException(e);
       }
     }
 
     void put(Thread thread, long value) {
       try {
         writer.invoke((Object) thread, offset, value);
-      } catch (Throwable refused) {
-        throw new IllegalStateException(refused);
+      } catch (Throwable e) {
+        throw new IllegalStateException(e);
       }
     }
   }

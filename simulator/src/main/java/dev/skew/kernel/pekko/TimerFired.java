@@ -4,8 +4,8 @@ import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 
-/** A timer of the actor system fired: of an actor, of its receive timeout, or a bare task. */
-record TimerFired(String target, String what) implements TraceEvent {
+/** An actor's timer, a receive timeout or a scheduled task fired. */
+record TimerFired(String target, String message) implements TraceEvent {
 
   @Override
   public String kind() {
@@ -14,6 +14,6 @@ record TimerFired(String target, String what) implements TraceEvent {
 
   @Override
   public void describe(TraceFields fields) {
-    fields.put("target", target).putReason("what", Reason.verbatim(what));
+    fields.put("target", target).putReason("what", Reason.verbatim(message));
   }
 }

@@ -6,7 +6,7 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.SchedulerTask;
 import org.jspecify.annotations.Nullable;
 
-/** One timer of the actor system: once, or again and again. */
+/** A one-shot or periodic timer of the actor system. */
 final class TimerTask implements Cancellable, EventTarget {
 
   private final VirtualExecutor executor;
@@ -17,8 +17,8 @@ final class TimerTask implements Cancellable, EventTarget {
   private boolean cancelled;
 
   /**
-   * @param periodNanos 0 for a timer that fires once; a fixed rate and a fixed delay are the same
-   *     where tasks take no time
+   * @param periodNanos 0 for a one-shot timer; fixed rate and fixed delay are equivalent because
+   *     tasks take no virtual time
    */
   TimerTask(VirtualExecutor executor, Runnable action, long periodNanos) {
     this.executor = executor;

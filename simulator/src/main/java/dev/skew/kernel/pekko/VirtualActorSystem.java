@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 import scala.runtime.BoxedUnit;
 
 /**
- * One Pekko Typed actor system in virtual time, without a thread of its own: it runs while one of
- * its run methods is being called, on the calling thread, and that thread owns it from then on.
+ * A Pekko Typed actor system in virtual time, without threads. It runs only inside its run methods,
+ * on the calling thread, which then becomes its owner.
  *
- * <p>A failure that nobody in the system answers for ends the run: the run method throws {@link
- * RunFailedException}, and so does every later one.
+ * <p>An unhandled failure ends the run: that and every later run method throws {@link
+ * RunFailedException}.
  */
 public final class VirtualActorSystem implements AutoCloseable {
 
@@ -49,8 +49,8 @@ public final class VirtualActorSystem implements AutoCloseable {
 
   private VirtualActorSystem(EventQueue queue, Trace trace, Options options) {
     this.queue = queue;
-    long drawn = options.seed().fork("actors", options.name()).value();
-    this.threadRandom = new ThreadRandom(drawn);
+    long actorSeed = options.seed().fork("actors", options.name()).value();
+    this.threadRandom = new ThreadRandom(actorSeed);
     this.executor =
         new VirtualExecutor(
             queue,
@@ -63,7 +63,8 @@ public final class VirtualActorSystem implements AutoCloseable {
     try {
       this.system = start(options, executor, started);
       executor.drain();
-      threadRandom.renew(drawn); // how much a start draws depends on what is on the class path
+      threadRandom.reseed(
+          actorSeed); // startup consumes a class path dependent number of random values
     } finally {
       threadRandom.leave();
     }
@@ -72,34 +73,34 @@ public final class VirtualActorSystem implements AutoCloseable {
     listenToErrors();
   }
 
-  /** A system whose own draws (of actor uids, of restart delays) follow from its name alone. */
+  /** Starts a system whose actor UIDs and restart delays depend only on its name. */
   public static VirtualActorSystem create(EventQueue queue, Trace trace, String name) {
     return create(queue, trace, Options.named(name));
   }
 
-  /** Starts a system; starting takes no virtual time and leaves nothing in the trace. */
+  /** Starts a system, which takes no virtual time and is not traced. */
   public static VirtualActorSystem create(EventQueue queue, Trace trace, Options options) {
     return new VirtualActorSystem(queue, trace, options);
   }
 
   /**
-   * Starts an actor below {@code /user}; allowed at any time, also from within a run. It does its
-   * first step when the tasks before it are done.
+   * Spawns an actor under {@code /user}, even during a run. It starts after the tasks that are
+   * already queued.
    */
   public <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
     executor.checkThread(behavior);
     if (executor.isActive()) {
-      return spawnBelowGuardian(behavior, name);
+      return spawnUnderGuardian(behavior, name);
     }
     threadRandom.enter();
     try {
-      return spawnBelowGuardian(behavior, name);
+      return spawnUnderGuardian(behavior, name);
     } finally {
       threadRandom.leave();
     }
   }
 
-  /** Where to schedule what an actor shall be told: the payload of the event is the message. */
+  /** Returns an event target that sends each event's payload to the actor. */
   public EventTarget target(ActorRef<?> ref) {
     org.apache.pekko.actor.ActorRef classic = Adapter.toClassic(ref);
     org.apache.pekko.actor.ActorRef noSender = system.classicSystem().deadLetters();
@@ -109,16 +110,16 @@ public final class VirtualActorSystem implements AutoCloseable {
     return payload -> classic.tell(payload, noSender);
   }
 
-  /** Schedules an event, as {@link EventQueue#schedule} does, and refuses foreign threads. */
+  /** Schedules an event like {@link EventQueue#schedule}, but rejects foreign threads. */
   public long schedule(long dueNanos, EventTarget target, @Nullable Object payload) {
     executor.checkThread(payload == null ? target : payload);
     return queue.schedule(dueNanos, target, payload);
   }
 
   /**
-   * Runs every event due up to and including an instant, and moves time there.
+   * Runs every event due at or before the given time, and advances to that time.
    *
-   * @return false when the run was halted before
+   * @return false if the run was halted first
    */
   public boolean runUntil(long nanos) {
     enter();
@@ -142,10 +143,9 @@ public final class VirtualActorSystem implements AutoCloseable {
   }
 
   /**
-   * Runs all that is ready, moves time to the next event and runs it with what it causes at that
-   * instant.
+   * Runs all ready tasks, then advances to the next event and runs it and the tasks that it causes.
    *
-   * @return false when there was no event
+   * @return false if there was no event
    */
   public boolean runNext() {
     enter();
@@ -166,10 +166,10 @@ public final class VirtualActorSystem implements AutoCloseable {
   }
 
   /**
-   * Runs until nothing is due any more.
+   * Runs until no events are pending.
    *
-   * @param limitNanos virtual time at which to give up
-   * @return whether the system fell idle before the limit
+   * @param limitNanos the virtual time at which to stop
+   * @return whether the system became idle before the limit
    */
   public boolean runUntilIdle(long limitNanos) {
     while (!halted && runReady() && queue.nextDueNanos() <= limitNanos) {
@@ -178,7 +178,7 @@ public final class VirtualActorSystem implements AutoCloseable {
     return queue.isEmpty();
   }
 
-  /** Runs what is ready at this instant, without moving time. */
+  /** Runs all ready tasks without advancing time. */
   public boolean runReady() {
     enter();
     try {
@@ -190,7 +190,7 @@ public final class VirtualActorSystem implements AutoCloseable {
     return true;
   }
 
-  /** Asks the run to end after the present event; for whoever watches and has seen enough. */
+  /** Ends the run after the current event. */
   public void halt() {
     halted = true;
   }
@@ -203,14 +203,14 @@ public final class VirtualActorSystem implements AutoCloseable {
     return queue.nowNanos();
   }
 
-  /** The typed actor system itself, for settings and extensions. */
+  /** Returns the underlying actor system, for settings and extensions. */
   public ActorSystem<Void> system() {
     return system;
   }
 
   /**
-   * Stops every actor at the present instant; nothing that happens in there is traced. A failure
-   * that came after the last run, as a foreign thread may bring, is thrown here.
+   * Stops every actor at the current time, without tracing. Throws any failure that occurred after
+   * the last run, for example from a foreign thread.
    */
   @Override
   public void close() {
@@ -218,21 +218,21 @@ public final class VirtualActorSystem implements AutoCloseable {
       return;
     }
     enterUnchecked();
-    executor.becomeClosing();
+    executor.markClosing();
     try {
       system.terminate();
       executor.drain();
     } finally {
       leave();
     }
-    executor.throwIfUntold();
+    executor.throwIfUnreported();
   }
 
   /**
-   * As a typed guardian spawns, which works only inside its own steps. {@link Adapter#spawn} would
-   * wrap the behavior in a supervisor of its own, which hides failures and costs a tenth of a hop.
+   * Spawns as a typed guardian does, but from outside the actor. {@link Adapter#spawn} would add a
+   * supervisor, which hides failures and costs a tenth of a message delivery.
    */
-  private <T> ActorRef<T> spawnBelowGuardian(Behavior<T> behavior, String name) {
+  private <T> ActorRef<T> spawnUnderGuardian(Behavior<T> behavior, String name) {
     return ActorRefFactoryAdapter.spawn(guardian, behavior, name, Props.empty(), true);
   }
 
@@ -267,7 +267,7 @@ public final class VirtualActorSystem implements AutoCloseable {
     return ActorSystem.create(guardian, options.name(), ActorSystemSetup.create(setup));
   }
 
-  /** Pekko publishes what it swallows (in tasks, in PostStop, in sends); here it ends the run. */
+  /** Fails the run on errors that Pekko only logs (in tasks, PostStop and sends). */
   private void listenToErrors() {
     org.apache.pekko.actor.ActorRef listener =
         ((ActorCell) guardian)
@@ -298,7 +298,7 @@ public final class VirtualActorSystem implements AutoCloseable {
                 "pekko.actor.typed.default-mailbox.mailbox-type = \""
                     + VirtualMailbox.class.getName()
                     + '"',
-                // A logger of its own would be awaited at the start, by the thread that runs it.
+                // Startup would block on a logger actor that needs the same thread.
                 "pekko.loggers = [\"org.apache.pekko.event.Logging$StandardOutLogger\"]",
                 "pekko.loggers-dispatcher = pekko.actor.internal-dispatcher",
                 "pekko.use-slf4j = off",
@@ -309,12 +309,12 @@ public final class VirtualActorSystem implements AutoCloseable {
                 "pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off",
                 "pekko.coordinated-shutdown.run-by-actor-system-terminate = off",
                 "pekko.jvm-shutdown-hooks = off",
-                // Nothing starts because it is on the class path: streams would wait for threads,
-                // and a cluster's serializers set timers.
+                // Disables extensions on the class path: streams would wait for threads, and
+                // cluster serializers set timers.
                 "pekko.library-extensions = [\"" + TYPED_EXTENSIONS + "\"]",
                 "pekko.actor.serializers = {}",
                 "pekko.actor.serialization-bindings = {}",
-                // Started eagerly otherwise; VirtualDispatcher says why there is none.
+                // The receptionist would start eagerly; see VirtualDispatcher for why it must not.
                 "pekko.actor.typed.library-extensions = []"))
         .withFallback(
             ConfigFactory.defaultReference()
@@ -324,11 +324,11 @@ public final class VirtualActorSystem implements AutoCloseable {
   }
 
   /**
-   * What a system may be given beside its name.
+   * Options of a virtual actor system.
    *
-   * @param name of the actor system: letters, digits, {@code -} and {@code _}
-   * @param seed what Pekko itself draws follows from it
-   * @param tracesMessages whether every message that actors tell each other is put in the trace
+   * @param name the system's name: letters, digits, {@code -} and {@code _}
+   * @param seed seeds Pekko's internal randomness
+   * @param tracesMessages whether every message between actors is traced
    */
   public record Options(String name, Seed seed, boolean tracesMessages) {
 

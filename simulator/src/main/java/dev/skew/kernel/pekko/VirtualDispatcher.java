@@ -48,7 +48,7 @@ final class VirtualDispatcher extends Dispatcher {
   public void systemDispatch(ActorCell receiver, SystemMessage message) {
     executor.checkThread(message);
     if (message instanceof Failed failed) {
-      noteFailure(receiver, failed);
+      handleFailure(receiver, failed);
     }
     Mailbox mailbox = receiver.mailbox();
     mailbox.systemEnqueue(receiver.self(), message);
@@ -56,19 +56,18 @@ final class VirtualDispatcher extends Dispatcher {
   }
 
   /**
-   * An exception that left its actor ends the run, unless somebody answers for it: a supervisor
-   * that chose to stop the actor, or a parent that watches the child and so gets its ChildFailed. A
-   * broken invariant is never answered for.
+   * Fails the run on an actor's exception, unless a supervisor stopped the actor or its parent
+   * watches it and receives ChildFailed. An invariant violation always fails the run.
    */
-  private void noteFailure(ActorCell parent, Failed failed) {
+  private void handleFailure(ActorCell parent, Failed failed) {
     Throwable root = failed.cause();
     boolean supervised = false;
-    if (root instanceof ActorAdapter.TypedActorFailedException decided) {
+    if (root instanceof ActorAdapter.TypedActorFailedException wrapper) {
       supervised = true;
-      root = decided.cause();
+      root = wrapper.cause();
     }
     if (root instanceof AssertionError || !(supervised || isWatching(parent, failed.child()))) {
-      executor.fail("actor " + Labels.ofPath(failed.child()) + " failed: " + root, root);
+      executor.fail("actor " + TraceNames.ofPath(failed.child()) + " failed: " + root, root);
     }
   }
 
@@ -90,12 +89,12 @@ final class VirtualDispatcher extends Dispatcher {
   @Override
   public Mailbox createMailbox(Cell actor, MailboxType mailboxType) {
     if (actor.self().path().name().equals(RECEPTIONIST)) {
-      UnsupportedOperationException refusal =
+      UnsupportedOperationException unsupported =
           new UnsupportedOperationException(
               "the receptionist is not available in virtual time: it answers in an order that"
                   + " differs from run to run; pass ActorRefs in messages or to constructors instead");
-      executor.fail(String.valueOf(refusal.getMessage()), refusal);
-      throw refusal;
+      executor.fail(String.valueOf(unsupported.getMessage()), unsupported);
+      throw unsupported;
     }
     return super.createMailbox(actor, mailboxType);
   }

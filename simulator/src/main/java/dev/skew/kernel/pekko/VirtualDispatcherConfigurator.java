@@ -5,7 +5,7 @@ import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.MessageDispatcher;
 import org.apache.pekko.dispatch.MessageDispatcherConfigurator;
 
-/** What Pekko builds from configuration, by name, to get at the {@link VirtualDispatcher}. */
+/** The factory that Pekko instantiates by name to obtain the {@link VirtualDispatcher}. */
 final class VirtualDispatcherConfigurator extends MessageDispatcherConfigurator {
 
   private final VirtualDispatcher dispatcher;

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * The one run queue of a virtual actor system: tasks run in the order in which they were handed in,
- * on the thread that owns the system, and never inside one another.
+ * The run queue of a virtual actor system. Tasks run in FIFO order on the owner thread, and never
+ * nested.
  */
 final class VirtualExecutor implements ExecutionContextExecutor {
 
-  /** More tasks than this at one virtual instant are taken for a loop that never lets time pass. */
-  private static final int TASKS_PER_INSTANT_MAX = 10_000_000;
+  /** More tasks than this without virtual time advancing are treated as a livelock. */
+  private static final int MAX_TASKS_PER_TIMESTAMP = 10_000_000;
 
   private static final String USER = "/user/";
 
@@ -38,7 +38,7 @@ final class VirtualExecutor implements ExecutionContextExecutor {
   private @Nullable TimerTask firing;
   private boolean active;
   private boolean closing;
-  private boolean told;
+  private boolean failureReported;
   private volatile @Nullable RunFailedException failure;
 
   VirtualExecutor(
@@ -63,8 +63,10 @@ final class VirtualExecutor implements ExecutionContextExecutor {
   /** Runs tasks until there are none or one of them has failed the run. */
   void drain() {
     for (int tasks = 0; count > 0 && (failure == null || closing); tasks++) {
-      if (tasks == TASKS_PER_INSTANT_MAX) {
-        fail("more than " + TASKS_PER_INSTANT_MAX + " tasks at one instant", new Error("livelock"));
+      if (tasks == MAX_TASKS_PER_TIMESTAMP) {
+        fail(
+            "more than " + MAX_TASKS_PER_TIMESTAMP + " tasks at one instant",
+            new Error("livelock"));
         return;
       }
       Runnable task = ring[head];
@@ -83,70 +85,69 @@ final class VirtualExecutor implements ExecutionContextExecutor {
     try {
       task.run();
     } catch (Throwable thrown) {
-      fail(Labels.ofTask(task) + " failed: " + thrown, thrown);
+      fail(TraceNames.ofTask(task) + " failed: " + thrown, thrown);
     } finally {
       stepping = false;
     }
   }
 
-  /**
-   * Hands a message to an actor that has nothing else to do, without the way through its mailbox.
-   */
+  /** Delivers a message directly to an idle actor, bypassing its mailbox. */
   void invoke(ActorCell cell, Mailbox mailbox, Envelope envelope) {
     stepping = true;
     running = cell;
     try {
       if (mailbox.messageQueue() instanceof VirtualMailbox.Messages messages) {
-        messages.lookAtOwner();
+        messages.inspectOwner();
       }
       cell.invoke(envelope);
       if (mailbox.hasSystemMessages()) {
         mailbox.processAllSystemMessages();
       }
     } catch (Throwable thrown) {
-      fail("actor " + Labels.ofPath(cell.self()) + " failed: " + thrown, thrown);
+      fail("actor " + TraceNames.ofPath(cell.self()) + " failed: " + thrown, thrown);
     } finally {
       stepping = false;
     }
   }
 
-  /** Runs a timer's task; what it tells is recorded as the timer's doing. */
+  /** Runs a timer's task; its first message is traced as the timer firing. */
   void fire(TimerTask timer) {
     firing = timer;
     running = null;
     try {
       timer.action().run();
     } catch (Throwable thrown) {
-      fail("timer " + Labels.ofTask(timer.action()) + " failed: " + thrown, thrown);
+      fail("timer " + TraceNames.ofTask(timer.action()) + " failed: " + thrown, thrown);
     } finally {
       if (firing != null) {
-        trace.record(new TimerFired("", Labels.ofTask(timer.action())));
+        trace.record(new TimerFired("", TraceNames.ofTask(timer.action())));
         firing = null;
       }
     }
   }
 
-  /** Called for every message on its way to a mailbox. */
+  /** Called for every message before it is enqueued in a mailbox. */
   void onDispatch(ActorCell receiver, Envelope envelope) {
     checkThread(envelope.message());
     if (firing != null) {
       firing = null;
       trace.record(
-          new TimerFired(Labels.ofPath(receiver.self()), Labels.ofMessage(envelope.message())));
+          new TimerFired(
+              TraceNames.ofPath(receiver.self()), TraceNames.ofMessage(envelope.message())));
     } else if (tracesMessages && !closing) {
-      traceTold(receiver, envelope);
+      traceMessage(receiver, envelope);
     }
   }
 
-  /** Pekko's own actors are left out: some are numbered through the whole JVM. */
-  private void traceTold(ActorCell receiver, Envelope envelope) {
-    String path = Labels.ofPath(receiver.self());
+  /** Skips Pekko's system actors, some of whose names come from a JVM-wide counter. */
+  private void traceMessage(ActorCell receiver, Envelope envelope) {
+    String path = TraceNames.ofPath(receiver.self());
     if (path.startsWith(USER)) {
-      trace.record(new MessageTold(path, Labels.ofMessage(envelope.message())));
+      trace.record(new ActorMessageSent(path, TraceNames.ofMessage(envelope.message())));
     }
   }
 
-  /** Whether nothing is running and nothing waits to run. */
+  /** Whether no task is running or queued. */
   boolean isIdle() {
     return count == 0 && !stepping;
   }
@@ -167,11 +168,11 @@ final class VirtualExecutor implements ExecutionContextExecutor {
     return restartDelays;
   }
 
-  /** Ends the run; the first failure is the one that is told. */
-  void fail(String what, Throwable cause) {
+  /** Fails the run; only the first failure is reported. */
+  void fail(String reason, Throwable cause) {
     synchronized (this) {
       if (failure == null && !closing) {
-        failure = new RunFailedException(queue.nowNanos(), what, cause);
+        failure = new RunFailedException(queue.nowNanos(), reason, cause);
       }
     }
   }
@@ -183,18 +184,18 @@ final class VirtualExecutor implements ExecutionContextExecutor {
   void throwIfFailed() {
     RunFailedException failed = failure;
     if (failed != null) {
-      told = true;
+      failureReported = true;
       throw failed;
     }
   }
 
-  void throwIfUntold() {
-    if (!told) {
+  void throwIfUnreported() {
+    if (!failureReported) {
       throwIfFailed();
     }
   }
 
-  void becomeClosing() {
+  void markClosing() {
     closing = true;
   }
 
@@ -202,7 +203,7 @@ final class VirtualExecutor implements ExecutionContextExecutor {
     return closing;
   }
 
-  /** Begins a run; the calling thread owns the system from now on. */
+  /** Begins a run, making the calling thread the owner. */
   void enter() {
     check(!active, "a run cannot be started from inside a run");
     active = true;
@@ -213,25 +214,27 @@ final class VirtualExecutor implements ExecutionContextExecutor {
     active = false;
   }
 
-  /** Whether a run is going on, be it a step of an actor or an event of somebody else. */
+  /** Whether a run is in progress, in an actor or in any other event. */
   boolean isActive() {
     return active;
   }
 
-  /** The actor that ran last, for messages. */
+  /** Names the actor that ran last, for error messages. */
   String runningLabel() {
-    return running == null ? "outside of any actor" : "actor " + Labels.ofPath(running.self());
+    return running == null ? "outside of any actor" : "actor " + TraceNames.ofPath(running.self());
   }
 
   void checkThread(Object task) {
     Thread thread = Thread.currentThread();
     if (thread != owner) {
       String label =
-          task instanceof Runnable runnable ? Labels.ofTask(runnable) : Labels.ofMessage(task);
-      ForeignThreadException breach =
+          task instanceof Runnable runnable
+              ? TraceNames.ofTask(runnable)
+              : TraceNames.ofMessage(task);
+      ForeignThreadException violation =
           new ForeignThreadException(thread.getName(), owner.getName(), label);
-      fail(String.valueOf(breach.getMessage()), breach);
-      throw breach;
+      fail(String.valueOf(violation.getMessage()), violation);
+      throw violation;
     }
   }
 

@@ -30,19 +30,19 @@ final class VirtualMailbox implements MailboxType, ProducesMessageQueue<VirtualM
 
     private final ArrayDeque<Envelope> envelopes = new ArrayDeque<>(4);
     private final @Nullable LocalActorRef owner;
-    private @Nullable Behavior<?> seen;
+    private @Nullable Behavior<?> inspected;
 
     Messages(@Nullable LocalActorRef owner) {
       this.owner = owner;
     }
 
-    /** To be called before each message: looks at the actor's behavior when it has a new one. */
-    void lookAtOwner() {
+    /** Inspects the actor's behavior if it has changed; called before each message. */
+    void inspectOwner() {
       if (owner != null
           && owner.underlying().actor() instanceof ActorAdapter<?> adapter
-          && adapter.currentBehavior() != seen
+          && adapter.currentBehavior() != inspected
           && owner.underlying().dispatcher() instanceof VirtualDispatcher dispatcher) {
-        seen = dispatcher.executor().supervision().inspect(owner.underlying(), adapter);
+        inspected = dispatcher.executor().supervision().inspect(owner.underlying(), adapter);
       }
     }
 
@@ -55,7 +55,7 @@ final class VirtualMailbox implements MailboxType, ProducesMessageQueue<VirtualM
     public @Nullable Envelope dequeue() {
       Envelope next = envelopes.poll();
       if (next != null) {
-        lookAtOwner();
+        inspectOwner();
       }
       return next;
     }

@@ -7,15 +7,15 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * An actor that keeps what it is told, with the virtual time of each message. Asking it never
- * waits: let time run first.
+ * An actor that records each message with its virtual time. Its accessors never wait, so advance
+ * time first.
  */
 public final class VirtualProbe<T> {
 
   private final List<Received<T>> received = new ArrayList<>();
   private final ActorRef<T> ref;
 
-  /** A message and when it came. */
+  /** A message and its arrival time. */
   public record Received<T>(Duration at, T message) {}
 
   private VirtualProbe(VirtualActorSystem system, String name) {
@@ -47,7 +47,7 @@ public final class VirtualProbe<T> {
     return received.stream().map(Received::message).toList();
   }
 
-  /** Forgets what came so far. */
+  /** Discards the recorded messages. */
   public void clear() {
     received.clear();
   }

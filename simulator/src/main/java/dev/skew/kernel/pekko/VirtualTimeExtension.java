@@ -16,31 +16,31 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Gives each JUnit test an actor system in virtual time: an hour passes in a moment, and the same
- * seed gives the same history every time. Register it in a field:
+ * Gives each JUnit test an actor system in virtual time, where the same seed always produces the
+ * same run. Register it in a field:
  *
  * <pre>{@code
  * @RegisterExtension
  * final VirtualTimeExtension time = VirtualTimeExtension.withSeed(42);
  * }</pre>
  *
- * <p>A failure that no actor answers for fails the test, with its virtual time and its actor.
+ * <p>An unhandled actor failure fails the test, reporting the virtual time and the actor.
  */
 public final class VirtualTimeExtension
     implements BeforeEachCallback, AfterEachCallback, TestExecutionExceptionHandler {
 
   private final Seed seed;
-  private @Nullable World world;
+  private @Nullable TestState state;
 
-  /** What one test has. */
-  private record World(EventQueue queue, Trace trace, VirtualActorSystem system) {}
+  /** The state of one test. */
+  private record TestState(EventQueue queue, Trace trace, VirtualActorSystem system) {}
 
-  /** Goes with a failed test, so that it can be had again. */
-  private static final class Circumstances extends RuntimeException {
+  /** Attached to a test failure, with the details needed to reproduce it. */
+  private static final class ReproductionInfo extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    Circumstances(String message) {
+    ReproductionInfo(String message) {
       super(message, null, false, false);
     }
   }
@@ -54,50 +54,50 @@ public final class VirtualTimeExtension
     return new VirtualTimeExtension(new Seed(seed));
   }
 
-  // ---- what a test does
+  // ---- methods for tests
 
-  /** Starts an actor below {@code /user}; it does its first step when time next runs. */
+  /** Spawns an actor under {@code /user}; it starts when the system next runs. */
   public <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
-    return world().system().spawn(behavior, name);
+    return state().system().spawn(behavior, name);
   }
 
-  /** Starts an actor that keeps what it is told. */
+  /** Spawns an actor that records its messages. */
   public <T> VirtualProbe<T> probe(String name) {
-    return VirtualProbe.start(world().system(), name);
+    return VirtualProbe.start(state().system(), name);
   }
 
-  /** Lets virtual time pass; everything due meanwhile happens, in order. */
+  /** Advances virtual time, running all due events in order. */
   public void runFor(Duration duration) {
-    World present = world();
-    present.system().runUntil(Math.addExact(present.queue().nowNanos(), duration.toNanos()));
+    TestState current = state();
+    current.system().runUntil(Math.addExact(current.queue().nowNanos(), duration.toNanos()));
   }
 
-  /** Lets everything happen that is due at this instant. */
+  /** Runs all ready tasks without advancing time. */
   public void runReady() {
-    world().system().runReady();
+    state().system().runReady();
   }
 
   /** Virtual time since the test began. */
   public Duration now() {
-    return Duration.ofNanos(world().queue().nowNanos());
+    return Duration.ofNanos(state().queue().nowNanos());
   }
 
-  /** A stream of chance of its own for each purpose; follows from the seed. */
+  /** Returns an independent random stream for each purpose, derived from the seed. */
   public RandomSource random(String purpose) {
     return seed.fork("test", purpose).random();
   }
 
-  /** Every message and timer so far, folded into sixteen digits. */
+  /** Returns the hash of all messages and timers so far, as sixteen hexadecimal digits. */
   public String traceHash() {
-    return world().trace().hash();
+    return state().trace().hash();
   }
 
-  /** The actor system itself, for settings and extensions. */
+  /** Returns the underlying actor system, for settings and extensions. */
   public ActorSystem<Void> system() {
-    return world().system().system();
+    return state().system().system();
   }
 
-  // ---- what JUnit calls
+  // ---- JUnit callbacks
 
   @Override
   public void beforeEach(ExtensionContext context) {
@@ -105,26 +105,26 @@ public final class VirtualTimeExtension
     Trace trace = new Trace(queue);
     VirtualActorSystem.Options options =
         VirtualActorSystem.Options.named("test").withSeed(seed).tracingMessages();
-    world = new World(queue, trace, VirtualActorSystem.create(queue, trace, options));
+    state = new TestState(queue, trace, VirtualActorSystem.create(queue, trace, options));
   }
 
   @Override
   public void afterEach(ExtensionContext context) {
-    World present = world;
-    world = null;
-    if (present != null) {
-      present.system().close();
+    TestState current = state;
+    state = null;
+    if (current != null) {
+      current.system().close();
     }
   }
 
   @Override
   public void handleTestExecutionException(ExtensionContext context, Throwable thrown)
       throws Throwable {
-    thrown.addSuppressed(new Circumstances("seed " + seed.value() + ", virtual time " + now()));
+    thrown.addSuppressed(new ReproductionInfo("seed " + seed.value() + ", virtual time " + now()));
     throw thrown;
   }
 
-  private World world() {
-    return Objects.requireNonNull(world, "virtual time is available only inside a test");
+  private TestState state() {
+    return Objects.requireNonNull(state, "virtual time is available only inside a test");
   }
 }

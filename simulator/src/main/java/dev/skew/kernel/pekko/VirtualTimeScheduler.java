@@ -13,9 +13,8 @@ import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
- * Pekko's scheduler on the event queue: nanosecond resolution, timers of one instant in the order
- * in which they were started. A timer's task runs on the owning thread, whatever executor it was
- * given, since any other would be a thread.
+ * Pekko's scheduler on the event queue, with nanosecond resolution. Timers with the same due time
+ * fire in start order, on the owner thread regardless of the given executor.
  */
 final class VirtualTimeScheduler implements Scheduler {
 
@@ -26,7 +25,7 @@ final class VirtualTimeScheduler implements Scheduler {
 
   VirtualTimeScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {}
 
-  /** Called by the dispatcher, which is the first to know both. */
+  /** Called by the dispatcher's configurator, which is the first to have both objects. */
   void attach(VirtualExecutor executor) {
     this.executor = executor;
   }
@@ -37,7 +36,7 @@ final class VirtualTimeScheduler implements Scheduler {
     return start(delay, 0, action);
   }
 
-  /** How Pekko starts a restart with backoff, among others. */
+  /** Replaces the delay of restarts with backoff, which Pekko schedules through this method. */
   @Override
   public Cancellable scheduleOnce(
       FiniteDuration delay,
@@ -63,7 +62,7 @@ final class VirtualTimeScheduler implements Scheduler {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // Every other method for repeated timers ends here.
+  @SuppressWarnings("deprecation") // All other methods for periodic timers delegate to this one.
   public Cancellable schedule(
       FiniteDuration initialDelay,
       FiniteDuration interval,
@@ -84,16 +83,14 @@ final class VirtualTimeScheduler implements Scheduler {
     }
     attached.checkThread(action);
     if (attached.isStepping() && isAsk(action)) {
-      refuseAsk(attached);
+      rejectAsk(attached);
     }
     TimerTask timer = new TimerTask(attached, action, periodNanos);
     timer.start(delay.toNanos());
     return timer;
   }
 
-  /**
-   * An ask's timeout is a bare block of code, as few things schedule; its caller tells it apart.
-   */
+  /** An ask's timeout is a plain code block; the call stack distinguishes it from other blocks. */
   private static boolean isAsk(Runnable action) {
     if (action instanceof SchedulerTask || !action.getClass().getName().startsWith(BLOCK)) {
       return false;
@@ -102,13 +99,13 @@ final class VirtualTimeScheduler implements Scheduler {
         .walk(frames -> frames.limit(20).anyMatch(frame -> frame.getClassName().startsWith(ASK)));
   }
 
-  /** Its answer would come through a thread pool; better to stop where the question is asked. */
-  private static void refuseAsk(VirtualExecutor executor) {
-    UnsupportedOperationException refusal =
+  /** The reply would arrive through a thread pool, so the run fails at the call site instead. */
+  private static void rejectAsk(VirtualExecutor executor) {
+    UnsupportedOperationException unsupported =
         new UnsupportedOperationException(
             "an ask from inside an actor completes on a foreign thread and breaks determinism;"
                 + " send a request with a replyTo and start a timer instead");
-    executor.fail(executor.runningLabel() + " used ask", refusal);
-    throw refusal;
+    executor.fail(executor.runningLabel() + " used ask", unsupported);
+    throw unsupported;
   }
 }

@@ -2,7 +2,7 @@ package dev.skew.kernel.text;
 
 import java.util.List;
 
-/** A file that cannot be used: everything that is wrong with it, in its order. */
+/** Thrown for an invalid file, with all of its problems in source order. */
 public final class BadFileException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -26,7 +26,7 @@ public record CsvSource(List<List<Cell>> records, Optional<Cell> unterminated) {
     return parse(text, ',');
   }
 
-  /** The same with another separator. */
+  /** Parses text with the given separator. */
   public static CsvSource parse(String text, char separator) {
     CSVFormat format = FORMAT.builder().setDelimiter(separator).get();
     try {

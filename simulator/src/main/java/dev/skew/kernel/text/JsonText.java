@@ -28,9 +28,9 @@ public final class JsonText {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
-  /** Writes the fields of the object for a value. */
+  /** Writes a value as the fields of an object. */
   @FunctionalInterface
-  public interface FieldsOf<T> {
+  public interface FieldWriter<T> {
     void write(JsonGenerator json, T value) throws IOException;
   }
 
@@ -81,7 +81,8 @@ public final class JsonText {
 
   /** Writes a field with an array of objects. */
   public static <T> void objects(
-      JsonGenerator json, String field, Iterable<T> values, FieldsOf<T> fields) throws IOException {
+      JsonGenerator json, String field, Iterable<T> values, FieldWriter<T> fields)
+      throws IOException {
     json.writeArrayFieldStart(field);
     for (T value : values) {
       json.writeStartObject();

@@ -1,14 +1,14 @@
 package dev.skew.kernel.text;
 
 /**
- * One thing that is wrong with a file.
+ * An error in a file.
  *
- * @param file as the reader was given it
+ * @param file the name given to the reader
  * @param line from 1
  * @param column from 1
- * @param path of the field, as {@code links.default.loss} or {@code timeline[2].fault}; empty for
- *     the file as a whole
- * @param message what is wrong and what would be right
+ * @param path the field's path, such as {@code links.default.loss} or {@code timeline[2].fault};
+ *     empty for the whole file
+ * @param message describes the error and the expected input
  */
 public record Problem(String file, int line, int column, String path, String message)
     implements Comparable<Problem> {

@@ -3,20 +3,20 @@ package dev.skew.kernel.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects what is wrong with a file. */
+/** Collects the errors in a file. */
 public final class Problems {
 
-  /** Nobody reads more; a file of nonsense must not fill the memory. */
-  private static final int MAX = 1_000;
+  /** Bounds the memory used for a badly malformed file. */
+  private static final int MAX_PROBLEMS = 1_000;
 
   private final String file;
   private final List<Problem> found = new ArrayList<>();
   private int count;
 
   /**
-   * None yet.
+   * Creates an empty collection.
    *
-   * @param file as it is shown
+   * @param file the name to show in messages
    */
   public Problems(String file) {
     this.file = file;
@@ -27,19 +27,19 @@ public final class Problems {
   }
 
   /**
-   * Reports one.
+   * Reports a problem.
    *
    * @param line from 1
    * @param column from 1
    */
   public void add(int line, int column, String path, String message) {
     count++;
-    if (found.size() < MAX) {
+    if (found.size() < MAX_PROBLEMS) {
       found.add(new Problem(file, line, column, path, message));
     }
   }
 
-  /** Whether nothing was found at a path or below. */
+  /** Whether there is no problem at or below a path. */
   public boolean noneBelow(String path) {
     return found.stream().noneMatch(problem -> isBelow(problem.path(), path));
   }
@@ -48,22 +48,22 @@ public final class Problems {
     return path.equals(top) || path.startsWith(top + ".") || path.startsWith(top + "[");
   }
 
-  /** Also those that are too many to be kept. */
+  /** Returns the number of problems, including those dropped over the limit. */
   public int count() {
     return count;
   }
 
-  /** All of them in the order of the file. */
+  /** Returns the problems in source order. */
   public List<Problem> inOrder() {
     List<Problem> sorted = new ArrayList<>(found);
-    sorted.sort(null); // stable: those of one place stay in the order in which they were found
+    sorted.sort(null); // stable, so problems at one position stay in reporting order
     return sorted;
   }
 
   /**
-   * Ends the reading of a file that has problems.
+   * Throws if any problem was reported.
    *
-   * @throws BadFileException with all of them
+   * @throws BadFileException with all problems
    */
   public void throwIfAny() throws BadFileException {
     if (count > 0) {

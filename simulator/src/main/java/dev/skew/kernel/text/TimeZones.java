@@ -74,7 +74,7 @@ public final class TimeZones {
 
   private static final String OFFSET = "[-+\u2212]\\d{1,2}(?::?\\d\\d)?";
 
-  /** Matches a name, with case. */
+  /** Matches a zone name, case-sensitively. */
   static final String NAME =
       "(?:(?:UTC|GMT)"
           + OFFSET

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timestamp as people and programs write it. Each part can be missing. The formatters of
- * java.time need to know the spelling, and guess nothing but also report no ambiguity.
+ * A timestamp in any common format; each part is optional. The java.time formatters are unsuitable
+ * because they need a known pattern and do not report ambiguity.
  *
  * @param zone its name as written; empty if there is none
  * @param isTwelveHour whether the time has AM or PM
@@ -72,9 +72,9 @@ public record Timestamp(
   }
 
   /**
-   * The instant of a timestamp that needs no context.
+   * Converts a complete timestamp to an {@link Instant}.
    *
-   * @throws DateTimeException with what is missing or ambiguous
+   * @throws DateTimeException if a part is missing or ambiguous
    */
   public Instant toInstant() {
     if (date == null || date.year() == 0 || time == null) {
@@ -97,9 +97,9 @@ public record Timestamp(
   }
 
   /**
-   * The instant of a local time.
+   * Converts a local time to an {@link Instant}.
    *
-   * @throws DateTimeException if the clocks of the zone skip or repeat that time
+   * @throws DateTimeException if the zone skips or repeats that time
    */
   public static Instant instant(LocalDateTime local, ZoneId zone) {
     List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);

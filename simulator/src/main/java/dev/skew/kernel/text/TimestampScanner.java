@@ -139,14 +139,14 @@ final class TimestampScanner {
   }
 
   /** In 14:32-05:00, the second part is an offset if the timestamp looks written by a program. */
-  private void readRange(boolean isTechnical) {
+  private void readRange(boolean isMachineFormat) {
     Matcher range = peek(RANGE);
     LocalTime start = time;
     if (range == null || start == null) {
       return;
     }
     int endHour = number(range.group(1).split(":", -1)[0]);
-    if (peek(OFFSET) != null && (isTechnical || (date != null && endHour < start.getHour()))) {
+    if (peek(OFFSET) != null && (isMachineFormat || (date != null && endHour < start.getHour()))) {
       return;
     }
     String meridiem = Objects.requireNonNullElse(range.group(2), "");

@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A date as it is written, which can lack its year or be ambiguous.
+ * A date as written, which may lack its year or be ambiguous.
  *
  * @param year 0 if it is not given
- * @param isOrderOpen whether month and day could be the other way round, as in 3/5/2024
+ * @param isOrderUnknown whether month and day could be swapped, as in 3/5/2024
  */
-public record WrittenDate(int year, int month, int day, boolean isOrderOpen) {
+public record WrittenDate(int year, int month, int day, boolean isOrderUnknown) {
 
   private static final List<String> MONTHS =
       List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
@@ -27,40 +27,41 @@ public record WrittenDate(int year, int month, int day, boolean isOrderOpen) {
   private static final String YEAR = "(?<y>(?:19|20|21)\\d\\d)";
   private static final String END = "(?![\\da-su-z])";
 
-  /** A spelling. Those with a numeric month before the year do not tell their order. */
-  private record Form(Pattern pattern, boolean isOrderOpen) {
-    static Form of(String pattern, boolean isOrderOpen) {
-      return new Form(Pattern.compile(pattern + END, Pattern.CASE_INSENSITIVE), isOrderOpen);
+  /** A date format. Those with a numeric month before the year leave the order unknown. */
+  private record Format(Pattern pattern, boolean isOrderUnknown) {
+    static Format of(String pattern, boolean isOrderUnknown) {
+      return new Format(Pattern.compile(pattern + END, Pattern.CASE_INSENSITIVE), isOrderUnknown);
     }
   }
 
-  private static final List<Form> FORMS =
+  private static final List<Format> FORMATS =
       List.of(
-          Form.of("(?<y>\\d{4})[-/.](?<m>\\d\\d?)[-/.](?<d>\\d\\d?)", false),
-          Form.of(YEAR + "(?<m>[01]\\d)(?<d>[0-3]\\d)", false),
-          Form.of("(?<d>\\d\\d?)\\. ?(?<m>\\d\\d?)\\. ?(?<y>\\d{4}|\\d\\d(?= +\\d\\d?:|$))", false),
-          Form.of("(?<m>\\d\\d?)[-/](?<d>\\d\\d?)[-/](?<y>\\d{4}|\\d\\d)", true),
-          Form.of(YEAR + "[- ]" + MONTH + "[- ]" + DAY, false),
-          Form.of(DAY + "[-/]" + MONTH + "[-/](?<y>\\d{4}|\\d\\d)", false),
-          Form.of(DAY + "\\.?[- ](?:of )?" + MONTH + "(?:,? " + YEAR + ")?", false),
-          Form.of(MONTH + " +" + DAY + "(?!:\\d)(?:,? " + YEAR + ")?", false),
-          Form.of("(?<m>\\d\\d?)/(?<d>\\d\\d?)(?<y>)(?=,? +\\d\\d?:\\d\\d)", true));
+          Format.of("(?<y>\\d{4})[-/.](?<m>\\d\\d?)[-/.](?<d>\\d\\d?)", false),
+          Format.of(YEAR + "(?<m>[01]\\d)(?<d>[0-3]\\d)", false),
+          Format.of(
+              "(?<d>\\d\\d?)\\. ?(?<m>\\d\\d?)\\. ?(?<y>\\d{4}|\\d\\d(?= +\\d\\d?:|$))", false),
+          Format.of("(?<m>\\d\\d?)[-/](?<d>\\d\\d?)[-/](?<y>\\d{4}|\\d\\d)", true),
+          Format.of(YEAR + "[- ]" + MONTH + "[- ]" + DAY, false),
+          Format.of(DAY + "[-/]" + MONTH + "[-/](?<y>\\d{4}|\\d\\d)", false),
+          Format.of(DAY + "\\.?[- ](?:of )?" + MONTH + "(?:,? " + YEAR + ")?", false),
+          Format.of(MONTH + " +" + DAY + "(?!:\\d)(?:,? " + YEAR + ")?", false),
+          Format.of("(?<m>\\d\\d?)/(?<d>\\d\\d?)(?<y>)(?=,? +\\d\\d?:\\d\\d)", true));
 
   /** A date and the index after it. */
   record Match(WrittenDate date, int end) {}
 
   /** The date that starts at an index, if there is one. It need not exist in the calendar. */
   static @Nullable Match at(String text, int start) {
-    for (Form form : FORMS) {
-      Matcher parts = form.pattern().matcher(text).region(start, text.length());
+    for (Format format : FORMATS) {
+      Matcher parts = format.pattern().matcher(text).region(start, text.length());
       if (parts.lookingAt()) {
-        return new Match(of(parts, form.isOrderOpen()), parts.end());
+        return new Match(of(parts, format.isOrderUnknown()), parts.end());
       }
     }
     return null;
   }
 
-  private static WrittenDate of(Matcher parts, boolean isOrderOpen) {
+  private static WrittenDate of(Matcher parts, boolean isOrderUnknown) {
     String digits = parts.group("y");
     int year = digits == null || digits.isEmpty() ? 0 : Integer.parseInt(digits);
     if (digits != null && digits.length() == 2) {
@@ -73,7 +74,7 @@ public record WrittenDate(int year, int month, int day, boolean isOrderOpen) {
             ? Integer.parseInt(month)
             : MONTHS.indexOf(month.substring(0, 3)) + 1,
         Integer.parseInt(parts.group("d")),
-        isOrderOpen);
+        isOrderUnknown);
   }
 
   public static WrittenDate of(LocalDate date) {
@@ -82,23 +83,25 @@ public record WrittenDate(int year, int month, int day, boolean isOrderOpen) {
 
   /** Whether both orders of month and day give a date, and not the same one. */
   public boolean isAmbiguous() {
-    return isOrderOpen && month != day && month <= 12 && day <= 12;
+    return isOrderUnknown && month != day && month <= 12 && day <= 12;
   }
 
   /** Whether only the order day, month gives a date. */
   public boolean requiresDayFirst() {
-    return isOrderOpen && month > 12;
+    return isOrderUnknown && month > 12;
   }
 
   public WrittenDate inYear(int otherYear) {
-    return new WrittenDate(otherYear, month, day, isOrderOpen);
+    return new WrittenDate(otherYear, month, day, isOrderUnknown);
   }
 
-  /** The date; empty if the calendar has none. The order matters only if it is open. */
+  /**
+   * Returns the date, or empty if it is invalid; {@code isDayFirst} applies to an unknown order.
+   */
   public Optional<LocalDate> resolve(boolean isDayFirst) {
     try {
       return Optional.of(
-          isOrderOpen && isDayFirst
+          isOrderUnknown && isDayFirst
               ? LocalDate.of(year, day, month)
               : LocalDate.of(year, month, day));
     } catch (DateTimeException noSuchDay) {

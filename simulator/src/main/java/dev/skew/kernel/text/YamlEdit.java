@@ -46,7 +46,7 @@ public final class YamlEdit {
   /** Sets a scalar. An alias or a merged entry gets its own value, so the anchor is unchanged. */
   public static String set(YamlValue scalar, String value) {
     if (isMerged(scalar)) {
-      return addAfter(scalar, Nodes.text(scalar.key), value);
+      return addAfter(scalar, YamlNodes.text(scalar.key), value);
     }
     if (isAlias(scalar)) {
       Matcher alias = ALIAS.matcher(scalar.origin.text);

@@ -24,7 +24,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** A YAML text as a tree with places, if it is one that can safely be walked. */
+/** Parses YAML into a tree with source positions, within limits on size and depth. */
 public final class YamlTree {
 
   public static final int MAX_CHARACTERS = 1 << 20;
@@ -44,17 +44,17 @@ public final class YamlTree {
   private final int maxNodes;
   private final Size size;
 
-  /** What a file expands to, together with the texts embedded in it. */
+  /** The expanded size of a file, including embedded documents. */
   static final class Size {
     private int nodes;
     private long characters;
   }
 
   /**
-   * What a text is meant to be, for messages.
+   * The expected kind of document, for error messages.
    *
    * @param name with its article: {@code a scenario}
-   * @param needs what it must have at least
+   * @param needs its minimum content
    */
   public record Kind(String name, String needs) {}
 
@@ -66,7 +66,7 @@ public final class YamlTree {
     this.problems = problems;
   }
 
-  /** The root, or null when there is none or none that can be walked, which has been reported. */
+  /** Returns the root, or reports a problem and returns null if the text is empty or invalid. */
   public static @Nullable Node read(String text, Kind kind, Problems problems) {
     List<Node> roots = new YamlTree(kind, problems, false, new Size()).roots(text);
     return roots.isEmpty() ? null : roots.get(0);
@@ -90,21 +90,21 @@ public final class YamlTree {
     try {
       // JSON may be indented with tabs, and has none inside strings.
       return compose(JSON.matcher(text).lookingAt() ? text.replace('\t', ' ') : text);
-    } catch (MarkedYamlEngineException wrong) {
-      Mark mark = wrong.getProblemMark().or(wrong::getContextMark).orElse(null);
+    } catch (MarkedYamlEngineException e) {
+      Mark mark = e.getProblemMark().or(e::getContextMark).orElse(null);
       problems.add(
           mark == null ? 1 : mark.getLine() + 1,
           mark == null ? 1 : mark.getColumn() + 1,
           "",
-          "invalid YAML: " + wrong.getProblem() + remedy(wrong.getProblem()));
+          "invalid YAML: " + e.getProblem() + hint(e.getProblem()));
       return List.of();
-    } catch (YamlEngineException wrong) {
-      problems.add(1, 1, "", "invalid YAML: " + wrong.getMessage());
+    } catch (YamlEngineException e) {
+      problems.add(1, 1, "", "invalid YAML: " + e.getMessage());
       return List.of();
     }
   }
 
-  private static String remedy(@Nullable String problem) {
+  private static String hint(@Nullable String problem) {
     if (problem == null) {
       return "";
     }
@@ -122,17 +122,17 @@ public final class YamlTree {
             .setUseMarks(true)
             .setCodePointLimit(MAX_STREAM_CHARACTERS)
             .setBufferSize(text.length() + 1) // no surrogate pair is split between two reads
-            .setAllowDuplicateKeys(true) // they are reported by name, all of them
-            .setMaxAliasesForCollections(MAX_NODES) // counted below, with what they stand for
+            .setAllowDuplicateKeys(true) // duplicates are all reported later, by name
+            .setMaxAliasesForCollections(MAX_NODES) // the expanded size is checked below
             .build();
-    // The parser is a loop, the composer a recursion: depth is measured before it can overflow.
-    if (!isShallow(new Parse(settings).parseString(text))) {
+    // The parser is iterative and the composer recursive, so check the depth before composing.
+    if (!isWithinDepthLimit(new Parse(settings).parseString(text))) {
       return List.of();
     }
     if (isStream) {
       List<Node> roots = new ArrayList<>();
       new Compose(settings).composeAllFromString(text).forEach(roots::add);
-      return roots.stream().allMatch(this::isWalkable) ? roots : List.of();
+      return roots.stream().allMatch(this::isWithinLimits) ? roots : List.of();
     }
     Optional<Node> root = new Compose(settings).composeString(text);
     if (root.isEmpty()) {
@@ -140,10 +140,10 @@ public final class YamlTree {
           1, 1, "", "empty document; %s requires at least %s".formatted(kind.name(), kind.needs()));
       return List.of();
     }
-    return isWalkable(root.get()) ? List.of(root.get()) : List.of();
+    return isWithinLimits(root.get()) ? List.of(root.get()) : List.of();
   }
 
-  private boolean isShallow(Iterable<Event> events) {
+  private boolean isWithinDepthLimit(Iterable<Event> events) {
     int maxDepth = isStream ? MAX_STREAM_DEPTH : MAX_DEPTH;
     int depth = 0;
     int nodes = 0;
@@ -163,8 +163,8 @@ public final class YamlTree {
     return true;
   }
 
-  /** Counts what an alias stands for each time, so that a bomb shows before it goes off. */
-  private boolean isWalkable(Node node) {
+  /** Counts every expansion of an alias, to detect a billion laughs attack. */
+  private boolean isWithinLimits(Node node) {
     if (++size.nodes > maxNodes) {
       report(node.getStartMark(), "aliases expand to more than %d values".formatted(maxNodes));
       return false;
@@ -182,21 +182,21 @@ public final class YamlTree {
       report(node.getStartMark(), "recursive alias: the value contains itself");
       return false;
     }
-    boolean walkable = areChildrenWalkable(node);
+    boolean withinLimits = areChildrenWithinLimits(node);
     path.remove(node);
-    return walkable;
+    return withinLimits;
   }
 
-  private boolean areChildrenWalkable(Node node) {
+  private boolean areChildrenWithinLimits(Node node) {
     if (node instanceof SequenceNode sequence) {
       for (Node item : sequence.getValue()) {
-        if (!isWalkable(item)) {
+        if (!isWithinLimits(item)) {
           return false;
         }
       }
     } else if (node instanceof MappingNode mapping) {
       for (NodeTuple tuple : mapping.getValue()) {
-        if (!isWalkable(tuple.getKeyNode()) || !isWalkable(tuple.getValueNode())) {
+        if (!isWithinLimits(tuple.getKeyNode()) || !isWithinLimits(tuple.getValueNode())) {
           return false;
         }
       }

@@ -17,8 +17,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * A value of a file together with its place. Reading never fails: what is not as it should be is
- * reported, and reads as if it were absent.
+ * A YAML value with its source position. Accessors never throw: they report an invalid value and
+ * treat it as absent.
  */
 public final class YamlValue {
 
@@ -41,7 +41,9 @@ public final class YamlValue {
     this.node = node;
   }
 
-  /** The whole of a text, or null where it is no YAML, which has been reported. */
+  /**
+   * Returns the root value, or reports a problem and returns null if the text is not valid YAML.
+   */
   public static @Nullable YamlValue read(String text, YamlTree.Kind kind, Problems problems) {
     Node root = YamlTree.read(text, kind, problems);
     return root == null
@@ -83,7 +85,7 @@ public final class YamlValue {
     return path;
   }
 
-  /** The value at a path of keys, or null. Reports nothing, whatever it finds. */
+  /** The value at a path of keys, or null. Reports nothing. */
   public @Nullable YamlValue at(String... keys) {
     YamlValue value = this;
     for (int i = 0; i < keys.length && value != null; i++) {
@@ -126,10 +128,7 @@ public final class YamlValue {
     return node instanceof ScalarNode scalar && scalar.isPlain();
   }
 
-  /**
-   * The entries of a map that may have these keys and no others; those without a value are left
-   * out.
-   */
+  /** The non-empty entries of a map; keys that are not in {@code known} are reported. */
   public Map<String, YamlValue> fields(String... known) {
     Map<String, YamlValue> fields = entries();
     List<String> keys = Arrays.asList(known);
@@ -139,7 +138,7 @@ public final class YamlValue {
             each -> {
               boolean isUnknown = !keys.contains(each.getKey());
               if (isUnknown) {
-                each.getValue().rejectKey("unknown key" + Nearest.hint(each.getKey(), keys));
+                each.getValue().rejectKey("unknown key" + Suggestions.hint(each.getKey(), keys));
               }
               return isUnknown || each.getValue().isEmpty();
             });
@@ -147,8 +146,8 @@ public final class YamlValue {
   }
 
   /**
-   * The entries of a map, in the order of the file. The key {@code <<} takes in those of another
-   * map, as in YAML 1.1, which the servers still read; the map's own win.
+   * The entries of a map in source order. The key {@code <<} merges another map, as in the YAML 1.1
+   * that the real servers read; the map's own entries take precedence.
    */
   public Map<String, YamlValue> entries() {
     return collect(false, YamlValue::reject);
@@ -162,31 +161,31 @@ public final class YamlValue {
   private Map<String, YamlValue> collect(boolean inOrder, BiConsumer<YamlValue, String> errors) {
     Map<String, YamlValue> entries = new LinkedHashMap<>();
     if (!(node instanceof MappingNode mapping)) {
-      errors.accept(this, "must be a map, got " + Nodes.kind(node));
+      errors.accept(this, "must be a map, got " + YamlNodes.describe(node));
       return entries;
     }
-    Map<String, YamlValue> others = new LinkedHashMap<>();
+    Map<String, YamlValue> inherited = new LinkedHashMap<>();
     for (NodeTuple tuple : mapping.getValue()) {
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-        errors.accept(this, "a key must be a name, got " + Nodes.kind(tuple.getKeyNode()));
+        errors.accept(this, "a key must be a name, got " + YamlNodes.describe(tuple.getKeyNode()));
         continue;
       }
       String name = key.getValue();
       if (name.equals("<<")) {
         Map<String, YamlValue> merged = merged(tuple.getValueNode(), inOrder, errors);
-        merged.forEach(others::putIfAbsent);
+        merged.forEach(inherited::putIfAbsent);
         if (inOrder) {
           merged.forEach(entries::replace);
-          others.putAll(merged);
+          inherited.putAll(merged);
         }
         continue;
       }
-      YamlValue value = below(path.isEmpty() ? name : path + "." + name, key, tuple.getValueNode());
+      YamlValue value = child(path.isEmpty() ? name : path + "." + name, key, tuple.getValueNode());
       if (entries.putIfAbsent(name, value) != null) {
-        errors.accept(below(value.path, key, key), "duplicate key; remove one");
+        errors.accept(child(value.path, key, key), "duplicate key; remove one");
       }
     }
-    others.forEach(entries::putIfAbsent);
+    inherited.forEach(entries::putIfAbsent);
     return entries;
   }
 
@@ -195,51 +194,51 @@ public final class YamlValue {
       Node maps, boolean inOrder, BiConsumer<YamlValue, String> errors) {
     Map<String, YamlValue> merged = new LinkedHashMap<>();
     for (Node map : maps instanceof SequenceNode list ? list.getValue() : List.of(maps)) {
-      below(path, map, map)
+      child(path, map, map)
           .collect(inOrder, errors)
-          .forEach((name, each) -> merged.putIfAbsent(name, below(each.path, each.key, each.node)));
+          .forEach((name, each) -> merged.putIfAbsent(name, child(each.path, each.key, each.node)));
     }
     return merged;
   }
 
-  private YamlValue below(String itsPath, Node itsKey, Node itsNode) {
-    return new YamlValue(origin, this, itsPath, itsKey, itsNode);
+  private YamlValue child(String childPath, Node childKey, Node childNode) {
+    return new YamlValue(origin, this, childPath, childKey, childNode);
   }
 
   public List<YamlValue> items() {
     List<YamlValue> items = new ArrayList<>();
     if (node instanceof SequenceNode sequence) {
       for (Node each : sequence.getValue()) {
-        items.add(below(path + "[" + items.size() + "]", each, each));
+        items.add(child(path + "[" + items.size() + "]", each, each));
       }
     } else {
-      reject("must be a list, got " + Nodes.kind(node));
+      reject("must be a list, got " + YamlNodes.describe(node));
     }
     return items;
   }
 
   public boolean isEmpty() {
-    return node.getTag().equals(Tag.NULL) || (isPlain() && NULLS.contains(Nodes.text(node)));
+    return node.getTag().equals(Tag.NULL) || (isPlain() && NULLS.contains(YamlNodes.text(node)));
   }
 
-  /** The text of a scalar, a number's as well; empty for what is none, which is reported. */
+  /** The text of any scalar; a non-scalar is reported and yields an empty string. */
   public String text() {
     if (node instanceof ScalarNode scalar) {
       return isEmpty() ? "" : scalar.getValue();
     }
-    reject("must be text, got " + Nodes.kind(node));
+    reject("must be text, got " + YamlNodes.describe(node));
     return "";
   }
 
-  /** A scalar as it stands in the file, with its quotes; empty for what is none. */
+  /** The source text of a scalar, including quotes; empty for a non-scalar. */
   public String source() {
     return requireScalar() ? text.substring(start(), end()) : "";
   }
 
   /**
-   * The whole text with something else in the place of this scalar; as it is for what is none.
+   * The whole text with this scalar replaced; unchanged for a non-scalar.
    *
-   * @param source as it is to stand in the file
+   * @param source the replacement, as YAML source
    */
   public String replacedBy(String source) {
     return requireScalar() ? text.substring(0, start()) + source + text.substring(end()) : text;
@@ -248,25 +247,25 @@ public final class YamlValue {
   private boolean requireScalar() {
     boolean isScalar = node instanceof ScalarNode;
     if (!isScalar) {
-      reject("must be a single value, got " + Nodes.kind(node));
+      reject("must be a single value, got " + YamlNodes.describe(node));
     }
     return isScalar;
   }
 
-  /** Reports that the name before the value is wrong. */
+  /** Reports a problem at the value's key. */
   public void rejectKey(String message) {
-    below(path, key, key).reject(message);
+    child(path, key, key).reject(message);
   }
 
-  /** Reports that the value is wrong. */
+  /** Reports a problem at the value. */
   public void reject(String message) {
     report(problemAt(start(), message));
   }
 
   /**
-   * Reports that something in a text is wrong.
+   * Reports a problem inside a scalar.
    *
-   * @param offset in characters from its beginning
+   * @param offset in characters from its start
    */
   public void reject(int offset, String message) {
     report(problem(offset, message));
@@ -276,10 +275,11 @@ public final class YamlValue {
     origin.problems.add(problem.line(), problem.column(), path, problem.message());
   }
 
-  /** Says something of a place in a text, and reports nothing. */
+  /** Creates a problem at an offset in a scalar, without reporting it. */
   public Problem problem(int offset, String message) {
     return problemAt(
-        node instanceof ScalarNode scalar ? placeOf(scalar, start(), offset) : start(), message);
+        node instanceof ScalarNode scalar ? sourceOffsetOf(scalar, start(), offset) : start(),
+        message);
   }
 
   int start() {
@@ -290,29 +290,29 @@ public final class YamlValue {
     return origin.offset(node.getEndMark());
   }
 
-  private Problem problemAt(int place, String message) {
-    return origin.problem(place, path, message);
+  private Problem problemAt(int position, String message) {
+    return origin.problem(position, path, message);
   }
 
   /**
-   * Where a character of a scalar stands in the file. YAML folds lines, takes indentation away and
-   * doubles quotes, but keeps what can be seen in its order.
+   * Maps an offset in a scalar to an offset in the file. YAML folds lines, strips indentation and
+   * doubles quotes, but preserves the order of visible characters.
    */
-  private int placeOf(ScalarNode scalar, int start, int offset) {
+  private int sourceOffsetOf(ScalarNode scalar, int start, int offset) {
     boolean isBlock =
         scalar.getScalarStyle() == ScalarStyle.LITERAL
             || scalar.getScalarStyle() == ScalarStyle.FOLDED;
-    int place = isBlock ? text.indexOf('\n', start) + 1 : start;
-    place += scalar.getScalarStyle() == ScalarStyle.PLAIN || isBlock ? 0 : 1;
+    int position = isBlock ? text.indexOf('\n', start) + 1 : start;
+    position += scalar.getScalarStyle() == ScalarStyle.PLAIN || isBlock ? 0 : 1;
     String value = scalar.getValue();
     String source = source();
     for (int i = 0; i <= Math.min(offset, value.length() - 1); i++) {
       char c = value.charAt(i);
       if (!Character.isWhitespace(c)) {
-        int found = source.indexOf(c, place - start);
-        place = found < 0 ? place : start + found + (i == offset ? 0 : 1);
+        int found = source.indexOf(c, position - start);
+        position = found < 0 ? position : start + found + (i == offset ? 0 : 1);
       }
     }
-    return Math.min(place, text.length());
+    return Math.min(position, text.length());
   }
 }

@@ -1,7 +1,6 @@
 /**
- * What people write: YAML as a tree that remembers its places, the list of everything that is wrong
- * with a file, and the word that was meant by one that is not known. Knows nothing of what the
- * files are about.
+ * Schema-independent text handling: YAML and CSV with source positions, error collection, spelling
+ * suggestions, timestamps and JSON output.
  */
 @NullMarked
 package dev.skew.kernel.text;

@@ -7,10 +7,10 @@ import dev.skew.observe.template.TemplateQuery;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One alert of a rule, from its first sight until it is forgotten. */
+/** One alert of a rule, from its activation until it is removed. */
 final class ActiveAlert {
 
-  /** No instant. */
+  /** Sentinel for an unset timestamp. */
   static final long NEVER = Long.MIN_VALUE;
 
   private final Rule.Alerting rule;
@@ -20,7 +20,7 @@ final class ActiveAlert {
   long missingSinceMillis = NEVER;
   long resolvedAtMillis = NEVER;
 
-  /** What its series last said; texts are made of it when someone asks. */
+  /** The latest labels and value of its series, from which templates are expanded on demand. */
   TemplateFacts facts;
 
   private final Labels pendingSeries;
@@ -38,13 +38,13 @@ final class ActiveAlert {
     this.forStateSeries = labels.with(Labels.NAME, "ALERTS_FOR_STATE");
   }
 
-  /** The series that says that it is there. */
+  /** Returns its {@code ALERTS} series. */
   Labels series() {
     return state == AlertState.FIRING ? firingSeries : pendingSeries;
   }
 
-  /** The transition to another state, which it has from now on. */
-  AlertTransition become(AlertState next, long atMillis, TemplateQuery query) {
+  /** Changes the state and returns the transition. */
+  AlertTransition transitionTo(AlertState next, long atMillis, TemplateQuery query) {
     AlertState before = state;
     state = next;
     resolvedAtMillis =

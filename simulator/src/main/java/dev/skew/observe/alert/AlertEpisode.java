@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * One alert from its first sight to its end, as somebody tells of it afterwards.
+ * The lifetime of one alert, from activation to end.
  *
- * @param labels its identity, {@code alertname} among them
- * @param state in which it was left: inactive once it is over
- * @param activeAtMillis since when its series was there
- * @param firedAtMillis when it fired; empty where it never did
- * @param endedAtMillis when it was resolved, or gone before it had fired; empty where it lasts
- * @param value of its series when it last changed its state
- * @param annotations as they were then
+ * @param labels its identity, including {@code alertname}
+ * @param state its last state; inactive once it has ended
+ * @param activeAtMillis when it became active
+ * @param firedAtMillis when it fired; empty if it never did
+ * @param endedAtMillis when it resolved or stopped pending; empty if it is still active
+ * @param value the series' value at the last transition
+ * @param annotations as of the last transition
  */
 public record AlertEpisode(
     Labels labels,
@@ -31,17 +31,17 @@ public record AlertEpisode(
     return labels.get(AlertTransition.ALERT_NAME);
   }
 
-  /** The episodes that transitions tell of, in the order in which they began. */
+  /** Groups transitions into episodes, ordered by start. */
   public static List<AlertEpisode> of(List<AlertTransition> transitions) {
     List<AlertEpisode> all = new ArrayList<>();
     Map<Labels, Integer> open = new LinkedHashMap<>();
     for (AlertTransition each : transitions) {
-      Integer place = open.get(each.labels());
-      if (place == null) {
+      Integer index = open.get(each.labels());
+      if (index == null) {
         open.put(each.labels(), all.size());
         all.add(episode(each, OptionalLong.empty()));
       } else {
-        all.set(place, episode(each, all.get(place).firedAtMillis()));
+        all.set(index, episode(each, all.get(index).firedAtMillis()));
       }
       if (each.to() == AlertState.INACTIVE) {
         open.remove(each.labels());

@@ -2,11 +2,11 @@ package dev.skew.observe.alert;
 
 import dev.skew.kernel.text.Keyword;
 
-/** How far an alert has come. */
+/** The state of an alert. */
 public enum AlertState implements Keyword {
-  /** Its series is not there; where it has fired, it is resolved. */
+  /** The expression does not return its series; an alert that fired is resolved. */
   INACTIVE,
-  /** Its series is there, but not yet for long enough. */
+  /** Active, but for less than the {@code for} duration. */
   PENDING,
   FIRING
 }

@@ -4,13 +4,13 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.Map;
 
 /**
- * An alert that changed its state.
+ * A state change of an alert.
  *
- * @param atMillis the instant of the evaluation, since the epoch
- * @param labels its identity, {@code alertname} among them
- * @param activeAtMillis since when its series has been there
- * @param value of the series when it was last seen
- * @param annotations as they were then, in the order of their names
+ * @param atMillis the evaluation time, since the epoch
+ * @param labels the alert's identity, including {@code alertname}
+ * @param activeAtMillis when the alert became active
+ * @param value the series' last value
+ * @param annotations as of the transition, sorted by name
  */
 public record AlertTransition(
     long atMillis,

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Proposes edits of a file that may give a rule another expression, the smallest edit first. */
+/** Proposes file edits that change a rule's expression, smallest first. */
 final class ExpressionEdits {
   private static final int MAX_CANDIDATES = 32;
   private static final String NUMBER = "-?\\d*+\\.?\\d*+(?<=\\d)(?:[eE][+-]?\\d++)?";
@@ -39,7 +39,7 @@ final class ExpressionEdits {
     return inner.isEmpty() ? List.of(new Difference(before, after)) : inner;
   }
 
-  /** Texts of the whole file that may remove a difference. */
+  /** Returns edited versions of the whole file that may remove a difference. */
   static List<String> candidates(YamlValue rule, Difference difference, Expr wanted) {
     String replacement = PromqlEngine.format(difference.after());
     List<String> edits = new ArrayList<>();
@@ -72,7 +72,7 @@ final class ExpressionEdits {
         .orElse(constant.replace(" ", ""));
   }
 
-  /** Where a Grafana rule can have a threshold. */
+  /** Returns the scalars of a Grafana rule that can hold a threshold. */
   private static List<YamlValue> grafanaScalars(YamlValue rule) {
     List<YamlValue> scalars = new ArrayList<>();
     for (YamlValue node : rule.itemsAt("data")) {

@@ -1,6 +1,6 @@
 package dev.skew.observe.alert;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.alert.GrafanaValue.Shape;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Translates Grafana's math expressions ({@code pkg/expr/mathexp}). Their operators have the
- * precedence of PromQL's, so the PromQL parser reads them once they are respelled.
+ * Translates Grafana's math expressions ({@code pkg/expr/mathexp}). Their operators have PromQL's
+ * precedence, so the PromQL parser reads them after token substitution.
  *
  * @param inputs resolves a refId
  * @param onAssumedJoin is called when the labels of two operands cannot be determined
@@ -25,14 +25,14 @@ record GrafanaMath(Function<String, GrafanaValue> inputs, Runnable onAssumedJoin
   private static final Set<String> FUNCTIONS = Set.of("abs", "ceil", "floor", "round", "ln");
 
   GrafanaValue translate(String text, PromqlEngine engine) {
-    String respelled =
+    String promql =
         text.replaceAll("\\$\\$?(?:(\\w+)|\\{([^{}]+)})", "{ref=\"$1$2\"}")
             .replace("&&", " and ")
             .replace("||", " or ")
             .replace("**", "^")
             .replaceAll("\\blog\\(", "ln(");
     try {
-      return value(engine.parse(respelled));
+      return value(engine.parse(promql));
     } catch (PromqlParseException e) {
       throw unsupported(text);
     }
@@ -141,6 +141,6 @@ record GrafanaMath(Function<String, GrafanaValue> inputs, Runnable onAssumedJoin
   }
 
   private static UnsupportedRuleException unsupported(String text) {
-    return new UnsupportedRuleException("unsupported math expression " + Nodes.shorten(text));
+    return new UnsupportedRuleException("unsupported math expression " + YamlNodes.shorten(text));
   }
 }

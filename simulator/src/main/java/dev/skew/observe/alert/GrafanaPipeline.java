@@ -1,6 +1,6 @@
 package dev.skew.observe.alert;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.GrafanaValue.Shape;
 import dev.skew.observe.promql.Mode;
@@ -42,7 +42,7 @@ final class GrafanaPipeline {
   private final RuleNotes notes;
   private final Map<String, YamlValue> nodes = new LinkedHashMap<>();
   private final Map<String, GrafanaValue> values = new HashMap<>();
-  private final Set<String> open = new HashSet<>();
+  private final Set<String> visiting = new HashSet<>();
   private final List<YamlValue> queries = new ArrayList<>();
   private String unrecovered = "";
 
@@ -96,9 +96,9 @@ final class GrafanaPipeline {
     YamlValue node = nodes.get(refId);
     if (node == null || refId.isEmpty()) {
       throw new UnsupportedRuleException(
-          "unknown refId " + Quotes.quote(refId) + Nearest.hint(refId, nodes.keySet()));
+          "unknown refId " + Quotes.quote(refId) + Suggestions.hint(refId, nodes.keySet()));
     }
-    if (!open.add(refId) || open.size() > MAX_DEPTH) {
+    if (!visiting.add(refId) || visiting.size() > MAX_DEPTH) {
       throw new UnsupportedRuleException(
           "expression %s refers to itself or is more than %d deep".formatted(refId, MAX_DEPTH));
     }
@@ -111,7 +111,7 @@ final class GrafanaPipeline {
       value = new GrafanaQuery(node).translate(engine, mode);
       queries.add(node);
     }
-    open.remove(refId);
+    visiting.remove(refId);
     values.put(refId, value);
     return value;
   }
@@ -123,13 +123,13 @@ final class GrafanaPipeline {
       case "reduce" ->
           reduce(numeric(value(input.replace("$", "")), model), model.textAt("reducer"));
       case "threshold" -> threshold(value(input), model.itemsAt("conditions"));
-      case "math" -> new GrafanaMath(this::value, this::noteJoin).translate(input, engine);
+      case "math" -> new GrafanaMath(this::value, this::addJoinNote).translate(input, engine);
       case "classic_conditions" -> classic(model.itemsAt("conditions"), refId);
       default -> throw unsupported("expression type", type);
     };
   }
 
-  private void noteJoin() {
+  private void addJoinNote() {
     notes.add("math assumes that its queries return the same labels", rule.textAt("title"));
   }
 
@@ -178,7 +178,7 @@ final class GrafanaPipeline {
     }
     YamlValue recovery = conditions.get(0).at("unloadEvaluator");
     if (recovery != null && !recovery.isEmpty()) {
-      if (open.size() > 1) {
+      if (visiting.size() > 1) {
         throw new UnsupportedRuleException("a recovery threshold must be the alert condition");
       }
       unrecovered = input.number() + " unless (" + passing(input, recovery, false) + ")";

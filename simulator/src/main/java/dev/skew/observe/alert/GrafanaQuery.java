@@ -73,7 +73,7 @@ final class GrafanaQuery {
     try {
       return language.parse(interpolate(source.text()), engine);
     } catch (PromqlParseException e) {
-      // The file does not say which server is behind a data source, and Grafana loads any query.
+      // The file does not identify the server behind a data source, and Grafana loads any query.
       throw new UnsupportedRuleException(
           "query %s is not valid PromQL: %s".formatted(query.textAt("refId"), e.reason()));
     }
@@ -107,23 +107,25 @@ final class GrafanaQuery {
         * positive("intervalFactor", 1);
   }
 
-  private long minimumStepMillis(long otherwise) {
+  private long minimumStepMillis(long defaultValue) {
     String step = query.textAt("model", "interval").replace(">", "");
-    return step.startsWith("$") ? otherwise : millis(step, otherwise);
+    return step.startsWith("$") ? defaultValue : millis(step, defaultValue);
   }
 
   private boolean isSet(String key) {
     return query.textAt("model", key).equalsIgnoreCase("true");
   }
 
-  private long positive(String key, long otherwise) {
+  private long positive(String key, long defaultValue) {
     int value = (int) Numbers.parseSigned(query.textAt("model", key)).orElse(0);
-    return value > 0 ? value : otherwise;
+    return value > 0 ? value : defaultValue;
   }
 
-  private static long millis(String text, long otherwise) {
+  private static long millis(String text, long defaultValue) {
     try {
-      return text.isEmpty() ? otherwise : Durations.parse(text.matches("\\d+") ? text + "s" : text);
+      return text.isEmpty()
+          ? defaultValue
+          : Durations.parse(text.matches("\\d+") ? text + "s" : text);
     } catch (IllegalArgumentException e) {
       throw new UnsupportedRuleException("invalid time range or interval " + text);
     }

@@ -1,6 +1,6 @@
 package dev.skew.observe.alert;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
@@ -134,12 +134,14 @@ final class GrafanaReader {
     } else if (state.equals("KeepLast")) {
       notes.add("noDataState KeepLast is treated as OK", rule.textAt("title"));
     } else if (!NO_DATA_STATES.contains(state)) {
-      rule.reject("unknown noDataState " + state + Nearest.hint(state, NO_DATA_STATES));
+      rule.reject("unknown noDataState " + state + Suggestions.hint(state, NO_DATA_STATES));
     }
     return state.equals("Alerting") ? " or absent(count(" + condition.data() + "))" : "";
   }
 
-  /** Provisioning writes {@code $} as {@code $$}. Of all values, an alert has the compared one. */
+  /**
+   * Provisioning escapes {@code $} as {@code $$}. Only the compared value maps to {@code $value}.
+   */
   private static String template(String text, GrafanaPipeline pipeline, GrafanaValue condition) {
     return VALUES
         .matcher(text.replace("$$", "$"))

@@ -15,7 +15,7 @@ record GrafanaValue(String number, String filter, String compared, String data, 
   private static final int MAX_CHARACTERS = 100_000;
 
   /**
-   * What is known of the series.
+   * The known properties of the series.
    *
    * @param query the refId that they come from; empty for a constant
    * @param labels their label names, if an aggregation determines them

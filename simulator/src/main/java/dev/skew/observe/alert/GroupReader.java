@@ -76,7 +76,7 @@ final class GroupReader {
     this.language = language(document, dialect);
   }
 
-  /** The language that the kind, the keys or one of the expressions of a document show. */
+  /** Detects a document's query language from its kind, keys or expressions. */
   static QueryLanguage language(RuleDocument document, RuleFile.Dialect dialect) {
     if (document.kind().equals("VMRule")
         || hasAny(document.groups(), VMALERT_GROUP_KEYS)
@@ -261,7 +261,7 @@ final class GroupReader {
     }
     String text = source.text();
     if (!document.body().path().isEmpty() && HelmTemplate.isIn(text)) {
-      source.reject(HelmTemplate.REMEDY);
+      source.reject(HelmTemplate.RENDER_HINT);
     }
     try {
       return language.parse(text, engine);

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Recognizes Helm templates that were not rendered. */
 final class HelmTemplate {
-  static final String REMEDY =
+  static final String RENDER_HINT =
       "this is an unrendered Helm template; run helm template CHART > rules.yaml and use that file";
 
   private static final Pattern ACTION =
@@ -27,7 +27,7 @@ final class HelmTemplate {
       String before = text.substring(0, action.start());
       int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
       Problems problems = new Problems(file);
-      problems.add(line, before.length() - before.lastIndexOf('\n'), "", REMEDY);
+      problems.add(line, before.length() - before.lastIndexOf('\n'), "", RENDER_HINT);
       problems.throwIfAny();
     }
   }

@@ -19,7 +19,7 @@ public final class MetricDemand implements Predicate<String> {
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {
         add(rule.expression());
-        if (Reads.asks(rule)) {
+        if (RuleDependencies.hasTemplateQueries(rule)) {
           selectors.add(List.of());
         }
       }

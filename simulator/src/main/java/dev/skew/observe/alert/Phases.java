@@ -4,20 +4,20 @@ import dev.skew.kernel.Seed;
 import java.util.List;
 
 /**
- * When in its interval a group is evaluated. Prometheus spreads its groups by a hash of file and
- * name ({@code rules/group.go}); how long an alert takes depends on it, so that a study of delays
- * must try many.
+ * The offset of a group's evaluations within its interval. Prometheus derives it from a hash of
+ * file and name ({@code rules/group.go}). It affects time to detect, so a study of delays must try
+ * many.
  */
 @FunctionalInterface
 public interface Phases {
 
-  /** All at multiples of their interval since the epoch, as promtool's tests have it. */
+  /** Evaluates at multiples of the interval since the epoch, as promtool's tests do. */
   Phases NONE = group -> 0;
 
   /** Milliseconds from a multiple of the interval to the evaluation, less than the interval. */
   long phaseMillis(RuleGroup group);
 
-  /** Spread by group name; each seed spreads them in another way. */
+  /** Derives each offset from the group name and the seed. */
   static Phases spread(Seed seed) {
     return group ->
         Math.floorMod(seed.fork(fileKey(group), group.name()).value(), group.intervalMillis());

@@ -7,7 +7,7 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells an expression in another query language from a mistake in PromQL. */
+/** Distinguishes an expression in another query language from invalid PromQL. */
 enum QueryLanguage {
   PROMQL,
   METRICSQL,
@@ -55,12 +55,12 @@ enum QueryLanguage {
           "\\[[\\s(]*+\\d[\\w.]*+\\s*+[-+*/%^]\\s*+[\\d(]"
               + "|[\\w}\\]]\\s++(?:anchored|smoothed)\\b|\\bfill(?:_left|_right)?\\s*+\\(");
 
-  /** Errors that are mistakes in the other languages too. */
-  private static final Pattern MISTAKE =
+  /** Parse errors that are errors in the other languages too. */
+  private static final Pattern COMMON_ERROR =
       Pattern.compile(
           "unclosed|unterminated|end of input|unexpected right|unknown function|<op:[<>=]|\"=\"");
 
-  /** The language that an expression shows by its own syntax. */
+  /** Detects the language of an expression from its syntax. */
   static QueryLanguage of(String text, PromqlEngine engine) {
     try {
       engine.parse(text);
@@ -86,7 +86,7 @@ enum QueryLanguage {
   /**
    * Parses an expression of a document that is known to use this language.
    *
-   * @throws PromqlParseException for a mistake
+   * @throws PromqlParseException for a syntax error
    * @throws UnsupportedRuleException for another language
    */
   Expr parse(String text, PromqlEngine engine) {
@@ -108,7 +108,7 @@ enum QueryLanguage {
     if (language == LOGQL || (this == LOGQL && error.contains("between scalars"))) {
       throw new UnsupportedRuleException("LogQL is not supported");
     }
-    if (language == METRICSQL || (this == METRICSQL && !MISTAKE.matcher(error).find())) {
+    if (language == METRICSQL || (this == METRICSQL && !COMMON_ERROR.matcher(error).find())) {
       throw new UnsupportedRuleException("MetricsQL is not supported (" + error + ")");
     }
     if (EXPERIMENTAL.matcher(code).find()) {

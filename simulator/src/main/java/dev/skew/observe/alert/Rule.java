@@ -6,28 +6,28 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.AlertTemplate;
 import java.util.Map;
 
-/** What is evaluated at each interval of a group. */
+/** A recording or alerting rule. */
 public sealed interface Rule {
 
-  /** Of the alert, or of the metric that is recorded. */
+  /** The name of the alert or the recorded metric. */
   String name();
 
   Expr expression();
 
-  /** The fields of the rule as the file has them, for what there is to say about their places. */
+  /** The rule's YAML fields, for reporting source positions. */
   Map<String, YamlValue> source();
 
-  /** Keeps what an expression yields as a series of its own. */
+  /** Records the result of an expression as new series. */
   record Recording(String name, Expr expression, Labels labels, Map<String, YamlValue> source)
       implements Rule {}
 
   /**
-   * Alerts for each series that an expression yields, whatever its value.
+   * Raises an alert for each series that an expression returns, whatever its value.
    *
-   * @param forMillis how long it must be there without a gap
-   * @param keepFiringForMillis how long the alert outlives it
-   * @param labels in the order of their names, which the group's precede
-   * @param annotations in the order of their names
+   * @param forMillis how long the series must be continuously present before the alert fires
+   * @param keepFiringForMillis how long the alert keeps firing after the series disappears
+   * @param labels sorted by name, including those of the group
+   * @param annotations sorted by name
    */
   record Alerting(
       String name,

@@ -1,6 +1,6 @@
 package dev.skew.observe.alert;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Rule groups, found inside whatever wraps them.
+ * The rule groups in a plain file or Kubernetes resource.
  *
  * @param body the map that has the key {@code groups}, or that is a single group
  * @param kind of the Kubernetes resource; empty for a plain file, also inside a ConfigMap
@@ -56,7 +56,7 @@ public record RuleDocument(YamlValue body, String kind) {
     return found;
   }
 
-  /** Judges by the text alone, for files that may not be valid YAML. */
+  /** Checks only the raw text, for files that may not be valid YAML. */
   public static boolean resemblesRules(String text) {
     return FILE_KEY.matcher(text).find()
         || (RULES_KEY.matcher(text).find() && RULE_KEY.matcher(text).find());
@@ -65,7 +65,7 @@ public record RuleDocument(YamlValue body, String kind) {
   /** Includes files with a misspelled or missing {@code groups}, which must be reported. */
   private static boolean isPlain(YamlValue document) {
     Map<String, YamlValue> entries = document.peekEntries();
-    String key = Nearest.of("groups", entries.keySet()).orElse("");
+    String key = Suggestions.closest("groups", entries.keySet()).orElse("");
     return key.equals("groups")
         || hasRules(document.itemsAt(key))
         || hasRules(document.itemsAt())

@@ -54,8 +54,8 @@ public final class RuleEditor {
   }
 
   /**
-   * Gives every alert the expression and the {@code for} of its counterpart. An anchor precedes its
-   * aliases, so an alert that inherited a change is set back when its turn comes.
+   * Sets the expression and {@code for} of every alert to those of its counterpart. An anchor
+   * precedes its aliases, so an alert that inherited a change is reverted when it is processed.
    *
    * @throws BadFileException if that is not possible without changing something else
    */
@@ -98,15 +98,16 @@ public final class RuleEditor {
   private void changeExpression(int index, Rule.Alerting wanted) {
     Rule.Alerting alert = alerts().get(index);
     Expr target = wanted.expression();
-    List<Difference> open = ExpressionEdits.differences(alert.expression(), target);
-    if (open.isEmpty()) {
+    List<Difference> remaining = ExpressionEdits.differences(alert.expression(), target);
+    if (remaining.isEmpty()) {
       return;
     }
     Predicate<RuleFile> isCloser =
         read ->
             ExpressionEdits.differences(alerts(read).get(index).expression(), target).size()
-                < open.size();
-    for (String edited : ExpressionEdits.candidates(name(alert).parent(), open.get(0), target)) {
+                < remaining.size();
+    for (String edited :
+        ExpressionEdits.candidates(name(alert).parent(), remaining.get(0), target)) {
       if (accept(edited, isCloser)) {
         changeExpression(index, wanted);
         return;
@@ -146,10 +147,10 @@ public final class RuleEditor {
     return YamlText.json(group).replace("\\n\"", "\"");
   }
 
-  private boolean accept(String edited, Predicate<RuleFile> isRight) {
+  private boolean accept(String edited, Predicate<RuleFile> isExpected) {
     try {
       RuleFile read = RuleFile.read(file.name(), edited, dialect);
-      if (alerts(read).size() < alerts().size() || !isRight.test(read)) {
+      if (alerts(read).size() < alerts().size() || !isExpected.test(read)) {
         return false;
       }
       text = edited;
@@ -163,10 +164,10 @@ public final class RuleEditor {
 
   /** Every scalar of the groups, except those that are verified as parts of an alert. */
   private List<YamlValue> otherValues() {
-    Set<Problem> places =
-        alerts().stream().map(each -> place(name(each).parent())).collect(Collectors.toSet());
+    Set<Problem> positions =
+        alerts().stream().map(each -> position(name(each).parent())).collect(Collectors.toSet());
     List<YamlValue> scalars = new ArrayList<>();
-    documents().forEach(document -> collect(document.body(), places, scalars));
+    documents().forEach(document -> collect(document.body(), positions, scalars));
     return scalars;
   }
 
@@ -174,7 +175,7 @@ public final class RuleEditor {
     Map<String, YamlValue> entries = value.peekEntries();
     if (value.isScalar()) {
       scalars.add(value);
-    } else if (value.parent().isList() && alerts.contains(place(value))) {
+    } else if (value.parent().isList() && alerts.contains(position(value))) {
       List.of("for", "expr", "data").forEach(entries::remove);
     }
     entries.values().forEach(each -> collect(each, alerts, scalars));
@@ -193,13 +194,13 @@ public final class RuleEditor {
     return Objects.requireNonNull(alert.source().get("alert"));
   }
 
-  private static Problem place(YamlValue value) {
+  private static Problem position(YamlValue value) {
     return value.problem(0, "");
   }
 
   private void fail(YamlValue value, String message) throws BadFileException {
     Problems problems = new Problems(file.name());
-    problems.add(place(value).line(), place(value).column(), value.path(), message);
+    problems.add(position(value).line(), position(value).column(), value.path(), message);
     problems.throwIfAny();
   }
 }

@@ -4,39 +4,39 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Evaluates rules step by step, at the instants at which Prometheus would. It has no clock: someone
- * asks when the next evaluation is, and comes back at that instant.
+ * Evaluates rules incrementally, on the schedule of Prometheus. It has no clock: the caller invokes
+ * {@link #evaluate(long)} at {@link #nextEvaluationMillis}.
  */
 public final class RuleEngine {
 
-  private final List<GroupRun> groups = new ArrayList<>();
+  private final List<GroupEvaluator> groups = new ArrayList<>();
   private long nextMillis;
 
   /**
-   * Makes an engine that has seen nothing yet. Unlike a server that starts, it writes {@code
-   * ALERTS} from its first evaluation on, as promtool does.
+   * Creates an engine. Like promtool, and unlike a starting server, it writes {@code ALERTS} from
+   * the first evaluation.
    *
-   * @param startMillis no evaluation is before it
+   * @param startMillis the earliest evaluation time
    */
   public RuleEngine(List<RuleGroup> groups, RuleSetup setup, long startMillis) {
-    groups.forEach(each -> this.groups.add(new GroupRun(each, setup, startMillis)));
+    groups.forEach(each -> this.groups.add(new GroupEvaluator(each, setup, startMillis)));
     this.nextMillis = firstDueMillis();
   }
 
-  /** When the next group is due; {@link Long#MAX_VALUE} where there is none. */
+  /** Returns when the next group is due, or {@link Long#MAX_VALUE} if there are no groups. */
   public long nextEvaluationMillis() {
     return nextMillis;
   }
 
   private long firstDueMillis() {
-    return groups.stream().mapToLong(GroupRun::nextMillis).min().orElse(Long.MAX_VALUE);
+    return groups.stream().mapToLong(GroupEvaluator::nextMillis).min().orElse(Long.MAX_VALUE);
   }
 
   /**
-   * Evaluates the groups that are due, in their order.
+   * Evaluates the due groups in order.
    *
-   * @param atMillis not before the evaluation that was last asked for
-   * @return the alerts that changed, in the order of groups, rules and labels
+   * @param atMillis not before the previous evaluation
+   * @return the transitions, ordered by group, rule and labels
    */
   public List<AlertTransition> evaluate(long atMillis) {
     List<AlertTransition> transitions = new ArrayList<>();
@@ -44,25 +44,26 @@ public final class RuleEngine {
     return transitions;
   }
 
-  void evaluate(long atMillis, TransitionSink into) {
-    for (GroupRun each : groups) {
+  void evaluate(long atMillis, TransitionSink sink) {
+    for (GroupEvaluator each : groups) {
       if (each.nextMillis() <= atMillis) {
-        each.evaluate(atMillis, into);
+        each.evaluate(atMillis, sink);
       }
     }
     nextMillis = firstDueMillis();
   }
 
-  /** Every rule as it stands after its last evaluation, in the order of groups. */
+  /** Returns the status of every rule after its last evaluation, in group order. */
   public List<RuleStatus> statuses() {
     List<RuleStatus> statuses = new ArrayList<>();
-    for (GroupRun group : groups) {
+    for (GroupEvaluator group : groups) {
       for (int i = 0; i < group.rules().size(); i++) {
-        RuleRun run = group.rules().get(i);
+        SingleRuleEvaluator evaluator = group.rules().get(i);
         List<RuleStatus.Alert> alerts =
-            run instanceof AlertingRun alerting ? alerting.active() : List.of();
+            evaluator instanceof AlertingRuleEvaluator alerting ? alerting.active() : List.of();
         statuses.add(
-            new RuleStatus(group.group(), run.rule(), group.lastMillis(), group.error(i), alerts));
+            new RuleStatus(
+                group.group(), evaluator.rule(), group.lastMillis(), group.error(i), alerts));
       }
     }
     return statuses;

@@ -1,6 +1,6 @@
 package dev.skew.observe.alert;
 
-/** A rule that has no result this time; nothing of it changes but its health. */
+/** Thrown when a rule evaluation fails, which affects only the rule's health. */
 final class RuleException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

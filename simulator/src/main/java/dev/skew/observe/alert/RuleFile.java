@@ -39,10 +39,10 @@ public record RuleFile(
   }
 
   /**
-   * How files are read.
+   * Options for reading rule files.
    *
-   * @param mode whose PromQL they speak
-   * @param intervalMillis of groups that name none; a minute unless a server is told otherwise
+   * @param mode the PromQL version
+   * @param intervalMillis the interval of groups that set none (default in Prometheus: one minute)
    */
   public record Dialect(Mode mode, long intervalMillis) {
 
@@ -52,7 +52,7 @@ public record RuleFile(
   /**
    * Reads the text of a file in any supported form. Rules in other query languages are skipped.
    *
-   * @param name as problems show it
+   * @param name the file name for error messages
    * @throws BadFileException with every problem
    */
   public static RuleFile read(String name, String text, Dialect dialect) throws BadFileException {

@@ -50,7 +50,7 @@ final class RuleFileReader {
             "skipped documents without rules",
             kind.isEmpty() ? "line " + other.problem(0, "").line() : kind);
       } else {
-        documents.add(new RuleDocument(other, "")); // its reader reports what is wrong
+        documents.add(new RuleDocument(other, "")); // its reader reports the errors
       }
     }
     return documents;

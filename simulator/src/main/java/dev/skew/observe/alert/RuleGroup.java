@@ -3,12 +3,12 @@ package dev.skew.observe.alert;
 import java.util.List;
 
 /**
- * Rules that are evaluated one after the other, at the same instant.
+ * Rules that are evaluated sequentially with the same timestamp.
  *
- * @param file that it stands in
- * @param intervalMillis between two evaluations
+ * @param file the file that defines the group
+ * @param intervalMillis the evaluation interval
  * @param queryOffsetMillis how far in the past it evaluates
- * @param limit of alerts or series that one rule may have; 0 for none
+ * @param limit the maximum number of alerts or series per rule; 0 for no limit
  */
 public record RuleGroup(
     String file,
@@ -25,7 +25,7 @@ public record RuleGroup(
     rules = List.copyOf(rules);
   }
 
-  /** The same rules at another pace. */
+  /** Returns a copy with a different interval. */
   public RuleGroup every(long otherIntervalMillis) {
     return new RuleGroup(file, name, otherIntervalMillis, queryOffsetMillis, limit, rules);
   }

@@ -1,7 +1,7 @@
 package dev.skew.observe.alert;
 
-import dev.skew.kernel.text.Nodes;
 import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.kernel.text.YamlValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ final class RuleNotes {
   private final List<SkippedRule> skipped = new ArrayList<>();
 
   void add(String topic, String subject) {
-    topics.computeIfAbsent(topic, unused -> new LinkedHashSet<>()).add(Nodes.shorten(subject));
+    topics.computeIfAbsent(topic, unused -> new LinkedHashSet<>()).add(YamlNodes.shorten(subject));
   }
 
   void skip(String name, YamlValue rule, UnsupportedRuleException cause) {

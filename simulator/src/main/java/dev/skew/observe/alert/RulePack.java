@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The rule files that come with the program. */
+/** The built-in rule files. */
 public enum RulePack {
   TRUTH_HEALTH("truth-health.yml"),
   ASYNC_HEALTH("async-health.yml"),
@@ -17,7 +17,7 @@ public enum RulePack {
   MYSQL("mysql.yml"),
   KUBERNETES("kubernetes.yml"),
   TIME("time.yml"),
-  /** As runbooks have them, with their mistakes: for comparison. */
+  /** Example rules with known defects, for comparison. */
   AS_PRINTED("as-printed.yml");
 
   /** The class path directory of the current rule files. */
@@ -29,27 +29,27 @@ public enum RulePack {
     this.fileName = fileName;
   }
 
-  /** Its name among the rule files of the catalog. */
+  /** Returns the file's name in the catalog. */
   public String fileName() {
     return fileName;
   }
 
-  /** Those that watch a run for which nobody names others. */
+  /** Returns the packs that monitor a run by default. */
   public static List<RulePack> standardPacks() {
     return Stream.of(values()).filter(pack -> pack != AS_PRINTED).toList();
   }
 
-  /** Their rules. */
+  /** Returns the rules of the default packs. */
   public static List<RuleGroup> standard() {
     return standardPacks().stream().flatMap(pack -> pack.groups().stream()).toList();
   }
 
-  /** The names of the alerts of the standard rules, in order. */
+  /** Returns the sorted alert names of the default packs. */
   public static Set<String> alertNames() {
     return alertNames(standard());
   }
 
-  /** The names of the alerts of any rules, in order. */
+  /** Returns the sorted alert names of the given groups. */
   public static Set<String> alertNames(List<RuleGroup> groups) {
     Set<String> names = new TreeSet<>();
     for (RuleGroup group : groups) {

@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Evaluates rules over a run that is finished: one query for many evaluations, then the state
- * machines over its steps. The transitions are those of {@link RuleEngine}.
+ * Evaluates rules over a finished run with range queries, producing the same transitions as {@link
+ * RuleEngine}.
  *
- * <p>That is exact where each rule reads no more than what rules before it have written. Groups
- * that read what they or later ones write, such as {@code ALERTS}, are evaluated step by step, and
- * so are those whose texts ask for series.
+ * <p>That is exact if each rule reads only the output of earlier rules. Groups that read their own
+ * or later output, such as {@code ALERTS}, or whose templates run queries, are evaluated step by
+ * step.
  */
 public final class RuleReplay {
 
-  /** Few enough for the points and the samples that a query may have. */
+  /** Keeps a query within the limits on points and samples. */
   private static final int STEPS_PER_QUERY = 5_000;
 
   private final RuleSetup setup;
@@ -46,7 +46,7 @@ public final class RuleReplay {
     this.transitions = transitions;
   }
 
-  /** What might stand in a file instead of a rule: with another threshold, or another hold. */
+  /** Provides variants of a rule, such as another threshold or {@code for} duration. */
   @FunctionalInterface
   public interface Alternatives {
 
@@ -54,10 +54,9 @@ public final class RuleReplay {
   }
 
   /**
-   * All transitions of a span of time, both ends included, in the order of instants, groups, rules
-   * and labels.
+   * Returns all transitions in an inclusive time range, ordered by time, group, rule and labels.
    *
-   * @param setup whose source has all series of the run, and shows what its sink takes
+   * @param setup its source must hold all series of the run and those written to its sink
    */
   public static List<AlertTransition> run(
       List<RuleGroup> groups, RuleSetup setup, long startMillis, long endMillis) {
@@ -74,10 +73,10 @@ public final class RuleReplay {
   }
 
   /**
-   * The same, with what alternatives to the rules would have done in their places. Nothing reads
-   * what those would have written, and where groups are evaluated step by step there are none.
+   * Also evaluates alternatives to the rules, discarding their series. Groups that are evaluated
+   * step by step have no alternatives.
    *
-   * @param into hears of each rule in the order of time
+   * @param sink receives each rule's transitions in time order
    */
   public static void run(
       List<RuleGroup> groups,
@@ -85,11 +84,11 @@ public final class RuleReplay {
       RuleSetup setup,
       long startMillis,
       long endMillis,
-      TransitionSink into) {
-    RuleReplay replay = new RuleReplay(setup, startMillis, endMillis, alternatives, into);
+      TransitionSink sink) {
+    RuleReplay replay = new RuleReplay(setup, startMillis, endMillis, alternatives, sink);
     int first = 0;
     while (first < groups.size()) {
-      int last = lastEntangled(groups, first);
+      int last = lastCoupled(groups, first);
       if (last < first) {
         replay.replay(groups.get(first));
         last = first;
@@ -100,12 +99,14 @@ public final class RuleReplay {
     }
   }
 
-  /** The last of the groups that must be evaluated side by side with one, or one less than it. */
-  private static int lastEntangled(List<RuleGroup> groups, int first) {
+  /**
+   * Returns the last group that must be stepped together with {@code first}, or {@code first - 1}.
+   */
+  private static int lastCoupled(List<RuleGroup> groups, int first) {
     int last = first - 1;
     for (int i = first; i <= Math.max(first, last); i++) {
       for (int j = i; j < groups.size(); j++) {
-        if (areEntangled(groups.get(i), groups.get(j), i == j)) {
+        if (areCoupled(groups.get(i), groups.get(j), i == j)) {
           last = Math.max(last, j);
         }
       }
@@ -113,19 +114,21 @@ public final class RuleReplay {
     return last;
   }
 
-  private static boolean areEntangled(RuleGroup group, RuleGroup later, boolean isSame) {
+  private static boolean areCoupled(RuleGroup group, RuleGroup later, boolean isSame) {
     for (int i = 0; i < group.rules().size(); i++) {
       for (int j = isSame ? i : 0; j < later.rules().size(); j++) {
-        if (Reads.mayRead(group.rules().get(i), later.rules().get(j))) {
+        if (RuleDependencies.mayRead(group.rules().get(i), later.rules().get(j))) {
           return true;
         }
       }
     }
-    // What is written late into the past is not there yet when it is read by the clock.
+    // With a larger query offset, samples are written after a live reader would have needed them.
     return group.queryOffsetMillis() > later.queryOffsetMillis()
         && later.rules().stream()
             .anyMatch(
-                reader -> group.rules().stream().anyMatch(each -> Reads.mayRead(reader, each)));
+                reader ->
+                    group.rules().stream()
+                        .anyMatch(each -> RuleDependencies.mayRead(reader, each)));
   }
 
   private void step(List<RuleGroup> groups) {
@@ -137,46 +140,49 @@ public final class RuleReplay {
 
   private void replay(RuleGroup group) {
     for (Rule rule : group.rules()) {
-      replay(rule.expression(), List.of(RuleRun.of(rule, group, setup)), group);
+      replay(rule.expression(), List.of(SingleRuleEvaluator.of(rule, group, setup)), group);
       if (rule instanceof Rule.Alerting alerting) {
         alternatives.to(alerting).stream()
             .collect(groupingBy(Rule::expression, LinkedHashMap::new, toList()))
-            .forEach((expression, alike) -> replay(expression, unheard(alike, group), group));
+            .forEach(
+                (expression, variants) ->
+                    replay(expression, evaluatorsWithoutOutput(variants, group), group));
       }
     }
   }
 
-  private List<RuleRun> unheard(List<Rule.Alerting> rules, RuleGroup group) {
-    SampleAppender nowhere = (series, atMillis, value) -> {};
-    RuleSetup unheard =
-        new RuleSetup(setup.engine(), setup.source(), nowhere, setup.phases(), setup.server());
-    return rules.stream().map(rule -> RuleRun.of(rule, group, unheard)).toList();
+  private List<SingleRuleEvaluator> evaluatorsWithoutOutput(
+      List<Rule.Alerting> rules, RuleGroup group) {
+    SampleAppender discard = (series, atMillis, value) -> {};
+    RuleSetup discarding =
+        new RuleSetup(setup.engine(), setup.source(), discard, setup.phases(), setup.server());
+    return rules.stream().map(rule -> SingleRuleEvaluator.of(rule, group, discarding)).toList();
   }
 
-  /** Rules of one expression need one answer. */
-  private void replay(Expr expression, List<RuleRun> alike, RuleGroup group) {
+  /** Rules with the same expression share one query. */
+  private void replay(Expr expression, List<SingleRuleEvaluator> variants, RuleGroup group) {
     long interval = group.intervalMillis();
     long offset = group.queryOffsetMillis();
     long span = (STEPS_PER_QUERY - 1) * interval;
-    long first = GroupRun.firstMillis(group, setup.phases(), startMillis);
+    long first = GroupEvaluator.firstMillis(group, setup.phases(), startMillis);
     for (long from = first; from <= endMillis; from += span + interval) {
       long to = Math.min(from + span, endMillis);
-      Supplier<Steps> answer = answer(expression, from - offset, to - offset, interval);
-      for (RuleRun run : alike) {
-        Steps steps = answer.get();
+      Supplier<Steps> results = query(expression, from - offset, to - offset, interval);
+      for (SingleRuleEvaluator evaluator : variants) {
+        Steps steps = results.get();
         for (long at = from; at <= to; at += interval) {
-          evaluate(run, steps, at, offset);
+          evaluate(evaluator, steps, at, offset);
         }
       }
     }
   }
 
-  private Supplier<Steps> answer(
+  private Supplier<Steps> query(
       Expr expression, long fromMillis, long toMillis, long intervalMillis) {
-    Queries queries = new Queries(setup.engine(), setup.source());
-    Steps instants = atMillis -> queries.at(expression, atMillis);
-    if (Reads.namesSpan(expression)) {
-      return () -> instants;
+    RuleQuerier queries = new RuleQuerier(setup.engine(), setup.source());
+    Steps instantQueries = atMillis -> queries.at(expression, atMillis);
+    if (RuleDependencies.usesRangeBound(expression)) {
+      return () -> instantQueries;
     }
     try {
       List<Points> series =
@@ -186,29 +192,30 @@ public final class RuleReplay {
               .series();
       return () -> new Matrix(series);
     } catch (PromqlQueryException e) {
-      // It has no answer at one step at least, and may have one at others.
-      return () -> instants;
+      // At least one step fails, but others may succeed.
+      return () -> instantQueries;
     }
   }
 
-  private void evaluate(RuleRun run, Steps steps, long atMillis, long offsetMillis) {
+  private void evaluate(
+      SingleRuleEvaluator evaluator, Steps steps, long atMillis, long offsetMillis) {
     try {
       List<Sample> result = steps.at(atMillis - offsetMillis);
-      if (!result.isEmpty() || !run.isIdle()) {
-        run.evaluate(atMillis, result, transitions);
+      if (!result.isEmpty() || !evaluator.isIdle()) {
+        evaluator.evaluate(atMillis, result, transitions);
       }
     } catch (PromqlException | RuleException e) {
-      transitions.failed(run.rule(), atMillis, String.valueOf(e.getMessage()));
+      transitions.failed(evaluator.rule(), atMillis, String.valueOf(e.getMessage()));
     }
   }
 
-  /** What an expression yields, asked for in the order of time. */
+  /** The results of an expression, which must be read in time order. */
   private interface Steps {
 
     List<Sample> at(long atMillis);
   }
 
-  /** Walks through all series of an answer at once. */
+  /** Iterates over all series of a range query result in parallel. */
   private static final class Matrix implements Steps {
 
     private final List<Points> series;
@@ -224,9 +231,9 @@ public final class RuleReplay {
       List<Sample> present = new ArrayList<>();
       for (int i = 0; i < next.length; i++) {
         Points points = series.get(i);
-        boolean isThere =
+        boolean isPresent =
             next[i] < points.samples().size() && points.samples().millisAt(next[i]) == atMillis;
-        if (isThere) {
+        if (isPresent) {
           present.add(new Sample(points.labels(), atMillis, points.samples().valueAt(next[i]++)));
         }
       }

@@ -5,16 +5,16 @@ import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.observe.template.TemplateFacts.Server;
 
 /**
- * What rules are evaluated with.
+ * The dependencies of rule evaluation.
  *
- * @param source of all series, those that rules have written as well
- * @param sink takes what rules yield
- * @param server what templates say of it
+ * @param source all series, including those written by rules
+ * @param sink receives the output of rules
+ * @param server the server details that templates can read
  */
 public record RuleSetup(
     PromqlEngine engine, SeriesSource source, SampleAppender sink, Phases phases, Server server) {
 
-  /** Nothing but queries, with all groups in phase. */
+  /** Creates a setup without group offsets or server details. */
   public static RuleSetup of(PromqlEngine engine, SeriesSource source, SampleAppender sink) {
     return new RuleSetup(engine, source, sink, Phases.NONE, Server.NAMELESS);
   }

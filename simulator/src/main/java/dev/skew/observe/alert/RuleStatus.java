@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * A rule as it stands after its last evaluation.
+ * The state of a rule after its last evaluation.
  *
- * @param evaluatedAtMillis when that was; nothing before the first
- * @param error why it had no result; empty where it had one
- * @param alerts that are pending or fire, in the order of their labels
+ * @param evaluatedAtMillis the time of that evaluation; empty before the first
+ * @param error its error; empty on success
+ * @param alerts the pending and firing alerts, sorted by labels
  */
 public record RuleStatus(
     RuleGroup group, Rule rule, OptionalLong evaluatedAtMillis, String error, List<Alert> alerts) {
 
   /**
-   * An alert that is pending or fires.
+   * A pending or firing alert.
    *
-   * @param activeAtMillis since when its series has been there
-   * @param value of the series when it was last seen
+   * @param activeAtMillis when it became active
+   * @param value the series' last value
    */
   public record Alert(
       Labels labels,

@@ -1,6 +1,6 @@
 package dev.skew.observe.alert;
 
-/** Takes in alerts that change their states, each with its rule. */
+/** Receives alert transitions with their rules. */
 @FunctionalInterface
 public interface TransitionSink {
 

@@ -1,10 +1,9 @@
 /**
- * Alerting and recording rules as Prometheus has them: read from its files, evaluated in virtual
- * time.
+ * Prometheus alerting and recording rules, read from rule files and evaluated in virtual time.
  *
- * <p>{@link RuleFile} is what a file says. {@link RuleEngine} evaluates groups step by step while a
- * run goes on; {@link RuleReplay} finds the same transitions over a finished one, many times
- * faster. Reads series by queries alone, and must not know who is told of an alert.
+ * <p>{@link RuleFile} is a parsed file. {@link RuleEngine} evaluates groups step by step during a
+ * run; {@link RuleReplay} computes the same transitions for a finished run, much faster. This
+ * package reads series only through queries, and must not depend on notification routing.
  */
 @NullMarked
 package dev.skew.observe.alert;

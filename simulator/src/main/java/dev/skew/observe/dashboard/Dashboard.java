@@ -2,13 +2,13 @@ package dev.skew.observe.dashboard;
 
 import java.util.List;
 
-/** A set of panels that answers one question. */
+/** A set of panels on one subject. */
 interface Dashboard {
 
-  /** As it is asked for: {@code truth-health}. */
+  /** The name by which it is requested, such as {@code truth-health}. */
   String name();
 
   String title();
 
-  List<Panel> panels(Readings readings);
+  List<Panel> panels(DashboardQuerier querier);
 }

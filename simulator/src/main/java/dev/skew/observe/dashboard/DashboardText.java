@@ -4,24 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A dashboard for a terminal: what is bad is named in words and not by colour alone. */
+/** Renders a dashboard for a terminal, showing severity in words as well as color. */
 public final class DashboardText {
 
   private static final int BAR_LENGTH = 30;
-  private static final String NOTHING = "-";
+  private static final String NO_VALUE = "-";
 
-  private final Ink ink;
+  private final Styler styler;
 
-  private DashboardText(Ink ink) {
-    this.ink = ink;
+  private DashboardText(Styler styler) {
+    this.styler = styler;
   }
 
-  /** How a terminal shows differences. */
-  public interface Ink {
+  /** Applies terminal styles to text. */
+  public interface Styler {
 
     /** Plain text. */
-    Ink NONE =
-        new Ink() {
+    Styler NONE =
+        new Styler() {
           @Override
           public String title(String text) {
             return text;
@@ -46,19 +46,22 @@ public final class DashboardText {
   }
 
   /**
-   * Every panel.
+   * Renders all panels.
    *
-   * @param when the dashboard's instant, as people say it
+   * @param when the dashboard's time, already formatted
    */
-  public static String of(DashboardView view, String when, Ink ink) {
-    return new DashboardText(ink).text(view, when);
+  public static String of(DashboardView view, String when, Styler styler) {
+    return new DashboardText(styler).text(view, when);
   }
 
   private String text(DashboardView view, String when) {
-    StringBuilder text = new StringBuilder(ink.title(view.title()) + ", " + when + "\n");
+    StringBuilder text = new StringBuilder(styler.title(view.title()) + ", " + when + "\n");
     for (Panel panel : view.panels()) {
       String target = panel.target().isEmpty() ? "" : "  (" + panel.target() + ")";
-      text.append('\n').append(ink.title(panel.title())).append(ink.remark(target)).append('\n');
+      text.append('\n')
+          .append(styler.title(panel.title()))
+          .append(styler.remark(target))
+          .append('\n');
       if (panel.rows().isEmpty()) {
         text.append("  no data\n");
       } else {
@@ -115,9 +118,9 @@ public final class DashboardText {
       int length = (int) Math.round(BAR_LENGTH * Math.min(1, row.figures().get(0).value()));
       remarks.append("  ").append("#".repeat(length));
     }
-    String word = word(row.severity());
+    String word = severityLabel(row.severity());
     if (!word.isEmpty()) {
-      remarks.append("  ").append(ink.severity(row.severity(), word));
+      remarks.append("  ").append(styler.severity(row.severity(), word));
     }
     if (!row.note().isEmpty()) {
       remarks.append("  ").append(row.note());
@@ -125,18 +128,18 @@ public final class DashboardText {
     return remarks.toString();
   }
 
-  private static String word(Severity severity) {
+  private static String severityLabel(Severity severity) {
     return severity == Severity.NONE ? "" : severity.name().toLowerCase(Locale.ROOT);
   }
 
-  /** A figure with its unit, in so many digits as can be compared at a glance. */
+  /** Formats a figure with its unit, at a precision that is easy to compare. */
   private static String text(Figure figure) {
     double value = figure.value();
     if (!figure.isKnown()) {
-      return NOTHING;
+      return NO_VALUE;
     }
     return switch (figure.unit()) {
-      // Increases are extrapolated: a part of a conflict is one. The zero takes away a minus.
+      // Increases are extrapolated, so round up. Adding zero turns -0.0 into 0.0.
       case COUNT -> format("%,.0f", Math.ceil(value - 1e-6) + 0.0);
       case SHARE -> format(value < 0.1 ? "%.2f %%" : "%.1f %%", 100 * value);
       case SECONDS -> seconds(value);

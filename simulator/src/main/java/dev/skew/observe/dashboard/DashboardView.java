@@ -3,7 +3,7 @@ package dev.skew.observe.dashboard;
 import java.util.List;
 
 /**
- * What a dashboard shows at one instant, ready to be drawn.
+ * The contents of a dashboard at one time, ready to render.
  *
  * @param atMillis since the epoch
  */

@@ -14,18 +14,18 @@ public final class Dashboards {
 
   private static final List<Dashboard> ALL =
       List.of(
-          new TruthHealth(),
-          new TruthAudit(),
-          new Standup(),
-          new Pillars(),
-          new ClockSkew(),
-          new MessageFlow(),
-          new Timeouts(),
-          new LogicalClocks(),
-          new RetryStorm());
+          new TruthHealthDashboard(),
+          new TruthAuditDashboard(),
+          new StandupDashboard(),
+          new PillarsDashboard(),
+          new ClockSkewDashboard(),
+          new MessageFlowDashboard(),
+          new TimeoutsDashboard(),
+          new LogicalClocksDashboard(),
+          new RetryStormDashboard());
 
   private final PromqlEngine engine;
-  private final UnaryOperator<String> adapt;
+  private final UnaryOperator<String> rewriteQuery;
 
   /** Dashboards for the default monitoring profile. */
   public Dashboards() {
@@ -33,12 +33,12 @@ public final class Dashboards {
   }
 
   /** Dashboards whose queries are rewritten before they are evaluated. */
-  public Dashboards(PromqlEngine engine, UnaryOperator<String> adapt) {
+  public Dashboards(PromqlEngine engine, UnaryOperator<String> rewriteQuery) {
     this.engine = engine;
-    this.adapt = adapt;
+    this.rewriteQuery = rewriteQuery;
   }
 
-  /** What there is: titles by name, in the order in which somebody on call would look. */
+  /** Returns the dashboard titles by name, in the order in which to check them on call. */
   public static Map<String, String> titles() {
     Map<String, String> titles = new LinkedHashMap<>();
     ALL.forEach(dashboard -> titles.put(dashboard.name(), dashboard.title()));
@@ -46,34 +46,34 @@ public final class Dashboards {
   }
 
   /**
-   * A dashboard as it was at one instant.
+   * Evaluates a dashboard at the given time.
    *
    * @param atMillis since the epoch
-   * @throws IllegalArgumentException for a name that is none of {@link #titles}
+   * @throws IllegalArgumentException if the name is not in {@link #titles}
    */
   public DashboardView view(String name, SeriesSource series, long atMillis) {
-    return view(name, series, atMillis, adapt);
+    return view(name, series, atMillis, rewriteQuery);
   }
 
   DashboardView view(
       String name, SeriesSource series, long atMillis, UnaryOperator<String> shownQuery) {
     return view(
         name,
-        new Readings(
-            query -> engine.instant(engine.parse(adapt.apply(query)), series, atMillis),
+        new DashboardQuerier(
+            query -> engine.instant(engine.parse(rewriteQuery.apply(query)), series, atMillis),
             shownQuery),
         atMillis);
   }
 
-  /** A dashboard from the figures that it once had, by their queries. */
-  static DashboardView recalled(String name, Map<String, Double> figures, long atMillis) {
-    return view(name, Readings.recalled(figures), atMillis);
+  /** Builds a dashboard from stored values, keyed by query. */
+  static DashboardView fromStored(String name, Map<String, Double> figures, long atMillis) {
+    return view(name, DashboardQuerier.fromStored(figures), atMillis);
   }
 
-  private static DashboardView view(String name, Readings readings, long atMillis) {
+  private static DashboardView view(String name, DashboardQuerier querier, long atMillis) {
     for (Dashboard dashboard : ALL) {
       if (dashboard.name().equals(name)) {
-        return new DashboardView(name, dashboard.title(), atMillis, dashboard.panels(readings));
+        return new DashboardView(name, dashboard.title(), atMillis, dashboard.panels(querier));
       }
     }
     throw new IllegalArgumentException(

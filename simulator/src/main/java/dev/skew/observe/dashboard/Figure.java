@@ -3,10 +3,10 @@ package dev.skew.observe.dashboard;
 /**
  * One number on a panel.
  *
- * @param value in the unit's base; NaN where the query has no answer
- * @param limits that gave it its severity; {@link Limits#NONE} where there are none, or other
- *     reasons
- * @param query PromQL that gives it
+ * @param value in the base unit; NaN if the query returned no data
+ * @param limits the thresholds behind its severity; {@link Limits#NONE} if it has another source or
+ *     none
+ * @param query the PromQL that produces it
  */
 public record Figure(double value, Unit unit, Limits limits, Severity severity, String query) {
 

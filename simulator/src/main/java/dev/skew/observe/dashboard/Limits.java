@@ -1,19 +1,19 @@
 package dev.skew.observe.dashboard;
 
 /**
- * From where on a figure is bad. A bound itself belongs to the better side.
+ * The severity thresholds of a figure. A value equal to a threshold does not exceed it.
  *
- * @param side where bad figures lie
- * @param warn NaN where every value is as good as any other
- * @param alert infinite where it can wait, and so is page
+ * @param side the direction in which values are bad
+ * @param warn NaN if there are no thresholds
+ * @param alert infinite, like {@code page}, if no value is urgent
  */
 public record Limits(Side side, double warn, double alert, double page) {
 
-  /** On which side of the bounds figures are bad. */
+  /** The direction in which values are bad. */
   public enum Side {
     ABOVE,
     BELOW,
-    /** Above a bound, whatever the sign. */
+    /** The absolute value is above a threshold. */
     AWAY_FROM_ZERO
   }
 
@@ -31,7 +31,7 @@ public record Limits(Side side, double warn, double alert, double page) {
     return new Limits(Side.BELOW, warn, page, page);
   }
 
-  /** What somebody should look at some day, however bad it is. */
+  /** Thresholds that never exceed {@code WARN}. */
   static Limits warnBelow(double warn) {
     return below(warn, Double.NEGATIVE_INFINITY);
   }
@@ -40,7 +40,7 @@ public record Limits(Side side, double warn, double alert, double page) {
     return new Limits(Side.AWAY_FROM_ZERO, warn, alert, page);
   }
 
-  /** Whether there are any. */
+  /** Whether any threshold is set. */
   public boolean areSet() {
     return !Double.isNaN(warn);
   }

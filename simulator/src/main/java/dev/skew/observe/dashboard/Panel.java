@@ -3,22 +3,22 @@ package dev.skew.observe.dashboard;
 import java.util.List;
 
 /**
- * A titled table of figures, and how it is best drawn.
+ * A titled table of figures, with a rendering hint.
  *
- * @param target what the figures should be, for people; empty where there is no such thing
- * @param columns the names of the figures of each row; empty where each row has one that needs none
+ * @param target describes the desired values; may be empty
+ * @param columns the column names; empty if each row has one unnamed figure
  */
 public record Panel(String title, Form form, String target, List<String> columns, List<Row> rows) {
 
-  /** How a panel is best drawn. */
+  /** The visualization of a panel. */
   public enum Form {
-    /** Single figures in large letters. */
+    /** Single values in large type. */
     FIGURES,
     /** A bar for each row. */
     BARS,
     /** Rows and columns of numbers. */
     TABLE,
-    /** Rows and columns of colours; columns are instants. */
+    /** A grid of colors with one column per time. */
     HEATMAP
   }
 

@@ -3,9 +3,9 @@ package dev.skew.observe.dashboard;
 import java.util.List;
 
 /**
- * A line of a panel: what it is about, and its figures in the order of the panel's columns.
+ * A row of a panel: its label, and its figures in column order.
  *
- * @param note what somebody should know or do about it; mostly empty
+ * @param note an explanation or advice; usually empty
  */
 public record Row(String label, List<Figure> figures, String note) {
 

@@ -1,15 +1,15 @@
 package dev.skew.observe.dashboard;
 
-/** How bad a figure is, the worst last. */
+/** The severity of a figure, in ascending order. */
 public enum Severity {
-  /** Nothing is known, or there is nothing to be judged. */
+  /** No data or no thresholds. */
   NONE,
   OK,
-  /** Somebody should look at it today. */
+  /** Needs attention today. */
   WARN,
-  /** Somebody should look at it now. */
+  /** Needs attention now. */
   ALERT,
-  /** Somebody is woken for it. */
+  /** Pages the on-call engineer. */
   PAGE;
 
   static Severity worse(Severity one, Severity other) {

@@ -6,34 +6,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Tells whether it is better than last time. Works on the dashboards for every day, whose figures
- * are the better the smaller they are, shares excepted.
- */
+/** Compares the daily dashboards across runs. Smaller values are better, except for fractions. */
 public final class Trend {
 
-  /** The dashboards for every day. */
+  /** The daily dashboards. */
   public static final List<String> DASHBOARDS = List.of("standup", "truth-audit");
 
-  /** What runs differ by without a reason. */
-  private static final double CHANCE = 0.05;
+  /** Relative changes up to this size are treated as noise. */
+  private static final double NOISE_THRESHOLD = 0.05;
 
   private Trend() {}
 
   /**
-   * What one run has come to.
+   * The results of one run.
    *
-   * @param name as people know it from the others
-   * @param figures as {@link #figures} gives them
+   * @param name its display name
+   * @param figures as returned by {@link #figures}
    */
   public record Run(String name, Map<String, Double> figures) {}
 
-  /** The figures of all dashboards for every day at one instant, by their queries. */
+  /** Returns the values of all daily dashboards at the given time, keyed by query. */
   public static Map<String, Double> figures(SeriesSource series, long atMillis) {
     return figures(new Dashboards(), series, atMillis);
   }
 
-  /** The same under a monitoring profile. The keys do not depend on the profile. */
+  /** Returns the values under a monitoring profile. The keys do not depend on the profile. */
   public static Map<String, Double> figures(
       Dashboards dashboards, SeriesSource series, long atMillis) {
     Map<String, Double> figures = new TreeMap<>();
@@ -50,24 +47,24 @@ public final class Trend {
   }
 
   /**
-   * A dashboard with a column for each run. The last one is judged, and compared with the one
-   * before it.
+   * Returns a dashboard with a column per run. Only the last run has severities, and it is compared
+   * with the previous one.
    *
    * @param name one of {@link #DASHBOARDS}
-   * @param runs one at least, the latest last
-   * @param atMillis the instant of the last one, since the epoch
+   * @param runs at least one, oldest first
+   * @param atMillis the time of the last run, since the epoch
    */
   public static DashboardView of(String name, List<Run> runs, long atMillis) {
     List<DashboardView> views =
-        runs.stream().map(run -> Dashboards.recalled(name, run.figures(), atMillis)).toList();
+        runs.stream().map(run -> Dashboards.fromStored(name, run.figures(), atMillis)).toList();
     DashboardView last = views.get(views.size() - 1);
     List<Panel> panels = new ArrayList<>();
     for (int i = 0; i < last.panels().size(); i++) {
-      int place = i;
+      int index = i;
       panels.add(
           panel(
               runs.stream().map(Run::name).toList(),
-              views.stream().map(view -> view.panels().get(place)).toList()));
+              views.stream().map(view -> view.panels().get(index)).toList()));
     }
     return new DashboardView(name, last.title(), atMillis, panels);
   }
@@ -76,8 +73,8 @@ public final class Trend {
     Panel last = panels.get(panels.size() - 1);
     List<Row> rows = new ArrayList<>();
     for (int i = 0; i < last.rows().size(); i++) {
-      int place = i;
-      rows.add(row(panels.stream().map(panel -> panel.rows().get(place)).toList()));
+      int index = i;
+      rows.add(row(panels.stream().map(panel -> panel.rows().get(index)).toList()));
     }
     return new Panel(last.title(), Panel.Form.TABLE, last.target(), names, rows);
   }
@@ -99,7 +96,7 @@ public final class Trend {
     }
     double growth = now.value() - before.value();
     double larger = Math.max(Math.abs(now.value()), Math.abs(before.value()));
-    if (Math.abs(growth) <= CHANCE * larger) {
+    if (Math.abs(growth) <= NOISE_THRESHOLD * larger) {
       return "unchanged";
     }
     return growth > 0 == (now.unit() == Unit.SHARE) ? "better" : "worse";

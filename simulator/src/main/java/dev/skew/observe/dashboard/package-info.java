@@ -1,9 +1,8 @@
 /**
- * Dashboards as values: what each panel shows at one instant, how bad it is, and the query behind
- * every figure.
+ * Dashboards as data: the value, severity and query of every figure at one time.
  *
- * <p>{@link Dashboards} has them all by name. They see what a person at a screen could see: time
- * series and their queries. Must not import the world, its checkers, or anything that draws.
+ * <p>{@link Dashboards} looks them up by name. They read only time series, and must not depend on
+ * the simulated world, its checkers or any renderer.
  */
 @NullMarked
 package dev.skew.observe.dashboard;

@@ -6,7 +6,7 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.world.workload.ClientCounters;
 
-/** A client process: its requests as it sees them itself, under OpenTelemetry's names. */
+/** Exports a client's view of its requests, under OpenTelemetry's metric names. */
 public final class ClientExporter implements Exporter {
 
   static final Metric DURATION =
@@ -15,25 +15,25 @@ public final class ClientExporter implements Exporter {
           "Duration of client requests, until the response or the client timeout.");
 
   private final ClientCounters counters;
-  private final Labels answered;
+  private final Labels succeeded;
   private final Labels timedOut;
   private final Labels failed;
 
   /**
-   * @param destination what the client asks, as {@code etcd} or the name of a service
+   * @param destination the client's target, such as {@code etcd} or a service name
    */
   public ClientExporter(ClientCounters counters, String destination) {
     this.counters = counters;
-    this.answered = Labels.of("server_address", destination);
-    this.timedOut = answered.with("error_type", "timeout");
-    this.failed = answered.with("error_type", "_OTHER");
+    this.succeeded = Labels.of("server_address", destination);
+    this.timedOut = succeeded.with("error_type", "timeout");
+    this.failed = succeeded.with("error_type", "_OTHER");
   }
 
   @Override
   public void collect(MetricSink sink) {
-    Page page = new Page(sink);
-    page.histogramIfAny(DURATION, answered, counters.served());
-    page.histogramIfAny(DURATION, timedOut, counters.timedOut());
-    page.histogramIfAny(DURATION, failed, counters.failed());
+    MetricWriter writer = new MetricWriter(sink);
+    writer.histogramIfAny(DURATION, succeeded, counters.served());
+    writer.histogramIfAny(DURATION, timedOut, counters.timedOut());
+    writer.histogramIfAny(DURATION, failed, counters.failed());
   }
 }

@@ -12,9 +12,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The names that runbooks query and no real exporter has: what a company would have to export
- * itself, or record by rule. Without it the alerts that are written on them never fire, which is
- * how such alerts are found out in life.
+ * Exports metrics that runbooks query but no real exporter provides, which a company would have to
+ * export or record itself. Without it, alerts on these metrics never fire.
  */
 public final class InHouseExporter implements Exporter {
 
@@ -35,52 +34,52 @@ public final class InHouseExporter implements Exporter {
       Metric.counter(
           "messages_received_total", "Total number of responses received, including late ones.");
 
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
-  private final Consumer<Page> content;
+  private final Consumer<MetricWriter> content;
 
-  private InHouseExporter(Consumer<Page> content) {
+  private InHouseExporter(Consumer<MetricWriter> content) {
     this.content = content;
   }
 
   /** Collects from a machine's process while it runs. */
   public static <P extends NodeProcess> Exporter of(
-      NodeHandle handle, Class<P> type, BiConsumer<Page, P> collect) {
+      NodeHandle handle, Class<P> type, BiConsumer<MetricWriter, P> collect) {
     return new InHouseExporter(
-        page -> {
+        writer -> {
           if (type.isInstance(handle.process())) {
-            collect.accept(page, type.cast(handle.process()));
+            collect.accept(writer, type.cast(handle.process()));
           }
         });
   }
 
   /**
-   * What a client process adds to its exporter's page.
+   * Creates the exporter of a client process.
    *
    * @param service the client's name
-   * @param destination what it asks, as {@code etcd} or the name of a service
+   * @param destination its target, such as {@code etcd} or a service name
    */
   public static InHouseExporter ofClient(
       ClientCounters counters, String service, String destination) {
     Labels path = Labels.of("service", service, "destination", destination);
     Labels first = Labels.of("layer", "client", "retry", "false");
-    Labels again = first.with("retry", "true");
+    Labels retry = first.with("retry", "true");
     return new InHouseExporter(
-        page -> {
-          page.count(REQUESTS, first, counters.firstAttempts());
-          page.count(REQUESTS, again, counters.retries());
-          page.histogram(DURATION, path, counters.answered());
+        writer -> {
+          writer.count(REQUESTS, first, counters.firstAttempts());
+          writer.count(REQUESTS, retry, counters.retries());
+          writer.histogram(DURATION, path, counters.answered());
           if (counters.timeoutNanos() > 0) {
-            page.value(TIMEOUT, path, counters.timeoutNanos() / NANOS);
+            writer.value(TIMEOUT, path, counters.timeoutNanos() / NANOS_PER_SECOND);
           }
-          page.count(SENT, path, counters.firstAttempts() + counters.retries());
-          page.count(RECEIVED, path, counters.replies());
-          page.count(TIMEOUTS, path, Arrays.stream(counters.timedOut().counts()).sum());
+          writer.count(SENT, path, counters.firstAttempts() + counters.retries());
+          writer.count(RECEIVED, path, counters.replies());
+          writer.count(TIMEOUTS, path, Arrays.stream(counters.timedOut().counts()).sum());
         });
   }
 
   @Override
   public void collect(MetricSink sink) {
-    content.accept(new Page(sink));
+    content.accept(new MetricWriter(sink));
   }
 }

@@ -3,7 +3,7 @@ package dev.skew.observe.exporter;
 import dev.skew.kernel.EventQueue;
 import dev.skew.world.clock.NodeClock;
 
-/** A machine's clock, read now. */
+/** Reads a machine's clock at the current virtual time. */
 public final class MachineClock {
 
   private static final long SECOND = 1_000_000_000L;
@@ -16,19 +16,19 @@ public final class MachineClock {
     this.clock = clock;
   }
 
-  /** Nanoseconds since the epoch, as the machine has it. */
+  /** Returns the machine's wall clock time in nanoseconds since the epoch. */
   public long wallNanos() {
     return clock.wallNanos(queue.nowNanos());
   }
 
-  /** The same in seconds, with their fraction. */
+  /** Returns the wall clock time in fractional seconds. */
   public double wallSeconds() {
     return wallNanos() / (double) SECOND;
   }
 
   /**
-   * The date of something that began at a reading of the monotonic clock, in whole seconds as
-   * {@code btime} in {@code /proc/stat} has them. It moves when the clock is set, as it does there.
+   * Converts a monotonic time to whole seconds since the epoch. Like {@code btime} in {@code
+   * /proc/stat}, the result shifts when the clock is set.
    */
   public long dateOfSeconds(long monotonicNanos) {
     long nowNanos = queue.nowNanos();

@@ -4,7 +4,7 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ProcessUsage;
 
-/** What every client library says of its process, as far as a simulated one has it. */
+/** The standard {@code process_*} metrics of client libraries, as far as they are simulated. */
 public final class ProcessMetrics {
 
   static final Metric START =
@@ -29,13 +29,13 @@ public final class ProcessMetrics {
     this.clock = clock;
   }
 
-  public void collect(Page page) {
-    page.count(START, clock.dateOfSeconds(handle.startedNanos()));
+  public void collect(MetricWriter writer) {
+    writer.count(START, clock.dateOfSeconds(handle.startedNanos()));
     ProcessUsage usage = handle.usage();
     // The kernel reports CPU time in ticks of 10 ms.
-    page.value(CPU, Math.floorDiv(handle.processCpuNanos(), 10_000_000) / 100.0);
-    page.count(RESIDENT, usage.residentBytes());
-    page.count(OPEN_FDS, usage.descriptors());
-    page.count(MAX_FDS, handle.unit().maxDescriptors());
+    writer.value(CPU, Math.floorDiv(handle.processCpuNanos(), 10_000_000) / 100.0);
+    writer.count(RESIDENT, usage.residentBytes());
+    writer.count(OPEN_FDS, usage.descriptors());
+    writer.count(MAX_FDS, handle.unit().maxDescriptors());
   }
 }

@@ -1,10 +1,10 @@
 /**
- * What processes and machines say of themselves when they are scraped, under the names, types and
- * labels of the real exporters, with their blind spots.
+ * Exporters for processes and machines, with the names, types, labels and blind spots of the real
+ * ones.
  *
- * <p>An {@link dev.skew.observe.telemetry.Exporter} here reads the counters of one process or one
- * machine, and those that a process keeps begin anew with it. Imports the world up to workload;
- * must not import checkers nor faults: what a process cannot know, its exporter cannot either.
+ * <p>An {@link dev.skew.observe.telemetry.Exporter} reads the counters of one process or machine; a
+ * process's counters reset when it restarts. This package may use {@code world} up to {@code
+ * workload}, but not checkers or faults, because an exporter sees only its process's state.
  */
 @NullMarked
 package dev.skew.observe.exporter;

@@ -13,57 +13,58 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The page that a process answers with when it is scraped. */
+/** Renders the response body of a scrape. */
 public final class MetricsPage implements MetricSink {
 
   private final TextFormat format;
 
-  /** A family must stand in one piece, however its samples come. */
+  /** The samples of a family must be contiguous, whatever order they arrive in. */
   private final Map<Metric, StringBuilder> families = new LinkedHashMap<>();
 
   private MetricsPage(TextFormat format) {
     this.format = format;
   }
 
-  /** What an exporter says now, as text. */
+  /** Returns an exporter's current metrics as text. */
   public static String of(Exporter exporter, TextFormat format) {
     MetricsPage page = new MetricsPage(format);
     exporter.collect(page);
-    return String.join("", page.families.values()) + format.end();
+    return String.join("", page.families.values()) + format.footer();
   }
 
   /**
-   * What all targets say that answer now, on one page; every series has its target's labels, which
-   * a scraper keeps with {@code honor_labels}.
+   * Returns the metrics of all reachable targets on one page. Every series has its target's labels,
+   * which a scraper keeps with {@code honor_labels}.
    */
   public static String ofAll(List<ScrapeTarget> targets, TextFormat format) {
     MetricsPage page = new MetricsPage(format);
     for (ScrapeTarget target : targets) {
       if (target.request().get().kind() == ScrapeAnswer.Kind.PAGE) {
         boolean honors = target.config().map(TargetConfig::honorLabels).orElse(false);
-        target.exporter().collect(new Labelled(page, target.labels().toMap(), honors));
+        target.exporter().collect(new TargetLabelSink(page, target.labels().toMap(), honors));
       }
     }
-    return String.join("", page.families.values()) + format.end();
+    return String.join("", page.families.values()) + format.footer();
   }
 
-  private record Labelled(MetricSink page, Map<String, String> more, boolean honorsLabels)
+  private record TargetLabelSink(
+      MetricSink page, Map<String, String> targetLabels, boolean honorsLabels)
       implements MetricSink {
 
     @Override
     public void sample(Metric metric, Labels labels, double value) {
-      page.sample(metric, both(labels), value);
+      page.sample(metric, withTargetLabels(labels), value);
     }
 
     @Override
     public void histogram(
         Metric metric, Labels labels, double[] upperBounds, long[] counts, double sum) {
-      page.histogram(metric, both(labels), upperBounds, counts, sum);
+      page.histogram(metric, withTargetLabels(labels), upperBounds, counts, sum);
     }
 
-    private Labels both(Labels labels) {
+    private Labels withTargetLabels(Labels labels) {
       Map<String, String> all = new TreeMap<>(labels.toMap());
-      more.forEach(honorsLabels ? all::putIfAbsent : all::put);
+      targetLabels.forEach(honorsLabels ? all::putIfAbsent : all::put);
       return Labels.of(all);
     }
   }
@@ -86,10 +87,10 @@ public final class MetricsPage implements MetricSink {
     line(metric, "_count", labels, Long.toString(total));
   }
 
-  private void line(Metric metric, String ending, Labels labels, String value) {
+  private void line(Metric metric, String suffix, Labels labels, String value) {
     families
-        .computeIfAbsent(metric, name -> new StringBuilder(format.head(metric)))
-        .append(TextFormat.series(metric.name() + ending, labels))
+        .computeIfAbsent(metric, name -> new StringBuilder(format.header(metric)))
+        .append(TextFormat.series(metric.name() + suffix, labels))
         .append(' ')
         .append(value)
         .append('\n');

@@ -14,19 +14,19 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Everything that a store holds as OpenMetrics with times, series after series, which {@code
- * promtool tsdb create-blocks-from openmetrics} takes. The format has no stale markers: what ended
- * ends after the lookback there.
+ * Writes a store as OpenMetrics with timestamps, for {@code promtool tsdb create-blocks-from
+ * openmetrics}. The format has no stale markers, so an ended series remains visible for the
+ * lookback period.
  */
 public final class OpenMetricsDump {
 
   private OpenMetricsDump() {}
 
-  /** Writes a store to its end. */
+  /** Writes all series of a store, followed by {@code # EOF}. */
   public static void write(TimeSeriesStore store, Appendable out) throws IOException {
     Map<String, Metric> families = new HashMap<>();
     for (Metric metric : store.metrics()) {
-      names(metric).forEach(name -> families.put(name, metric));
+      sampleNames(metric).forEach(name -> families.put(name, metric));
     }
     Map<String, List<Series>> sorted = new TreeMap<>();
     for (Series series : store.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)) {
@@ -36,16 +36,16 @@ public final class OpenMetricsDump {
     }
     for (List<Series> family : sorted.values()) {
       String name = family.get(0).labels().metric();
-      out.append(TextFormat.OPEN_METRICS.head(Objects.requireNonNull(families.get(name))));
+      out.append(TextFormat.OPEN_METRICS.header(Objects.requireNonNull(families.get(name))));
       for (Series series : family) {
         write(series, out);
       }
     }
-    out.append(TextFormat.OPEN_METRICS.end());
+    out.append(TextFormat.OPEN_METRICS.footer());
   }
 
-  /** Those that the samples of a family have. */
-  private static List<String> names(Metric metric) {
+  /** Returns the sample names of a metric family. */
+  private static List<String> sampleNames(Metric metric) {
     String name = metric.name();
     return switch (metric.type()) {
       case HISTOGRAM -> List.of(name + "_bucket", name + "_sum", name + "_count");
@@ -66,7 +66,7 @@ public final class OpenMetricsDump {
     }
   }
 
-  /** Seconds with the milliseconds that there are: {@code 12}, {@code 12.345}. */
+  /** Formats milliseconds as seconds: {@code 12}, {@code 12.345}. */
   static String seconds(long millis) {
     if (millis % 1000 == 0) {
       return Long.toString(millis / 1000);

@@ -2,7 +2,7 @@ package dev.skew.observe.exposition;
 
 import java.util.List;
 
-/** A text is no OpenMetrics; each problem says where, what, and what would be right. */
+/** Thrown for invalid OpenMetrics text, with the position and cause of each problem. */
 public final class OpenMetricsException extends Exception {
 
   private static final long serialVersionUID = 1L;

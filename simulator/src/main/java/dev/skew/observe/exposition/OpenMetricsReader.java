@@ -1,6 +1,6 @@
 package dev.skew.observe.exposition;
 
-import dev.skew.observe.exposition.LineReader.Mistake;
+import dev.skew.observe.exposition.OpenMetricsScanner.SyntaxException;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.TimeSeriesStore;
@@ -10,13 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads OpenMetrics 1.0 with times, as {@code promtool tsdb create-blocks-from openmetrics} does:
- * every sample has one, and those of a series rise. Exemplars are passed over.
+ * Reads OpenMetrics 1.0 as {@code promtool tsdb create-blocks-from openmetrics} does: every sample
+ * needs a timestamp, increasing within its series. Exemplars are ignored.
  */
 public final class OpenMetricsReader {
 
-  /** More would help nobody. */
-  private static final int PROBLEMS_MAX = 20;
+  private static final int MAX_PROBLEMS = 20;
 
   private static final List<String> TYPES =
       List.of(
@@ -37,7 +36,7 @@ public final class OpenMetricsReader {
   private String type = "unknown";
   private String help = "";
 
-  /** The series of the line before: most lines go on with it. */
+  /** The series text of the previous line, which most lines repeat. */
   private String series = "";
 
   private Labels labels = Labels.EMPTY;
@@ -48,9 +47,9 @@ public final class OpenMetricsReader {
   }
 
   /**
-   * Reads a text into a store that forgets nothing.
+   * Reads text into a store with unlimited retention.
    *
-   * @param file what the text is called in problems
+   * @param file the file name for error messages
    * @throws OpenMetricsException with the first problems, each with line and column
    */
   public static TimeSeriesStore read(String file, BufferedReader text)
@@ -82,30 +81,30 @@ public final class OpenMetricsReader {
         if (!hasEnded) {
           read(line);
         }
-      } catch (Mistake e) {
+      } catch (SyntaxException e) {
         problems.add("%s:%d:%d: %s".formatted(file, number, e.column(), e.getMessage()));
-        if (problems.size() == PROBLEMS_MAX) {
+        if (problems.size() == MAX_PROBLEMS) {
           return;
         }
       }
       number++;
     }
-    declare();
+    declareFamily();
     if (!hasEnded) {
       problems.add("%s:%d:1: the last line must be # EOF".formatted(file, number));
     }
   }
 
-  private void read(String line) throws Mistake {
-    LineReader reader = new LineReader(line);
+  private void read(String line) throws SyntaxException {
+    OpenMetricsScanner reader = new OpenMetricsScanner(line);
     if (reader.skip("# ")) {
-      describe(reader);
+      readMetadata(reader);
     } else {
-      sample(reader);
+      readSample(reader);
     }
   }
 
-  private void describe(LineReader reader) throws Mistake {
+  private void readMetadata(OpenMetricsScanner reader) throws SyntaxException {
     boolean isType = reader.skip("TYPE ");
     boolean isHelp = !isType && reader.skip("HELP ");
     if (!isType && !isHelp) {
@@ -113,7 +112,7 @@ public final class OpenMetricsReader {
     }
     String name = reader.skip("\"") ? reader.quotedName() : reader.name("a metric name", true);
     if (!name.equals(family)) {
-      declare();
+      declareFamily();
       family = name;
       type = "unknown";
       help = "";
@@ -126,18 +125,18 @@ public final class OpenMetricsReader {
     }
   }
 
-  private static String type(LineReader reader) throws Mistake {
+  private static String type(OpenMetricsScanner reader) throws SyntaxException {
     int column = reader.column();
     String type = reader.text();
     if (!TYPES.contains(type)) {
-      throw new Mistake(
+      throw new SyntaxException(
           column,
           "'" + type + "' is not a metric type; expected one of " + String.join(", ", TYPES));
     }
     return type;
   }
 
-  private void declare() {
+  private void declareFamily() {
     if (!family.isEmpty()) {
       store.declare(
           switch (type) {
@@ -150,11 +149,11 @@ public final class OpenMetricsReader {
     }
   }
 
-  private void sample(LineReader reader) throws Mistake {
+  private void readSample(OpenMetricsScanner reader) throws SyntaxException {
     if (series.isEmpty() || !reader.skip(series)) {
       labels = labels(reader);
       reader.expect(" ", "a space and a value after the series");
-      series = reader.passed();
+      series = reader.consumed();
     }
     double value = reader.number("a value");
     reader.expect(" ", "a space and a timestamp after the value");
@@ -166,16 +165,16 @@ public final class OpenMetricsReader {
     try {
       store.add(labels, Math.round(seconds * 1000), value);
     } catch (IllegalArgumentException e) {
-      throw new Mistake(column, String.valueOf(e.getMessage()));
+      throw new SyntaxException(column, String.valueOf(e.getMessage()));
     }
   }
 
-  private static Labels labels(LineReader reader) throws Mistake {
+  private static Labels labels(OpenMetricsScanner reader) throws SyntaxException {
     List<String> pairs = reader.series();
     try {
       return Labels.of(pairs.toArray(String[]::new));
     } catch (IllegalArgumentException e) {
-      throw reader.mistake(String.valueOf(e.getMessage()));
+      throw reader.error(String.valueOf(e.getMessage()));
     }
   }
 }

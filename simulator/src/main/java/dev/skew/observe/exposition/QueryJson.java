@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
-/** Answers to queries as Prometheus's HTTP interface has them in {@code data}. */
+/** Reads and writes query results as the {@code data} field of the Prometheus HTTP API. */
 public final class QueryJson {
 
   private final JsonGenerator json;
@@ -37,9 +37,9 @@ public final class QueryJson {
   }
 
   /**
-   * The same for readers with another clock.
+   * Writes a result with translated timestamps.
    *
-   * @param clock what time it is for them at a time of the result, both in milliseconds
+   * @param clock maps a result timestamp to the reader's clock, both in milliseconds
    */
   public static void write(PromqlResult result, LongUnaryOperator clock, JsonGenerator json)
       throws IOException {
@@ -51,7 +51,7 @@ public final class QueryJson {
   }
 
   /**
-   * Reads what {@link #write} writes.
+   * Reads the output of {@link #write}.
    *
    * @throws IllegalArgumentException for anything else
    */
@@ -85,7 +85,7 @@ public final class QueryJson {
     return Math.round(point.path(0).asDouble() * 1000);
   }
 
-  /** As Go writes numbers. */
+  /** Parses a number in Go's format. */
   private static double value(JsonNode point) {
     String text = point.path(1).asText();
     return switch (text) {

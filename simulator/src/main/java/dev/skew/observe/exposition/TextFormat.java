@@ -7,11 +7,11 @@ import dev.skew.observe.telemetry.Metric;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** The two formats of exposition, where they differ. */
+/** The two text exposition formats. */
 public enum TextFormat {
-  /** What every Prometheus reads. */
+  /** The classic format, which every Prometheus version reads. */
   PROMETHEUS("text/plain; version=0.0.4; charset=utf-8"),
-  /** OpenMetrics 1.0: names are stricter, and a page has an end. */
+  /** OpenMetrics 1.0, with stricter names and an end marker. */
   OPEN_METRICS("application/openmetrics-text; version=1.0.0; charset=utf-8");
 
   private static final String TOTAL = "_total";
@@ -22,30 +22,30 @@ public enum TextFormat {
     this.contentType = contentType;
   }
 
-  /** As HTTP names it. */
+  /** Returns the HTTP content type. */
   public String contentType() {
     return contentType;
   }
 
-  /** What stands before the samples of a family. */
-  String head(Metric metric) {
+  /** Returns the {@code HELP} and {@code TYPE} lines of a family. */
+  String header(Metric metric) {
     String family = name(family(metric), Quotes.isLegacyMetricName(family(metric)));
     String help =
         metric.help().isEmpty() ? "" : "# HELP " + family + " " + escaped(metric.help()) + "\n";
     return help + "# TYPE " + family + " " + type(metric) + "\n";
   }
 
-  /** OpenMetrics calls a counter by its name without the ending that its samples must have. */
+  /** In OpenMetrics, a counter's family name omits the {@code _total} suffix of its samples. */
   private String family(Metric metric) {
     return this == OPEN_METRICS && isTotal(metric)
         ? metric.name().substring(0, metric.name().length() - TOTAL.length())
         : metric.name();
   }
 
-  /** A counter without that ending is none to OpenMetrics, as client libraries have it. */
+  /** As in client libraries, a counter without {@code _total} is {@code unknown} in OpenMetrics. */
   private String type(Metric metric) {
-    boolean isOther = metric.type() == Metric.Type.COUNTER && !isTotal(metric);
-    if (this == OPEN_METRICS && (isOther || metric.type() == Metric.Type.UNTYPED)) {
+    boolean lacksSuffix = metric.type() == Metric.Type.COUNTER && !isTotal(metric);
+    if (this == OPEN_METRICS && (lacksSuffix || metric.type() == Metric.Type.UNTYPED)) {
       return "unknown";
     }
     return metric.type().name().toLowerCase(Locale.ROOT);
@@ -64,12 +64,12 @@ public enum TextFormat {
     return this == OPEN_METRICS ? FloatText.bound(upperBound) : FloatText.general(upperBound);
   }
 
-  /** What stands behind the last family. */
-  String end() {
+  /** Returns the text that follows the last family. */
+  String footer() {
     return this == OPEN_METRICS ? "# EOF\n" : "";
   }
 
-  /** A series as both write it: {@code up{job="etcd"}}, or {@code {"a.b","c.d"="e"}}. */
+  /** Formats a series for either format: {@code up{job="etcd"}}, or {@code {"a.b","c.d"="e"}}. */
   static String series(String name, Labels labels) {
     boolean isLegacy = Quotes.isLegacyMetricName(name);
     StringJoiner text = new StringJoiner(",", isLegacy ? name + "{" : "{", "}").setEmptyValue(name);

@@ -1,10 +1,9 @@
 /**
- * Telemetry in the words of others: pages that a Prometheus scrapes, dumps that it takes in, and
- * its answers to queries as JSON.
+ * The Prometheus wire formats: scrape responses, OpenMetrics dumps and query results as JSON.
  *
- * <p>{@link MetricsPage} writes what an exporter says now, {@link OpenMetricsDump} what a store has
- * kept, {@link OpenMetricsReader} reads such a dump, and {@link QueryJson} writes answers. Must not
- * import rules, dashboards or anything that serves.
+ * <p>{@link MetricsPage} writes an exporter's current metrics, {@link OpenMetricsDump} writes a
+ * store, {@link OpenMetricsReader} reads such a dump, and {@link QueryJson} writes query results.
+ * Must not import rules, dashboards or server code.
  */
 @NullMarked
 package dev.skew.observe.exposition;

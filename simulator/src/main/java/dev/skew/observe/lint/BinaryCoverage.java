@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** Derives the possible series of a binary operation from those of its operands. */
 final class BinaryCoverage {
 
-  /** The metrics of kube-state-metrics whose series exist only while something is wrong. */
+  /** The kube-state-metrics series that exist only during a failure. */
   private static final Pattern FAILURE_ONLY =
       Pattern.compile("kube_node_spec_taint|kube_pod_container_status_\\w+_reason");
 
@@ -31,10 +31,10 @@ final class BinaryCoverage {
     if (binary.operator() == BinaryOperator.UNLESS) {
       return unless(binary, left, right);
     }
-    if (!Trees.isVector(binary.left())) {
+    if (!ExprTrees.isVector(binary.left())) {
       return right.requiring(left);
     }
-    if (!Trees.isVector(binary.right())) {
+    if (!ExprTrees.isVector(binary.right())) {
       return left.requiring(right);
     }
     PossibleSeries result = join(binary, left, right);
@@ -67,7 +67,7 @@ final class BinaryCoverage {
 
   /** Recognizes {@code 0 * series}, a default that only borrows labels. */
   private static boolean isZero(Expr expression) {
-    Expr bare = Trees.bare(expression);
+    Expr bare = ExprTrees.stripParens(expression);
     if (bare instanceof Binary product && product.operator() == BinaryOperator.MULTIPLY) {
       return isZero(product.left()) || isZero(product.right());
     }
@@ -88,12 +88,12 @@ final class BinaryCoverage {
 
   /** Whether an expression filters its series, other than to list the targets that are up. */
   private static boolean isFailureCondition(Expr expression) {
-    if (Trees.bare(expression) instanceof VectorSelector selector
+    if (ExprTrees.stripParens(expression) instanceof VectorSelector selector
         && FAILURE_ONLY.matcher(selector.metric()).matches()) {
       return true;
     }
-    if (Trees.bare(expression) instanceof Binary comparison
-        && Trees.bare(comparison.left()) instanceof VectorSelector selector
+    if (ExprTrees.stripParens(expression) instanceof Binary comparison
+        && ExprTrees.stripParens(comparison.left()) instanceof VectorSelector selector
         && (selector.metric().equals("up") || selector.metric().endsWith("_up"))
         && comparison.right() instanceof NumberLiteral number) {
       return switch (comparison.operator()) {
@@ -102,7 +102,7 @@ final class BinaryCoverage {
         default -> false;
       };
     }
-    return ConditionCheck.leavesOut(expression, metric -> false);
+    return ConditionCheck.filtersSeries(expression, metric -> false);
   }
 
   private static PossibleSeries join(Binary binary, PossibleSeries left, PossibleSeries right) {

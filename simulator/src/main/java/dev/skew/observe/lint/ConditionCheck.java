@@ -12,19 +12,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * An alert fires for each series that its expression yields, whatever the value. What leaves no
- * series out fires always, for NaN as well.
+ * Finds alerts without a condition, which fire for every series whatever its value, including NaN.
  */
 final class ConditionCheck implements RuleLint.Check {
 
   private static final List<String> ABSENCE = List.of("absent", "absent_over_time");
 
-  /** Series that are there only while something is the matter. */
-  private static final List<String> STATES =
+  /** Series that exist only while there is a problem. */
+  private static final List<String> PROBLEM_METRICS =
       List.of("ALERTS", "ALERTS_FOR_STATE", "quarantined_node", "store_accusations_total");
 
   @Override
-  public void look(Rule rule, RuleGroup group, Findings findings) {
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
     Expr expression = rule.expression();
     ValueType type = PromqlEngine.typeOf(expression);
     if (type == ValueType.MATRIX || type == ValueType.STRING) {
@@ -35,45 +34,47 @@ final class ConditionCheck implements RuleLint.Check {
           "last_over_time(...), or another range function");
     } else if (rule instanceof Rule.Alerting
         && expression.readsSeries() // a heartbeat such as Watchdog is meant to fire all the time
-        && !leavesOut(expression, findings.context()::isFiltered)) {
+        && !filtersSeries(expression, findings.context()::isFiltered)) {
       String text = PromqlEngine.format(expression);
       findings.add(
           "always-fires",
           expression,
           "has no condition, so the alert fires for every series regardless of its"
               + " value, including NaN",
-          (Trees.bare(expression) instanceof Binary ? "(" + text + ")" : text) + " > THRESHOLD");
+          (ExprTrees.stripParens(expression) instanceof Binary ? "(" + text + ")" : text)
+              + " > THRESHOLD");
     } else {
-      lookForNan(expression, findings);
+      checkNan(expression, findings);
     }
   }
 
-  /** Whether there are values for which an expression yields less than it selects. */
-  static boolean leavesOut(Expr expression, Predicate<String> isFiltered) {
+  /** Whether an expression can filter out some of the series that it selects. */
+  static boolean filtersSeries(Expr expression, Predicate<String> isFiltered) {
     if (expression instanceof VectorSelector selector) {
-      return STATES.contains(selector.metric()) || isFiltered.test(selector.metric());
+      return PROBLEM_METRICS.contains(selector.metric()) || isFiltered.test(selector.metric());
     }
-    if (Trees.isCall(expression, ABSENCE)) {
+    if (ExprTrees.isCall(expression, ABSENCE)) {
       return true;
     }
     if (expression instanceof Binary binary) {
       BinaryOperator operator = binary.operator();
       if (operator == BinaryOperator.OR) {
-        return leavesOut(binary.left(), isFiltered) && leavesOut(binary.right(), isFiltered);
+        return filtersSeries(binary.left(), isFiltered)
+            && filtersSeries(binary.right(), isFiltered);
       }
       if (operator.isSet() || (operator.isComparison() && !binary.isBool())) {
         return true;
       }
     }
-    return expression.children().stream().anyMatch(each -> leavesOut(each, isFiltered));
+    return expression.children().stream().anyMatch(each -> filtersSeries(each, isFiltered));
   }
 
-  /** NaN is unequal to everything, so that only {@code !=} keeps it. */
-  private static void lookForNan(Expr expression, Findings findings) {
-    if (Trees.bare(expression) instanceof Binary binary
+  /** NaN is unequal to everything, so only {@code !=} keeps it. */
+  private static void checkNan(Expr expression, FindingCollector findings) {
+    if (ExprTrees.stripParens(expression) instanceof Binary binary
         && binary.operator() == BinaryOperator.NOT_EQUAL
         && !binary.isBool()
-        && Trees.all(binary.left()).anyMatch(ConditionCheck::isRatio)) {
+        && ExprTrees.walk(binary.left()).anyMatch(ConditionCheck::isRatio)) {
       String left = PromqlEngine.format(binary.left());
       findings.add(
           "nan-fires",

@@ -14,7 +14,9 @@ import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Counters are read by their rate, gauges are not. Types are inferred from names and use. */
+/**
+ * Finds counters used without a rate, and rates of gauges. Types are inferred from names and use.
+ */
 final class CounterCheck implements RuleLint.Check {
 
   static final List<String> RATES = List.of("rate", "irate", "increase", "resets");
@@ -32,19 +34,19 @@ final class CounterCheck implements RuleLint.Check {
   private static final Pattern EVENTS =
       Pattern.compile(".*_((errors?|failures?|failed|requests|timeouts|seconds)_total|bucket)");
 
-  /** They ask whether series are there, not what they say. */
+  /** Functions that test for presence and ignore values. */
   private static final List<String> PRESENCE = List.of("absent", "timestamp", "present_over_time");
 
   @Override
-  public void look(Rule rule, RuleGroup group, Findings findings) {
-    lookForRates(rule.expression(), findings);
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+    checkRates(rule.expression(), findings);
     if (rule instanceof Rule.Alerting) {
-      lookForCounters(rule.expression(), false, findings);
+      checkCounters(rule.expression(), false, findings);
     }
   }
 
-  private static void lookForRates(Expr expression, Findings findings) {
-    if (Trees.isCall(expression, RATES)) {
+  private static void checkRates(Expr expression, FindingCollector findings) {
+    if (ExprTrees.isCall(expression, RATES)) {
       Call call = (Call) expression;
       Expr range = call.arguments().get(0);
       if (range instanceof MatrixSelector matrix
@@ -56,7 +58,7 @@ final class CounterCheck implements RuleLint.Check {
                 .formatted(matrix.vector().metric()),
             "deriv(" + PromqlEngine.format(range) + ")");
       } else if (range instanceof Subquery subquery
-          && Trees.bare(subquery.inner()) instanceof Aggregate sum
+          && ExprTrees.stripParens(subquery.inner()) instanceof Aggregate sum
           && sum.operator() == AggregateOperator.SUM) {
         findings.add(
             "rate-of-sum",
@@ -66,21 +68,22 @@ final class CounterCheck implements RuleLint.Check {
                 .formatted(call.function().name(), PromqlEngine.format(sum.operand())));
       }
     }
-    expression.children().forEach(each -> lookForRates(each, findings));
+    expression.children().forEach(each -> checkRates(each, findings));
   }
 
   /**
-   * Looks for counters that are compared as they are: what they once exceed they exceed for ever.
+   * Finds raw counters in comparisons, which stay above a threshold once they exceed it.
    *
    * @param hasUpperLimit whether the expression must exceed a constant
    */
-  private static void lookForCounters(Expr expression, boolean hasUpperLimit, Findings findings) {
-    boolean asksForPresence =
-        Trees.isCall(expression, PRESENCE)
+  private static void checkCounters(
+      Expr expression, boolean hasUpperLimit, FindingCollector findings) {
+    boolean testsPresence =
+        ExprTrees.isCall(expression, PRESENCE)
             || (expression instanceof Aggregate aggregate
                 && (aggregate.operator() == AggregateOperator.COUNT
                     || aggregate.operator() == AggregateOperator.GROUP));
-    if (asksForPresence
+    if (testsPresence
         || expression instanceof MatrixSelector
         || expression instanceof Subquery
         || isDifference(expression)) {
@@ -96,20 +99,20 @@ final class CounterCheck implements RuleLint.Check {
           "rate(" + PromqlEngine.format(selector) + "[5m])");
     }
     if (expression instanceof Binary binary) {
-      lookAtOperands(binary, findings);
+      checkOperands(binary, findings);
     } else {
-      expression.children().forEach(each -> lookForCounters(each, hasUpperLimit, findings));
+      expression.children().forEach(each -> checkCounters(each, hasUpperLimit, findings));
     }
   }
 
-  private static void lookAtOperands(Binary binary, Findings findings) {
+  private static void checkOperands(Binary binary, FindingCollector findings) {
     String symbol = binary.operator().symbol();
-    lookForCounters(
-        binary.left(), symbol.startsWith(">") && !Trees.isVector(binary.right()), findings);
+    checkCounters(
+        binary.left(), symbol.startsWith(">") && !ExprTrees.isVector(binary.right()), findings);
     // A guard such as "and requests_total > 100" is meant to stay true.
     if (!symbol.equals("and") && !symbol.equals("unless")) {
-      lookForCounters(
-          binary.right(), symbol.startsWith("<") && !Trees.isVector(binary.left()), findings);
+      checkCounters(
+          binary.right(), symbol.startsWith("<") && !ExprTrees.isVector(binary.left()), findings);
     }
   }
 
@@ -122,13 +125,13 @@ final class CounterCheck implements RuleLint.Check {
         || (!context.isRecorded(metric) && (hasUpperLimit || EVENTS.matcher(metric).matches()));
   }
 
-  /** A counter less its own past is a rate by hand. */
+  /** A counter minus its own earlier value is a manual rate. */
   private static boolean isDifference(Expr expression) {
     if (!(expression instanceof Binary binary)) {
       return false;
     }
-    VectorSelector left = Trees.selected(binary.left());
-    VectorSelector right = Trees.selected(binary.right());
+    VectorSelector left = ExprTrees.selected(binary.left());
+    VectorSelector right = ExprTrees.selected(binary.right());
     return left != null
         && right != null
         && left.metric().equals(right.metric())

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds alerting rules whose alerts would reach no one, without evaluating them. */
+/** Finds alerting rules whose alerts would not be delivered, without evaluating them. */
 public final class DeliveryCheck {
 
   private static final long YEAR_MILLIS = Duration.ofDays(366).toMillis();
@@ -36,14 +36,14 @@ public final class DeliveryCheck {
   }
 
   /** Why no alert of a rule is delivered in a run; empty if one may be. */
-  public Optional<String> during(Rule.Alerting rule, long fromMillis, long toMillis) {
+  public Optional<String> whyUndeliveredDuring(Rule.Alerting rule, long fromMillis, long toMillis) {
     Set<Labels> alerts = alerts(rule);
     Set<String> unknown = undecidedLabels(alerts);
     if (coverage.labels(rule).isPresent()) {
-      unknown.retainAll(rule.labels().keySet()); // only templates are left open
+      unknown.retainAll(rule.labels().keySet()); // only templated labels remain unknown
     }
     return unknown.isEmpty()
-        ? blocked(alerts, fromMillis, toMillis, MINUTE_MILLIS)
+        ? whyBlocked(alerts, fromMillis, toMillis, MINUTE_MILLIS)
         : Optional.empty();
   }
 
@@ -51,14 +51,14 @@ public final class DeliveryCheck {
    * Why no alert of a rule is delivered within a year. The reason names any labels that production
    * alerts may have in addition and that would select another route.
    */
-  public Optional<String> always(Rule.Alerting rule, long fromMillis) {
+  public Optional<String> whyNeverDelivered(Rule.Alerting rule, long fromMillis) {
     Set<Labels> alerts = alerts(rule);
     Set<String> unknown = undecidedLabels(alerts);
     String condition =
         unknown.isEmpty()
             ? ""
             : " (unless its " + String.join(" or ", unknown) + " label selects another route)";
-    return blocked(alerts, fromMillis, fromMillis + YEAR_MILLIS, YEAR_STEP_MILLIS)
+    return whyBlocked(alerts, fromMillis, fromMillis + YEAR_MILLIS, YEAR_STEP_MILLIS)
         .map(reason -> reason + condition);
   }
 
@@ -69,7 +69,7 @@ public final class DeliveryCheck {
   }
 
   /** Why no alert of a rule is routed to a pager; empty if one may be. */
-  public Optional<String> notPaging(Rule.Alerting rule) {
+  public Optional<String> whyNotPaging(Rule.Alerting rule) {
     boolean isKnown =
         coverage.labels(rule).isPresent()
             && rule.labels().values().stream().allMatch(AlertTemplate::isConstant);
@@ -109,7 +109,7 @@ public final class DeliveryCheck {
   }
 
   /**
-   * Adds the missing labels on which the route depends, and returns whether it matches for sure.
+   * Adds the missing labels on which the route depends, and returns whether it definitely matches.
    */
   private static boolean collectUndecided(Route route, Labels alert, Set<String> names) {
     if (route.matchers().stream()
@@ -127,11 +127,12 @@ public final class DeliveryCheck {
     return missing.isEmpty();
   }
 
-  private Optional<String> blocked(Set<Labels> alerts, long fromMillis, long toMillis, long step) {
+  private Optional<String> whyBlocked(
+      Set<Labels> alerts, long fromMillis, long toMillis, long stepMillis) {
     Set<String> reasons = new LinkedHashSet<>();
     for (Labels alert : alerts) {
       long lastMillis = routing.mutedAtOtherTimes(alert).isEmpty() ? fromMillis : toMillis;
-      for (long atMillis = fromMillis; atMillis <= lastMillis; atMillis += step) {
+      for (long atMillis = fromMillis; atMillis <= lastMillis; atMillis += stepMillis) {
         List<Undelivered> undelivered = routing.undelivered(alert, atMillis, List.of());
         if (undelivered.isEmpty()) {
           return Optional.empty();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param expression the selector, the function call or the binary operation
  * @param via the rules through which it is read, outermost first
  * @param mismatches the matchers that exclude every series of the metric
- * @param detail the cause in words
+ * @param detail a description of the cause
  */
 public record Gap(
     Cause cause, Expr expression, List<String> via, List<Mismatch> mismatches, String detail) {

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which labels the series of an expression may have.
+ * The label names that the series of an expression may have.
  *
- * @param isOpen whether these are the ones that they cannot have, or the only ones that they can
+ * @param isOpen whether {@code names} lists the excluded labels instead of the only possible ones
  */
 record LabelSet(boolean isOpen, Set<String> names) {
 
@@ -28,28 +28,28 @@ record LabelSet(boolean isOpen, Set<String> names) {
     return names.contains(name) != isOpen;
   }
 
-  private LabelSet with(Collection<String> more) {
+  private LabelSet with(Collection<String> added) {
     Set<String> changed = new HashSet<>(names);
     if (isOpen) {
-      changed.removeAll(more);
+      changed.removeAll(added);
     } else {
-      changed.addAll(more);
+      changed.addAll(added);
     }
     return new LabelSet(isOpen, changed);
   }
 
-  private LabelSet without(Collection<String> less) {
+  private LabelSet without(Collection<String> removed) {
     Set<String> changed = new HashSet<>(names);
     if (isOpen) {
-      changed.addAll(less);
+      changed.addAll(removed);
     } else {
-      changed.removeAll(less);
+      changed.removeAll(removed);
     }
     return new LabelSet(isOpen, changed);
   }
 
-  private LabelSet keeping(Collection<String> these) {
-    return new LabelSet(false, new HashSet<>(these.stream().filter(this::mayHave).toList()));
+  private LabelSet keeping(Collection<String> kept) {
+    return new LabelSet(false, new HashSet<>(kept.stream().filter(this::mayHave).toList()));
   }
 
   private LabelSet or(LabelSet other) {
@@ -94,14 +94,14 @@ record LabelSet(boolean isOpen, Set<String> names) {
       case TOPK, BOTTOMK -> operand;
       case COUNT_VALUES ->
           (isWithout ? operand.without(labels) : operand.keeping(labels))
-              .with(texts(aggregate.children()));
+              .with(stringArguments(aggregate.children()));
       default -> isWithout ? operand.without(labels) : operand.keeping(labels);
     };
   }
 
   private static LabelSet of(Binary binary) {
-    if (!Trees.isVector(binary.left()) || !Trees.isVector(binary.right())) {
-      return of(Trees.isVector(binary.left()) ? binary.left() : binary.right());
+    if (!ExprTrees.isVector(binary.left()) || !ExprTrees.isVector(binary.right())) {
+      return of(ExprTrees.isVector(binary.left()) ? binary.left() : binary.right());
     }
     LabelSet left = of(binary.left());
     LabelSet right = of(binary.right());
@@ -120,7 +120,7 @@ record LabelSet(boolean isOpen, Set<String> names) {
   private static LabelSet of(Call call) {
     String name = call.function().name();
     if (name.startsWith("absent")) {
-      VectorSelector selector = Trees.selected(call.arguments().get(0));
+      VectorSelector selector = ExprTrees.selected(call.arguments().get(0));
       return selector == null
           ? NONE
           : NONE.with(selector.matchers().stream().map(LabelMatcher::name).toList());
@@ -131,14 +131,14 @@ record LabelSet(boolean isOpen, Set<String> names) {
         LabelSet labels = of(each);
         return name.equals("histogram_quantile")
             ? labels.without(List.of("le"))
-            : labels.with(texts(call.arguments()));
+            : labels.with(stringArguments(call.arguments()));
       }
     }
     return NONE;
   }
 
-  /** Texts among arguments: one of them names the label that is made. */
-  private static List<String> texts(List<Expr> arguments) {
+  /** Returns the string arguments, one of which names the created label. */
+  private static List<String> stringArguments(List<Expr> arguments) {
     return arguments.stream()
         .filter(StringLiteral.class::isInstance)
         .map(each -> ((StringLiteral) each).value())

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the linter knows beyond a single rule. */
+/** Information about the whole rule set and its targets, for checks of a single rule. */
 public final class LintContext {
 
   private final long scrapeMillis;
@@ -38,7 +38,7 @@ public final class LintContext {
       recorded.forEach(
           (metric, expressions) -> {
             if (expressions.stream()
-                .allMatch(each -> ConditionCheck.leavesOut(each, filtered::contains))) {
+                .allMatch(each -> ConditionCheck.filtersSeries(each, filtered::contains))) {
               filtered.add(metric);
             }
           });
@@ -49,9 +49,9 @@ public final class LintContext {
     if (rule instanceof Rule.Recording) {
       recorded.computeIfAbsent(rule.name(), name -> new ArrayList<>()).add(rule.expression());
     }
-    Trees.all(rule.expression())
-        .filter(each -> Trees.isCall(each, CounterCheck.RATES))
-        .flatMap(each -> Stream.ofNullable(Trees.selected(each)))
+    ExprTrees.walk(rule.expression())
+        .filter(each -> ExprTrees.isCall(each, CounterCheck.RATES))
+        .flatMap(each -> Stream.ofNullable(ExprTrees.selected(each)))
         .forEach(selector -> counters.add(selector.metric()));
   }
 

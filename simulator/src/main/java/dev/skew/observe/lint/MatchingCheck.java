@@ -18,20 +18,20 @@ final class MatchingCheck implements RuleLint.Check {
   private static final List<String> ALWAYS_PRESENT = List.of("instance", "job");
 
   @Override
-  public void look(Rule rule, RuleGroup group, Findings findings) {
-    Trees.all(rule.expression())
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+    ExprTrees.walk(rule.expression())
         .filter(Binary.class::isInstance)
         .map(Binary.class::cast)
         .filter(each -> !each.operator().isSet() || each.operator() == BinaryOperator.AND)
-        .filter(each -> Trees.isVector(each.left()) && Trees.isVector(each.right()))
-        .forEach(each -> look(each, findings));
+        .filter(each -> ExprTrees.isVector(each.left()) && ExprTrees.isVector(each.right()))
+        .forEach(each -> inspect(each, findings));
   }
 
-  private static void look(Binary binary, Findings findings) {
+  private static void inspect(Binary binary, FindingCollector findings) {
     List<String> left = oneSided(binary.left(), binary.right(), binary.matching(), findings);
     List<String> right = oneSided(binary.right(), binary.left(), binary.matching(), findings);
     List<String> names = Stream.concat(left.stream(), right.stream()).toList();
-    // Rules often group by an optional label, such as cluster, so one extra label is no proof.
+    // Rules often group by an optional label, such as cluster, so one extra label is inconclusive.
     if (!Collections.disjoint(names, ALWAYS_PRESENT) || (!left.isEmpty() && !right.isEmpty())) {
       findings.add(
           "no-partner",
@@ -42,7 +42,8 @@ final class MatchingCheck implements RuleLint.Check {
     }
   }
 
-  private static List<String> oneSided(Expr one, Expr other, Matching matching, Findings findings) {
+  private static List<String> oneSided(
+      Expr one, Expr other, Matching matching, FindingCollector findings) {
     LabelSet possible = LabelSet.of(other);
     return expected(one, findings.context()).stream()
         .filter(
@@ -52,12 +53,12 @@ final class MatchingCheck implements RuleLint.Check {
 
   /** The labels that an operand is grouped by, or that every scraped series has. */
   private static List<String> expected(Expr expression, LintContext context) {
-    Expr bare = Trees.bare(expression);
-    if (bare instanceof Binary binary && !Trees.isVector(binary.right())) {
+    Expr bare = ExprTrees.stripParens(expression);
+    if (bare instanceof Binary binary && !ExprTrees.isVector(binary.right())) {
       return expected(binary.left(), context);
     }
     List<String> names = List.of();
-    VectorSelector selector = Trees.selected(bare);
+    VectorSelector selector = ExprTrees.selected(bare);
     if (bare instanceof Aggregate aggregate && !aggregate.grouping().isWithout()) {
       names = aggregate.grouping().labels();
     } else if (selector != null

@@ -3,7 +3,7 @@ package dev.skew.observe.lint;
 import dev.skew.world.plugin.Plugin;
 import java.util.List;
 
-/** What rule linting knows about the metrics of a system. */
+/** Information about a system's metrics, for rule linting. */
 public interface MetricFacts extends Plugin {
 
   /** The metrics whose only values are 0 and 1. */

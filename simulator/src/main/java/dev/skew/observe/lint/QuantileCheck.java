@@ -8,22 +8,22 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 
-/** A histogram without the bounds of its buckets is none. */
+/** Finds {@code histogram_quantile} over input that lacks the {@code le} label. */
 final class QuantileCheck implements RuleLint.Check {
 
   @Override
-  public void look(Rule rule, RuleGroup group, Findings findings) {
-    Trees.all(rule.expression())
-        .filter(each -> Trees.isCall(each, List.of("histogram_quantile")))
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+    ExprTrees.walk(rule.expression())
+        .filter(each -> ExprTrees.isCall(each, List.of("histogram_quantile")))
         .map(Call.class::cast)
-        .forEach(call -> look(call, findings));
+        .forEach(call -> inspect(call, findings));
   }
 
-  private static void look(Call call, Findings findings) {
+  private static void inspect(Call call, FindingCollector findings) {
     Expr buckets = call.arguments().get(1);
     // Native histograms have neither _bucket series nor an le label.
     boolean isClassic =
-        Trees.all(buckets)
+        ExprTrees.walk(buckets)
             .anyMatch(
                 each ->
                     each instanceof VectorSelector selector

@@ -42,26 +42,26 @@ final class RangeCheck implements RuleLint.Check {
       Set.of(AggregateOperator.AVG, AggregateOperator.MAX, AggregateOperator.MIN);
 
   @Override
-  public void look(Rule rule, RuleGroup group, Findings findings) {
-    Trees.all(rule.expression())
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+    ExprTrees.walk(rule.expression())
         .filter(Binary.class::isInstance)
         .map(Binary.class::cast)
         .forEach(
             binary -> {
-              look(binary, binary.left(), binary.right(), 1, findings);
-              look(binary, binary.right(), binary.left(), -1, findings);
+              inspect(binary, binary.left(), binary.right(), 1, findings);
+              inspect(binary, binary.right(), binary.left(), -1, findings);
             });
   }
 
   /** Checks one operand. A sign of -1 mirrors a comparison that has its threshold on the left. */
-  private static void look(
-      Binary binary, Expr operand, Expr threshold, int sign, Findings findings) {
+  private static void inspect(
+      Binary binary, Expr operand, Expr threshold, int sign, FindingCollector findings) {
     String metric = metricOf(operand);
     boolean isFlag =
         Plugins.of(MetricFacts.class).stream()
             .anyMatch(each -> each.flagMetrics().contains(metric));
     Range range = isFlag ? FLAG : RANGES.get(metric);
-    if (range == null || !(Trees.bare(threshold) instanceof NumberLiteral number)) {
+    if (range == null || !(ExprTrees.stripParens(threshold) instanceof NumberLiteral number)) {
       return;
     }
     double value = sign * number.value();
@@ -87,13 +87,13 @@ final class RangeCheck implements RuleLint.Check {
   }
 
   private static String metricOf(Expr expression) {
-    Expr bare = Trees.bare(expression);
+    Expr bare = ExprTrees.stripParens(expression);
     if (bare instanceof VectorSelector selector) {
       return selector.metric();
     }
     boolean keepsRange =
         bare instanceof MatrixSelector
-            || Trees.isCall(bare, FUNCTIONS)
+            || ExprTrees.isCall(bare, FUNCTIONS)
             || (bare instanceof Aggregate aggregate && AGGREGATIONS.contains(aggregate.operator()));
     return keepsRange ? metricOf(bare.children().get(0)) : "";
   }

@@ -8,10 +8,11 @@ import java.util.List;
 /**
  * Whether the available series can exercise a rule or query.
  *
- * @param isTestable whether its result says anything about the monitored system
+ * @param isTestable whether its result depends on the monitored system
  * @param firesWithoutData whether missing series can make it return a result, as with {@code
  *     absent()}; such an alert is neither a detection nor a false positive
- * @param gaps what matches nothing; a testable rule can have gaps, as in one operand of {@code or}
+ * @param gaps the parts that match nothing; a testable rule can have gaps, as in one operand of
+ *     {@code or}
  */
 public record RuleCoverage(boolean isTestable, boolean firesWithoutData, List<Gap> gaps) {
 
@@ -21,12 +22,12 @@ public record RuleCoverage(boolean isTestable, boolean firesWithoutData, List<Ga
     gaps = List.copyOf(gaps);
   }
 
-  /** The gaps in words; empty if there are none. */
+  /** Describes the gaps; empty if there are none. */
   public String reason() {
     return reason(List.of());
   }
 
-  /** The same, naming the skipped rule that would have recorded a missing metric. */
+  /** Describes the gaps, naming any skipped rule that would have recorded a missing metric. */
   public String reason(List<SkippedRule> skipped) {
     List<String> parts = new ArrayList<>();
     gaps.stream().limit(MAX_GAPS_SHOWN).forEach(gap -> parts.add(describe(gap, skipped)));

@@ -10,13 +10,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Looks at rules, and at queries, with all checks that are about them. */
+/** Runs all applicable lint checks on rules and queries. */
 public final class RuleLint {
 
   private static final List<Check> CHECKS =
       List.of(
           new ConditionCheck(),
-          new PartnerCheck(),
+          new OperandCheck(),
           new MatchingCheck(),
           new RangeCheck(),
           new CounterCheck(),
@@ -24,36 +24,36 @@ public final class RuleLint {
           new QuantileCheck(),
           new TargetLabelCheck(),
           new SplitAggregationCheck(),
-          new TextCheck(),
-          new HoldCheck());
+          new TemplateCheck(),
+          new ForDurationCheck());
 
-  /** Those of mistakes that are some whatever an expression is for. */
-  private static final List<Check> OF_QUERIES =
-      List.of(new PartnerCheck(), new CounterCheck(), new QuantileCheck(), new TargetLabelCheck());
+  /** The checks that also apply to ad hoc queries. */
+  private static final List<Check> QUERY_CHECKS =
+      List.of(new OperandCheck(), new CounterCheck(), new QuantileCheck(), new TargetLabelCheck());
 
   private RuleLint() {}
 
-  /** One kind of look at a rule. */
+  /** One lint check. */
   interface Check {
 
-    void look(Rule rule, RuleGroup group, Findings findings);
+    void inspect(Rule rule, RuleGroup group, FindingCollector findings);
   }
 
   /**
-   * All findings, in the order of the file.
+   * Returns all findings in source order.
    *
-   * @param scrapeMillis between two samples of a series
+   * @param scrapeMillis the scrape interval
    */
   public static List<Finding> findings(RuleFile file, long scrapeMillis) {
     return findings(file, new LintContext(scrapeMillis, file.groups(), List.of()));
   }
 
-  /** The same for a file that is part of a set. */
+  /** Returns the findings of a file that is part of a rule set. */
   public static List<Finding> findings(RuleFile file, LintContext context) {
     List<Finding> found = new ArrayList<>();
     for (RuleGroup group : file.groups()) {
       for (Rule rule : group.rules()) {
-        found.addAll(findings(CHECKS, rule, group, Places.of(rule), context));
+        found.addAll(findings(CHECKS, rule, group, ProblemLocator.of(rule), context));
       }
     }
     found.sort(Comparator.comparing(Finding::problem));
@@ -66,43 +66,43 @@ public final class RuleLint {
     List<Finding> found = new ArrayList<>();
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {
-        found.addAll(findings(checks, rule, group, Places.of(rule), context));
+        found.addAll(findings(checks, rule, group, ProblemLocator.of(rule), context));
       }
     }
     return found;
   }
 
-  /** Those of one rule of a group. */
+  /** Returns the findings of one rule. */
   public static List<Finding> findings(Rule rule, RuleGroup group, long scrapeMillis) {
     return findings(
         CHECKS,
         rule,
         group,
-        Places.of(rule),
+        ProblemLocator.of(rule),
         new LintContext(scrapeMillis, List.of(group), List.of()));
   }
 
   /**
-   * Those of an expression that somebody asks. Its lines and columns are those of the text.
+   * Returns the findings of an ad hoc query, with positions in its text.
    *
-   * @param text that the expression was read from
+   * @param text the source of the expression
    */
   public static List<Finding> findings(Expr expression, String text, long scrapeMillis) {
     Rule query = new Rule.Recording("", expression, Labels.EMPTY, Map.of());
     RuleGroup group = new RuleGroup("", "", scrapeMillis, 0, 0, List.of(query));
     return findings(
-        OF_QUERIES,
+        QUERY_CHECKS,
         query,
         group,
-        Places.of(text),
+        ProblemLocator.of(text),
         new LintContext(scrapeMillis, List.of(), List.of()));
   }
 
   private static List<Finding> findings(
-      List<Check> checks, Rule rule, RuleGroup group, Places places, LintContext context) {
+      List<Check> checks, Rule rule, RuleGroup group, ProblemLocator locator, LintContext context) {
     List<Finding> found = new ArrayList<>();
-    Findings findings = new Findings(places, context, found);
-    checks.forEach(check -> check.look(rule, group, findings));
+    FindingCollector findings = new FindingCollector(locator, context, found);
+    checks.forEach(check -> check.inspect(rule, group, findings));
     return found;
   }
 }

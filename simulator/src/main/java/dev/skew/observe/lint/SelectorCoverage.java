@@ -102,12 +102,12 @@ public final class SelectorCoverage {
         result.state().isTestable(), result.state().isSpurious(), result.gaps());
   }
 
-  /** Tells which metrics the rules may select. */
+  /** Returns a predicate for the metrics that the rules may select. */
   public static Predicate<String> metricsReadBy(List<RuleGroup> groups) {
     Set<String> names =
         groups.stream()
             .flatMap(group -> group.rules().stream())
-            .flatMap(rule -> Trees.all(rule.expression()))
+            .flatMap(rule -> ExprTrees.walk(rule.expression()))
             .filter(VectorSelector.class::isInstance)
             .map(each -> ((VectorSelector) each).metric())
             .collect(Collectors.toSet());
@@ -173,13 +173,13 @@ public final class SelectorCoverage {
 
   private Optional<Gap> shortRange(Call call, List<PossibleSeries> arguments) {
     if (scrapeMillisByJob.isEmpty()
-        || !Trees.isCall(call, WindowCheck.SLOPES)
+        || !ExprTrees.isCall(call, WindowCheck.TWO_SAMPLE_FUNCTIONS)
         || arguments.get(0).state() == State.EMPTY) {
       return Optional.empty();
     }
     // A Prometheus 2 range includes its start, where an evaluation or a subquery step can fall.
     long edgeMillis = mode == Mode.V2 ? 1 : 0;
-    Expr range = Trees.bare(call.arguments().get(0));
+    Expr range = ExprTrees.stripParens(call.arguments().get(0));
     if (range instanceof Expr.Subquery subquery) {
       return shortRange(
           call, subquery.rangeMillis() + edgeMillis, subquery.stepMillis(), "subquery step");

@@ -1,6 +1,6 @@
 package dev.skew.observe.lint;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
@@ -28,7 +28,7 @@ final class SelectorDiagnosis {
     String name = selector.metric();
     // Distinct metrics have similar names, so only a very close one is suggested.
     Optional<String> typo =
-        Nearest.of(name, known.stream().filter(other -> isTypo(name, other)).toList());
+        Suggestions.closest(name, known.stream().filter(other -> isTypo(name, other)).toList());
     String detail =
         (name.contains(":") ? "no rule records this metric" : "no target exports this metric")
             + typo.map(other -> "; did you mean " + other + "?").orElse("");
@@ -85,7 +85,7 @@ final class SelectorDiagnosis {
     if (values.contains(wanted + ".0")) {
       return Optional.of(wanted + ".0"); // Prometheus 3 normalizes le and quantile
     }
-    return Nearest.of(matcher.value(), values)
+    return Suggestions.closest(matcher.value(), values)
         .or(
             () ->
                 values.stream()

@@ -13,9 +13,9 @@ import java.util.Set;
 final class SplitAggregationCheck implements RuleLint.Check {
 
   @Override
-  public void look(Rule rule, RuleGroup group, Findings findings) {
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
     List<Aggregate> aggregates =
-        Trees.all(rule.expression())
+        ExprTrees.walk(rule.expression())
             .filter(Aggregate.class::isInstance)
             .map(Aggregate.class::cast)
             .filter(

@@ -9,15 +9,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a scrape says of itself has the labels of its target: job, instance, and what the operator
- * adds to all metrics of it.
+ * Finds grouping of scrape metrics such as {@code up} by labels that their target does not have.
  */
 final class TargetLabelCheck implements RuleLint.Check {
 
-  private static final Set<String> OF_SCRAPES =
+  private static final Set<String> SCRAPE_METRICS =
       Set.of("up", "scrape_duration_seconds", "scrape_samples_scraped");
 
-  private static final Set<String> OF_TARGETS =
+  private static final Set<String> COMMON_TARGET_LABELS =
       Set.of(
           "job",
           "instance",
@@ -32,22 +31,24 @@ final class TargetLabelCheck implements RuleLint.Check {
           "node");
 
   @Override
-  public void look(Rule rule, RuleGroup group, Findings findings) {
-    Trees.all(rule.expression())
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+    ExprTrees.walk(rule.expression())
         .filter(Aggregate.class::isInstance)
         .map(Aggregate.class::cast)
         .filter(aggregate -> !aggregate.grouping().isWithout())
-        .forEach(aggregate -> look(aggregate, findings));
+        .forEach(aggregate -> inspect(aggregate, findings));
   }
 
-  private static void look(Aggregate aggregate, Findings findings) {
-    VectorSelector selector = Trees.selected(aggregate.operand());
-    if (selector == null || !OF_SCRAPES.contains(selector.metric())) {
+  private static void inspect(Aggregate aggregate, FindingCollector findings) {
+    VectorSelector selector = ExprTrees.selected(aggregate.operand());
+    if (selector == null || !SCRAPE_METRICS.contains(selector.metric())) {
       return;
     }
     List<String> unknown =
         aggregate.grouping().labels().stream()
-            .filter(name -> !OF_TARGETS.contains(name) && !findings.context().isTargetLabel(name))
+            .filter(
+                name ->
+                    !COMMON_TARGET_LABELS.contains(name) && !findings.context().isTargetLabel(name))
             .toList();
     if (!unknown.isEmpty()) {
       findings.add(

@@ -11,35 +11,36 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 
-/** Spans of time that hold too few samples, or none for a while. */
+/** Finds ranges that hold too few samples, and offsets that miss new series. */
 final class WindowCheck implements RuleLint.Check {
 
-  /** They need two samples. */
-  static final List<String> SLOPES =
+  /** Functions that need two samples. */
+  static final List<String> TWO_SAMPLE_FUNCTIONS =
       List.of("rate", "irate", "increase", "delta", "idelta", "deriv", "predict_linear");
 
-  /** A window that outlives one lost scrape, wherever it begins. */
-  private static final int SCRAPES = 4;
+  /** The number of scrape intervals in a range that tolerates one failed scrape. */
+  private static final int RECOMMENDED_SCRAPES = 4;
 
   @Override
-  public void look(Rule rule, RuleGroup group, Findings findings) {
-    Trees.all(rule.expression())
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+    ExprTrees.walk(rule.expression())
         .forEach(
             each -> {
-              if (Trees.isCall(each, SLOPES)) {
-                lookAtWindow((Call) each, findings);
+              if (ExprTrees.isCall(each, TWO_SAMPLE_FUNCTIONS)) {
+                checkWindow((Call) each, findings);
               } else if (each instanceof Binary binary) {
-                lookAtOffset(binary, findings);
+                checkOffset(binary, findings);
               }
             });
   }
 
-  /** Since 3.0 a window is open to the left, and holds one sample less. */
-  private static void lookAtWindow(Call call, Findings findings) {
+  /** Since Prometheus 3.0, a range is left-open and holds one sample fewer. */
+  private static void checkWindow(Call call, FindingCollector findings) {
     if (call.arguments().get(0) instanceof MatrixSelector matrix
         && matrix.rangeMillis() <= 2 * findings.scrapeMillis()) {
       MatrixSelector wider =
-          new MatrixSelector(matrix.vector(), SCRAPES * findings.scrapeMillis(), matrix.span());
+          new MatrixSelector(
+              matrix.vector(), RECOMMENDED_SCRAPES * findings.scrapeMillis(), matrix.span());
       findings.add(
           "short-window",
           matrix,
@@ -52,27 +53,27 @@ final class WindowCheck implements RuleLint.Check {
     }
   }
 
-  private static void lookAtOffset(Binary binary, Findings findings) {
-    long now = offset(binary.left());
-    long then = offset(binary.right());
+  private static void checkOffset(Binary binary, FindingCollector findings) {
+    long leftOffset = offset(binary.left());
+    long rightOffset = offset(binary.right());
     if (binary.operator().isSet()
-        || !Trees.isVector(binary.left())
-        || !Trees.isVector(binary.right())) {
+        || !ExprTrees.isVector(binary.left())
+        || !ExprTrees.isVector(binary.right())) {
       return;
     }
-    if (now == 0 && then > 0) {
+    if (leftOffset == 0 && rightOffset > 0) {
       findings.add(
           "blind-start",
           binary,
           ("returns no result for the first %s of each series, so problems in new"
                   + " series are missed")
-              .formatted(Durations.format(then)),
+              .formatted(Durations.format(rightOffset)),
           "... or %s > THRESHOLD".formatted(PromqlEngine.format(binary.left())));
     }
   }
 
   private static long offset(Expr expression) {
-    return Trees.all(expression)
+    return ExprTrees.walk(expression)
         .filter(VectorSelector.class::isInstance)
         .mapToLong(each -> ((VectorSelector) each).shift().offsetMillis())
         .max()

@@ -1,10 +1,8 @@
 /**
- * Mistakes of rules that can be seen without any data: what parses, and never fires, or always
- * does, or means something else.
+ * Static analysis of rules that parse but never fire, always fire or do not do what was intended.
  *
- * <p>{@link RuleLint} looks at the syntax trees of rules and gives findings, each with its place,
- * the reason and what would be better. {@link SelectorCoverage} finds the rules that a given set of
- * series cannot exercise.
+ * <p>{@link RuleLint} inspects syntax trees and returns findings with a position, a reason and a
+ * suggestion. {@link SelectorCoverage} finds the rules that a given set of series cannot exercise.
  */
 @NullMarked
 package dev.skew.observe.lint;

@@ -7,13 +7,13 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.Optional;
 
-/** What clients write: that they waited in vain, and ask again. */
+/** Creates the log lines of clients for timeouts and retries. */
 final class ClientLines {
 
   private ClientLines() {}
 
-  /** What a client has to say of one of its requests. */
-  private record Asked(String kind, Invocation invocation) implements TraceEvent {
+  /** A log event about a client request. */
+  private record RequestEvent(String kind, Invocation invocation) implements TraceEvent {
 
     @Override
     public void describe(TraceFields fields) {
@@ -24,8 +24,8 @@ final class ClientLines {
   }
 
   static LogLine retried(Invocation invocation, int retry) {
-    String message = "retrying request for " + what(invocation) + ", retry " + retry;
-    return line(Level.INFO, message, new Asked("request-retried", invocation));
+    String message = "retrying request for " + firstKey(invocation) + ", retry " + retry;
+    return line(Level.INFO, message, new RequestEvent("request-retried", invocation));
   }
 
   static Optional<LogLine> completed(Invocation invocation, Completion completion) {
@@ -33,16 +33,16 @@ final class ClientLines {
         ? Optional.of(
             line(
                 Level.WARN,
-                "request timed out for " + what(invocation),
-                new Asked("request-timed-out", invocation)))
+                "request timed out for " + firstKey(invocation),
+                new RequestEvent("request-timed-out", invocation)))
         : Optional.empty();
   }
 
-  private static String what(Invocation invocation) {
+  private static String firstKey(Invocation invocation) {
     return invocation.operation().keys().get(0);
   }
 
-  private static LogLine line(Level level, String message, Asked event) {
+  private static LogLine line(Level level, String message, RequestEvent event) {
     return new LogLine(event.invocation().client(), level, "client", message, event);
   }
 }

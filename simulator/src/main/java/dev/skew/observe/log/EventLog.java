@@ -19,20 +19,20 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The log of a whole sandbox. Each kind of line has room of its own and keeps its latest ones, so
- * that a storm of retries does not wash away the election that explains it.
+ * The log of a sandbox. Each kind of line has its own bounded buffer, so that a retry storm does
+ * not evict the election that explains it.
  */
 public final class EventLog implements TraceListener, HistoryObserver {
 
-  /** Lines of a kind that are kept, unless told otherwise. */
+  /** The default number of lines retained per kind. */
   public static final int LINES_PER_KIND = 20_000;
 
-  private record Numbered(long number, LogRecord line) {}
+  private record SequencedRecord(long sequence, LogRecord line) {}
 
   private final List<LogSource> sources = Plugins.of(LogSource.class);
   private final SiteClocks clocks;
   private final int linesPerKind;
-  private final SortedMap<String, ArrayDeque<Numbered>> kinds = new TreeMap<>();
+  private final SortedMap<String, ArrayDeque<SequencedRecord>> kinds = new TreeMap<>();
   private final SortedMap<String, Long> dropped = new TreeMap<>();
   private final SortedMap<String, Long> droppedByNode = new TreeMap<>();
   private Consumer<LogRecord> follower = line -> {};
@@ -51,14 +51,14 @@ public final class EventLog implements TraceListener, HistoryObserver {
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
     if (event instanceof NetworkEvent) {
-      return; // nearly every event is one
+      return; // nearly all events are network events
     }
     Optional<LogLine> line = Optional.empty();
     for (int i = 0; i < sources.size() && line.isEmpty(); i++) {
       line = sources.get(i).logLine(event);
     }
-    if (line.isEmpty() && event instanceof FaultEvent act) {
-      line = OperatorLines.of(act);
+    if (line.isEmpty() && event instanceof FaultEvent faultEvent) {
+      line = OperatorLines.of(faultEvent);
     }
     line.ifPresent(found -> add(atNanos, found));
   }
@@ -75,7 +75,8 @@ public final class EventLog implements TraceListener, HistoryObserver {
   }
 
   private void add(long atNanos, LogLine line) {
-    ArrayDeque<Numbered> lines = kinds.computeIfAbsent(line.kind(), kind -> new ArrayDeque<>());
+    ArrayDeque<SequencedRecord> lines =
+        kinds.computeIfAbsent(line.kind(), kind -> new ArrayDeque<>());
     if (lines.size() == linesPerKind) {
       LogRecord oldest = lines.removeFirst().line();
       bytes -= bytesOf(oldest);
@@ -84,25 +85,25 @@ public final class EventLog implements TraceListener, HistoryObserver {
     }
     LogRecord logged =
         new LogRecord(clocks.nanosOn(line.node(), atNanos), clocks.rightNanos(atNanos), line);
-    lines.addLast(new Numbered(count++, logged));
+    lines.addLast(new SequencedRecord(count++, logged));
     bytes += bytesOf(logged);
     follower.accept(logged);
   }
 
-  /** Has somebody told of every line from now on, when it is taken in. */
+  /** Registers a consumer that receives every new line as it is ingested. */
   public void follow(Consumer<LogRecord> newFollower) {
     follower = follower.andThen(newFollower);
   }
 
-  /** What is kept, in the order in which it was taken in. */
+  /** Returns the retained lines in ingestion order. */
   public List<LogRecord> records() {
-    List<Numbered> all = new ArrayList<>();
+    List<SequencedRecord> all = new ArrayList<>();
     kinds.values().forEach(all::addAll);
-    all.sort(Comparator.comparingLong(Numbered::number));
-    return all.stream().map(Numbered::line).toList();
+    all.sort(Comparator.comparingLong(SequencedRecord::sequence));
+    return all.stream().map(SequencedRecord::line).toList();
   }
 
-  /** How many lines of each kind had to make room for later ones. */
+  /** Returns the number of evicted lines per kind. */
   public SortedMap<String, Long> dropped() {
     return Collections.unmodifiableSortedMap(dropped);
   }

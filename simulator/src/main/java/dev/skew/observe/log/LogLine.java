@@ -7,12 +7,12 @@ import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a program writes when something happens.
+ * A log line of a simulated program.
  *
- * @param node whose program it is; null for the tools of operators
+ * @param node the node that wrote it; null for operator tools
  * @param component the program
- * @param event what the line is about: its kind and its fields
- * @param estimatedBytes the heap of the line with its event
+ * @param event provides the line's kind and fields
+ * @param estimatedBytes the heap used by the line and its event
  */
 public record LogLine(
     @Nullable NodeId node,
@@ -27,7 +27,7 @@ public record LogLine(
     this(node, level, component, message, event, 250);
   }
 
-  /** How much a line matters to whoever wrote it. */
+  /** The log level. */
   public enum Level implements Keyword {
     DEBUG,
     INFO,
@@ -35,7 +35,7 @@ public record LogLine(
     ERROR
   }
 
-  /** What happened, in kebab-case. */
+  /** Returns the event kind, in kebab-case. */
   public String kind() {
     return event.kind();
   }

@@ -1,15 +1,14 @@
 package dev.skew.observe.log;
 
 /**
- * A line as the pipeline has it. Both times are nanoseconds since the Unix epoch.
+ * An ingested log line. Both times are nanoseconds since the Unix epoch.
  *
- * @param writtenNanos the timestamp in the line, by the clock of the node that wrote it, right or
- *     wrong
- * @param ingestedNanos when the pipeline took the line in, by a clock that is right
+ * @param writtenNanos the line's timestamp, from the possibly skewed clock of its node
+ * @param ingestedNanos the true time of ingestion
  */
 public record LogRecord(long writtenNanos, long ingestedNanos, LogLine line) {
 
-  /** Who wrote the lines that no node has written. */
+  /** The node name of lines that operator tools write. */
   public static final String OPERATOR = "operator";
 
   /** The name of the node that wrote it. */

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What the tools of operators write: who did what, and the tool's answer. What goes wrong by itself
- * comes through the same grammar, and has no line.
+ * Creates the audit log lines for operator actions and their results. Other faults use the same
+ * grammar, but are not logged.
  */
 public final class OperatorLines {
 
@@ -20,9 +20,9 @@ public final class OperatorLines {
   /**
    * A line of the audit log.
    *
-   * @param kind {@code operator-act}, {@code deploy}, or one of these with what became of it
+   * @param kind {@code operator-act} or {@code deploy}, optionally with a suffix for the outcome
    */
-  public record Audited(String kind, String command, String nodes) implements TraceEvent {
+  public record AuditEvent(String kind, String command, String nodes) implements TraceEvent {
 
     @Override
     public void describe(TraceFields fields) {
@@ -30,34 +30,34 @@ public final class OperatorLines {
     }
   }
 
-  /** The line of the audit log on it; none where it is nobody's doing. */
+  /** Returns the audit line for an event; empty unless it is an operator action. */
   public static Optional<LogLine> of(FaultEvent event) {
     if (!event.command().fault().isOperatorAct() || event.command().fault().isTelemetryOnly()) {
       return Optional.empty();
     }
-    if (event instanceof FaultEvent.Injected begun) {
-      return act(event, Level.INFO, "operator-act", event.line(), begun.nodes());
+    if (event instanceof FaultEvent.Injected injected) {
+      return auditLine(event, Level.INFO, "operator-act", event.line(), injected.nodes());
     }
     if (event instanceof FaultEvent.Refused refused) {
-      String what = event.line() + ": " + refused.reason();
-      return act(event, Level.ERROR, "operator-act-refused", what, List.of());
+      String message = event.line() + ": " + refused.reason();
+      return auditLine(event, Level.ERROR, "operator-act-refused", message, List.of());
     }
     if (event instanceof FaultEvent.Answered answered) {
       Level level = answered.done() ? Level.INFO : Level.ERROR;
-      return act(event, level, "operator-act-answered", answered.answer(), List.of());
+      return auditLine(event, level, "operator-act-answered", answered.answer(), List.of());
     }
-    return event instanceof FaultEvent.Cleared ended
-        ? act(event, Level.INFO, "operator-act-ended", event.line(), ended.nodes())
+    return event instanceof FaultEvent.Cleared cleared
+        ? auditLine(event, Level.INFO, "operator-act-ended", event.line(), cleared.nodes())
         : Optional.empty();
   }
 
-  private static Optional<LogLine> act(
+  private static Optional<LogLine> auditLine(
       FaultEvent event, Level level, String kind, String message, List<NodeId> nodes) {
-    return line(level, message, new Audited(kind, event.line(), names(nodes)));
+    return line(level, message, new AuditEvent(kind, event.line(), names(nodes)));
   }
 
-  public static Optional<LogLine> line(Level level, String message, Audited audited) {
-    return Optional.of(new LogLine(null, level, "audit", message, audited));
+  public static Optional<LogLine> line(Level level, String message, AuditEvent auditEvent) {
+    return Optional.of(new LogLine(null, level, "audit", message, auditEvent));
   }
 
   public static String names(List<NodeId> nodes) {

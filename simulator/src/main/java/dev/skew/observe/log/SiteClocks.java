@@ -7,19 +7,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clocks of a sandbox, as dates.
+ * The wall clocks of a sandbox.
  *
- * @param time what a right clock shows: that of the log pipeline, and of operators
+ * @param time the true time, used by the log pipeline and operators
  * @param clocks the clock of each node
  */
 public record SiteClocks(WallTime time, Function<NodeId, NodeClock> clocks) {
 
-  /** What a right clock shows, in nanoseconds since the Unix epoch. */
+  /** Returns the true time in nanoseconds since the Unix epoch. */
   public long rightNanos(long atNanos) {
     return time.nanosAt(atNanos);
   }
 
-  /** What a node's own clock shows; a right one for whoever is no node. */
+  /** Returns the time on a node's clock, or the true time if the node is null. */
   public long nanosOn(@Nullable NodeId node, long atNanos) {
     return node == null ? rightNanos(atNanos) : clocks.apply(node).wallNanos(atNanos);
   }

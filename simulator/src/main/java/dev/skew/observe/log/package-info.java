@@ -1,10 +1,10 @@
 /**
- * What a log pipeline would have of a sandbox: lines that servers, services and operators' tools
- * write, each with the time of the clock that wrote it and the time at which it was taken in.
+ * The log pipeline of a sandbox: lines from servers, services and operator tools, each with the
+ * writer's timestamp and the ingestion time.
  *
- * <p>{@link EventLog} is the door. It reads the world's trace and must not import what is made of
- * logs: tables, queries, alerts. Nothing is in it that no program could have written: no fault as
- * such, no lie, no verdict of a checker.
+ * <p>{@link EventLog} is the entry point. It reads the trace, and must not import tables, queries
+ * or alerts. It holds only lines that a real program could write, so no injected faults, Byzantine
+ * behavior or checker verdicts.
  */
 @NullMarked
 package dev.skew.observe.log;

@@ -30,7 +30,9 @@ final class AlertGroup {
     return alerts.isEmpty();
   }
 
-  /** An alert that fires for longer than the wait has waited enough. */
+  /**
+   * An alert that has fired for longer than {@code group_wait} triggers the first flush at once.
+   */
   void put(Page.Alert alert, long atMillis) {
     alerts.put(alert.labels(), alert);
     boolean isFirst = lastFlushMillis == Long.MIN_VALUE;
@@ -39,12 +41,12 @@ final class AlertGroup {
     }
   }
 
-  /** What there is to tell, in the order of the labels; the resolved ones are told once. */
+  /** Returns the alerts sorted by labels, and removes the resolved ones. */
   List<Page.Alert> flush() {
     lastFlushMillis = nextFlushMillis;
     nextFlushMillis += route.grouping().intervalMillis();
-    List<Page.Alert> told = List.copyOf(alerts.values());
+    List<Page.Alert> flushed = List.copyOf(alerts.values());
     alerts.values().removeIf(alert -> !alert.isFiring());
-    return told;
+    return flushed;
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.observe.pager;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ final class GoYaml {
         .forEach(
             (key, field) -> {
               if (!keys.contains(key)) {
-                field.rejectKey("unknown key" + Nearest.hint(key, keys));
+                field.rejectKey("unknown key" + Suggestions.hint(key, keys));
               } else if (!field.isEmpty()) {
                 fields.put(key, field);
               }

@@ -6,11 +6,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Alerts that are not worth telling while another one fires.
+ * A rule that mutes some alerts while others fire.
  *
- * @param source what fires
- * @param target what is then not told
- * @param equal labels in which both agree; one that both lack is equal
+ * @param source matches the inhibiting alerts
+ * @param target matches the muted alerts
+ * @param equal labels that must be equal in both; a label missing from both is equal
  */
 public record Inhibition(List<LabelMatcher> source, List<LabelMatcher> target, List<String> equal) {
 
@@ -20,7 +20,9 @@ public record Inhibition(List<LabelMatcher> source, List<LabelMatcher> target, L
     equal = List.copyOf(equal);
   }
 
-  /** An alert on both sides is inhibited by none that is on both as well ({@code inhibit.go}). */
+  /**
+   * An alert that matches both sides is not inhibited by another that does ({@code inhibit.go}).
+   */
   boolean mutes(Labels alert, Collection<Labels> firing) {
     if (!Matchers.match(target, alert)) {
       return false;

@@ -2,7 +2,7 @@ package dev.skew.observe.pager;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.LabelMatcher.Kind;
@@ -97,14 +97,15 @@ final class MatcherParser {
   private static String classicValue(String raw) {
     boolean isQuoted = raw.startsWith("\"");
     StringBuilder value = new StringBuilder();
-    int place = isQuoted ? 1 : 0;
-    while (place < raw.length() && raw.charAt(place) != '"') {
-      char c = raw.charAt(place++);
-      int escape = c == '\\' && place < raw.length() ? "n\"\\".indexOf(raw.charAt(place)) : -1;
+    int position = isQuoted ? 1 : 0;
+    while (position < raw.length() && raw.charAt(position) != '"') {
+      char c = raw.charAt(position++);
+      int escape =
+          c == '\\' && position < raw.length() ? "n\"\\".indexOf(raw.charAt(position)) : -1;
       value.append(escape < 0 ? c : "\n\"\\".charAt(escape));
-      place += escape < 0 ? 0 : 1;
+      position += escape < 0 ? 0 : 1;
     }
-    if (place != raw.length() - (isQuoted ? 1 : 0)) {
+    if (position != raw.length() - (isQuoted ? 1 : 0)) {
       throw new IllegalArgumentException(
           "unbalanced double quote in a matcher; quote the whole value and write \\\" inside it");
     }
@@ -118,8 +119,8 @@ final class MatcherParser {
     }
     List<LabelMatcher> matchers = new ArrayList<>();
     Matcher parts = UTF8.matcher(list);
-    for (int place = 0; place < list.length(); place = parts.end()) {
-      if (!parts.region(place, list.length()).lookingAt()) {
+    for (int position = 0; position < list.length(); position = parts.end()) {
+      if (!parts.region(position, list.length()).lookingAt()) {
         throw malformed(text);
       }
       matchers.add(matcher(kind(parts.group(2)), unquote(parts.group(1)), unquote(parts.group(3))));
@@ -148,6 +149,6 @@ final class MatcherParser {
   private static IllegalArgumentException malformed(String text) {
     return new IllegalArgumentException(
         "must be matchers such as severity=\"page\" or team=~\"data|infra\", got "
-            + Nodes.shorten(text));
+            + YamlNodes.shorten(text));
   }
 }

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Conditions on labels, all of which must hold, in the three ways in which files write them. */
+/**
+ * Reads, evaluates and formats the {@code matchers}, {@code match} and {@code match_re} conditions.
+ */
 final class Matchers {
 
   private static final Pattern CLASSIC_NAME = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
@@ -19,7 +21,7 @@ final class Matchers {
   /**
    * Reads the matchers of a map.
    *
-   * @param prefix of the keys: {@code source_} or {@code target_}, or nothing
+   * @param prefix of the keys: {@code source_}, {@code target_} or empty
    */
   static List<LabelMatcher> read(Map<String, YamlValue> fields, String prefix) {
     List<LabelMatcher> matchers = new ArrayList<>();

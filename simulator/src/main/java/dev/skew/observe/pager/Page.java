@@ -7,9 +7,9 @@ import java.util.Map;
 /**
  * A notification.
  *
- * @param atMillis when it goes out, since the epoch
- * @param group the labels that its alerts have in common by the route's grouping
- * @param alerts in the order of their labels
+ * @param atMillis when it is sent, since the epoch
+ * @param group the labels by which the route grouped its alerts
+ * @param alerts sorted by labels
  */
 public record Page(long atMillis, String receiver, Labels group, List<Alert> alerts) {
 
@@ -18,15 +18,15 @@ public record Page(long atMillis, String receiver, Labels group, List<Alert> ale
   }
 
   /**
-   * An alert as it is told.
+   * An alert in a notification.
    *
-   * @param isFiring or else resolved
+   * @param isFiring false if it is resolved
    * @param startedAtMillis when it began to fire
    */
   public record Alert(
       Labels labels, Map<String, String> annotations, boolean isFiring, long startedAtMillis) {}
 
-  /** Whether it says that something is wrong, and not only that it is over. */
+  /** Whether any of its alerts is firing. */
   public boolean isFiring() {
     return alerts.stream().anyMatch(Alert::isFiring);
   }

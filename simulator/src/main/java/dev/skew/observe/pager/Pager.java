@@ -14,26 +14,26 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Tells people of alerts as an Alertmanager 0.25 would: grouped, after a wait, not while another
- * alert says it all, and again after a while. Annotations are those with which an alert began to
- * fire, where a server would send newer ones each minute.
+ * Sends notifications as Alertmanager 0.25 does, with grouping, inhibition, silences and repeats.
+ * An alert keeps the annotations with which it began to fire, whereas Prometheus resends them each
+ * minute.
  */
 public final class Pager {
 
-  /** Groups that have become empty are looked for this often; until then they keep their pace. */
+  /** How often empty groups are removed; until then they keep their flush schedule. */
   private static final long MAINTENANCE_MILLIS = 30_000;
 
   private final Routing routing;
   private final List<Silence> silences = new ArrayList<>();
   private final Map<Labels, Page.Alert> firing = new TreeMap<>();
   private final Map<Key, AlertGroup> groups = new LinkedHashMap<>();
-  private final Map<Key, Told> log = new HashMap<>();
+  private final Map<Key, LogEntry> notificationLog = new HashMap<>();
 
   /** A group's identity: the same labels on two routes are two groups. */
   private record Key(Route route, Labels labels) {}
 
-  /** What the last notification of a group said. */
-  private record Told(long atMillis, Set<Labels> firing, Set<Labels> resolved) {}
+  /** The alerts in a group's last notification. */
+  private record LogEntry(long atMillis, Set<Labels> firing, Set<Labels> resolved) {}
 
   public Pager(Routing routing) {
     this.routing = routing;
@@ -44,10 +44,10 @@ public final class Pager {
   }
 
   /**
-   * All delivered notifications of a history of alerts.
+   * Returns all notifications delivered for an alert history.
    *
-   * @param transitions in the order of time
-   * @param endMillis up to which it is told, included
+   * @param transitions in time order
+   * @param endMillis the inclusive end time
    */
   public static List<Page> pages(
       Routing routing, List<Silence> silences, List<AlertTransition> transitions, long endMillis) {
@@ -55,7 +55,7 @@ public final class Pager {
     silences.forEach(pager::silence);
     List<Page> pages = new ArrayList<>();
     for (AlertTransition each : transitions) {
-      // What is due at the same instant hears of it.
+      // A flush at the same timestamp includes this transition.
       pages.addAll(pager.advance(each.atMillis() - 1));
       pager.receive(each);
     }
@@ -63,7 +63,7 @@ public final class Pager {
     return pages;
   }
 
-  /** Takes in what became of an alert; only firing, and its end, are told of. */
+  /** Processes a transition; only those to and from firing matter. */
   public void receive(AlertTransition transition) {
     boolean isFiring = transition.to() == AlertState.FIRING;
     if (!isFiring && transition.from() != AlertState.FIRING) {
@@ -83,7 +83,7 @@ public final class Pager {
     } else {
       firing.remove(labels);
     }
-    groups.values().removeIf(group -> isAbandoned(group, at));
+    groups.values().removeIf(group -> isExpired(group, at));
     for (Route route : routing.root().routesOf(labels)) {
       Labels group = route.grouping().of(labels);
       groups
@@ -92,12 +92,12 @@ public final class Pager {
     }
   }
 
-  private static boolean isAbandoned(AlertGroup group, long atMillis) {
+  private static boolean isExpired(AlertGroup group, long atMillis) {
     long lastMaintenance = Math.floorDiv(atMillis, MAINTENANCE_MILLIS) * MAINTENANCE_MILLIS;
     return group.isEmpty() && group.lastFlushMillis() < lastMaintenance;
   }
 
-  /** When the next group is looked at; {@link Long#MAX_VALUE} where there is none. */
+  /** Returns the time of the next flush, or {@link Long#MAX_VALUE} if there are no groups. */
   public long nextMillis() {
     return groups.values().stream()
         .mapToLong(AlertGroup::nextFlushMillis)
@@ -105,12 +105,12 @@ public final class Pager {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Lets time go on, up to an instant that is included; gives the notifications until then. */
+  /** Advances to the given time, inclusive, and returns the notifications sent until then. */
   public List<Page> advance(long toMillis) {
     List<Page> pages = new ArrayList<>();
     for (long at = nextMillis(); at <= toMillis; at = nextMillis()) {
       long now = at;
-      groups.values().removeIf(group -> isAbandoned(group, now));
+      groups.values().removeIf(group -> isExpired(group, now));
       for (Map.Entry<Key, AlertGroup> each : groups.entrySet()) {
         if (each.getValue().nextFlushMillis() == now) {
           notify(each.getKey(), each.getValue(), now).ifPresent(pages::add);
@@ -126,11 +126,11 @@ public final class Pager {
     Set<Labels> stillFiring = labels(alerts, true);
     Set<Labels> resolved = labels(alerts, false);
     if (alerts.isEmpty()
-        || routing.blocked(key.route(), atMillis).isPresent()
-        || !isNews(key, stillFiring, resolved, atMillis)) {
+        || routing.whyBlocked(key.route(), atMillis).isPresent()
+        || !needsUpdate(key, stillFiring, resolved, atMillis)) {
       return Optional.empty();
     }
-    log.put(key, new Told(atMillis, stillFiring, resolved));
+    notificationLog.put(key, new LogEntry(atMillis, stillFiring, resolved));
     boolean sendsResolved = routing.receiver(key.route()).sendsResolved();
     List<Page.Alert> sent =
         alerts.stream().filter(each -> sendsResolved || each.isFiring()).toList();
@@ -151,21 +151,20 @@ public final class Pager {
         || routing.inhibitions().stream().anyMatch(each -> each.mutes(alert, firing.keySet()));
   }
 
-  /**
-   * Whether a group has something to say that was not said, or too long ago ({@code notify.go}).
-   */
-  private boolean isNews(Key key, Set<Labels> stillFiring, Set<Labels> resolved, long atMillis) {
-    Told told = log.get(key);
-    if (told == null) {
+  /** Whether a group has changed or its repeat interval has elapsed ({@code notify.go}). */
+  private boolean needsUpdate(
+      Key key, Set<Labels> stillFiring, Set<Labels> resolved, long atMillis) {
+    LogEntry last = notificationLog.get(key);
+    if (last == null) {
       return !stillFiring.isEmpty();
     }
-    if (!told.firing().containsAll(stillFiring)) {
+    if (!last.firing().containsAll(stillFiring)) {
       return true;
     }
     if (stillFiring.isEmpty()) {
-      return !told.firing().isEmpty();
+      return !last.firing().isEmpty();
     }
-    return (routing.receiver(key.route()).sendsResolved() && !told.resolved().containsAll(resolved))
-        || told.atMillis() <= atMillis - key.route().grouping().repeatMillis();
+    return (routing.receiver(key.route()).sendsResolved() && !last.resolved().containsAll(resolved))
+        || last.atMillis() <= atMillis - key.route().grouping().repeatMillis();
   }
 }

@@ -42,7 +42,7 @@ public final class PagingPolicy {
     return URGENT.contains(severity.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether notifying the named receiver of an alert pages someone. */
+  /** Whether notifying the named receiver of an alert counts as a page. */
   public static boolean isPaging(Routing routing, String name, Labels alert) {
     if (routing.equals(Routing.usual()) || routing.equals(Routing.pageSeverityOnly())) {
       return !name.equals(routing.root().receiver());

@@ -12,7 +12,7 @@ public record Receiver(String name, List<Integration> integrations) {
     integrations = List.copyOf(integrations);
   }
 
-  /** Whether a notification to this receiver goes anywhere. */
+  /** Whether this receiver has any integration. */
   public boolean delivers() {
     return !integrations.isEmpty();
   }

@@ -1,7 +1,7 @@
 package dev.skew.observe.pager;
 
-import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.pager.Receiver.Integration;
 import java.util.ArrayList;
@@ -59,7 +59,8 @@ record ReceiverReader(Map<String, YamlValue> global, List<Problem> notes) {
     }
     settings.forEach(
         (key, setting) -> {
-          if (!key.equals(SEND_RESOLVED) && Nearest.of(key, List.of(SEND_RESOLVED)).isPresent()) {
+          if (!key.equals(SEND_RESOLVED)
+              && Suggestions.closest(key, List.of(SEND_RESOLVED)).isPresent()) {
             setting.rejectKey("unknown key; did you mean send_resolved?");
           }
         });

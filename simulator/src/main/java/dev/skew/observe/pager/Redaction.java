@@ -4,7 +4,7 @@ import dev.skew.kernel.text.Problem;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Removes from problems the text of the file that could be a misplaced credential. */
+/** Redacts file content that could be a misplaced credential from error messages. */
 final class Redaction {
 
   /** A key of another shape may be a value, as in <code>{url:https://host/token}</code>. */

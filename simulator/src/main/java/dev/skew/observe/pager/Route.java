@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Where alerts go, and how they are put together on the way.
+ * A node of the routing tree, with its receiver and grouping.
  *
  * @param id the position in the tree, which distinguishes routes with equal settings
- * @param matchers that an alert must match to come here, or to any route below
- * @param isContinued whether the routes after this one get a matching alert as well
+ * @param matchers conditions for this route and its children
+ * @param isContinued whether later siblings also receive a matching alert
  * @param muteIntervals when it sends nothing; not inherited
  * @param activeIntervals when it sends, or empty for always; not inherited
- * @param routes below it, of which the first that matches takes the alert
+ * @param routes the children, of which the first match takes the alert
  */
 public record Route(
     int id,
@@ -34,13 +34,13 @@ public record Route(
   }
 
   /**
-   * Which alerts share a notification, and how often there is one.
+   * The grouping and timing of notifications.
    *
-   * @param labels by which alerts are told apart
-   * @param isByAll whether all labels tell them apart, so that each is alone
-   * @param waitMillis from the first alert of a group to its first notification
-   * @param intervalMillis from there to the next look at the group
-   * @param repeatMillis after which the same is said once more
+   * @param labels the {@code group_by} labels
+   * @param isByAll whether to group by all labels, so that each alert has its own group
+   * @param waitMillis from a group's first alert to its first notification
+   * @param intervalMillis between later flushes of the group
+   * @param repeatMillis after which an unchanged notification is repeated
    */
   public record Grouping(
       Set<String> labels,
@@ -49,7 +49,7 @@ public record Route(
       long intervalMillis,
       long repeatMillis) {
 
-    /** Those of an Alertmanager that is told nothing. */
+    /** The Alertmanager defaults. */
     static final Grouping DEFAULT =
         new Grouping(Set.of(), false, 30_000, 5 * 60_000, 4 * 3_600_000);
 
@@ -58,16 +58,16 @@ public record Route(
     }
   }
 
-  /** The routes that an alert takes, in the order of the file ({@code dispatch/route.go}). */
+  /** Returns the routes that match an alert, in file order ({@code dispatch/route.go}). */
   List<Route> routesOf(Labels alert) {
     if (!Matchers.match(matchers, alert)) {
       return List.of();
     }
     List<Route> found = new ArrayList<>();
     for (Route each : routes) {
-      List<Route> below = each.routesOf(alert);
-      found.addAll(below);
-      if (!below.isEmpty() && !each.isContinued) {
+      List<Route> matched = each.routesOf(alert);
+      found.addAll(matched);
+      if (!matched.isEmpty() && !each.isContinued) {
         break;
       }
     }

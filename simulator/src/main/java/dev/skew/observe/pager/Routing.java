@@ -49,8 +49,9 @@ public record Routing(
       - {name: team, webhook_configs: [{url: <secret>}]}
       """;
 
-  private static final Routing USUAL = builtIn("page|critical", "warn|warning", "");
-  private static final Routing PROMPT = builtIn("page|critical", "warn|warning", "group_wait: 5s");
+  private static final Routing DEFAULT = builtIn("page|critical", "warn|warning", "");
+  private static final Routing SHORT_WAIT =
+      builtIn("page|critical", "warn|warning", "group_wait: 5s");
   private static final Routing PAGE_SEVERITY_ONLY = builtIn("page", "warn", "");
 
   public Routing {
@@ -61,7 +62,7 @@ public record Routing(
 
   /** The default, which pages on the severities {@code page} and {@code critical}. */
   public static Routing usual() {
-    return USUAL;
+    return DEFAULT;
   }
 
   /** The default of model 1, which pages only on the severity {@code page}. */
@@ -71,7 +72,7 @@ public record Routing(
 
   /** The default, but a page waits 5 s instead of 30 s for other alerts of its group. */
   public static Routing prompt() {
-    return PROMPT;
+    return SHORT_WAIT;
   }
 
   private static Routing builtIn(String paging, String warning, String timing) {
@@ -85,7 +86,7 @@ public record Routing(
   /**
    * Reads a configuration: plain, in a Secret or ConfigMap, or in Helm values.
    *
-   * @param name as problems show it
+   * @param name the file name for error messages
    * @throws BadFileException with every problem, none of which quotes a credential
    */
   public static Routing read(String name, String text) throws BadFileException {
@@ -113,7 +114,7 @@ public record Routing(
   }
 
   /**
-   * Why nobody is notified of an alert, for each of its routes; empty if any route delivers it.
+   * Why each route of an alert does not deliver it; empty if any route does.
    *
    * @param atMillis since the epoch
    * @param firing the alerts that fire at that time
@@ -122,7 +123,7 @@ public record Routing(
     List<Undelivered> reasons = new ArrayList<>();
     for (Route route : root.routesOf(alert)) {
       Optional<Undelivered> reason =
-          blocked(route, atMillis).or(() -> inhibited(route, alert, firing));
+          whyBlocked(route, atMillis).or(() -> whyInhibited(route, alert, firing));
       if (reason.isEmpty()) {
         return List.of();
       }
@@ -150,7 +151,7 @@ public record Routing(
   }
 
   /** Why a route delivers no alert at this time. */
-  Optional<Undelivered> blocked(Route route, long atMillis) {
+  Optional<Undelivered> whyBlocked(Route route, long atMillis) {
     String name = route.receiver();
     if (!receiver(route).delivers()) {
       String message = "receiver " + Quotes.quote(name) + " has no integration";
@@ -167,7 +168,7 @@ public record Routing(
         .map(each -> new Undelivered(Cause.MUTED, name, during(route, "muted", List.of(each))));
   }
 
-  private Optional<Undelivered> inhibited(Route route, Labels alert, Collection<Labels> firing) {
+  private Optional<Undelivered> whyInhibited(Route route, Labels alert, Collection<Labels> firing) {
     for (int i = 0; i < inhibitions.size(); i++) {
       Inhibition rule = inhibitions.get(i);
       Optional<Labels> source =

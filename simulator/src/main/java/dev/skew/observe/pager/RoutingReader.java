@@ -2,8 +2,8 @@ package dev.skew.observe.pager;
 
 import static dev.skew.observe.pager.GoYaml.items;
 
-import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.pager.Route.Grouping;
 import dev.skew.observe.promql.Durations;
@@ -92,7 +92,7 @@ final class RoutingReader {
       String name = each.text();
       TimeInterval interval = intervals.get(name);
       if (interval == null) {
-        String hint = Nearest.hint(name, intervals.keySet());
+        String hint = Suggestions.hint(name, intervals.keySet());
         each.reject(
             "unknown time interval "
                 + name
@@ -147,7 +147,7 @@ final class RoutingReader {
     return root;
   }
 
-  /** Reads a route, which has from the one above it what it does not say itself. */
+  /** Reads a route, which inherits unset fields from its parent. */
   private Route route(YamlValue route, String parentReceiver, Grouping parentGrouping) {
     if (route.isEmpty()) {
       route.reject("empty route; remove it");
@@ -188,7 +188,7 @@ final class RoutingReader {
       return inherited;
     }
     if (!receivers.containsKey(name)) {
-      value.reject("unknown receiver " + name + Nearest.hint(name, receivers.keySet()));
+      value.reject("unknown receiver " + name + Suggestions.hint(name, receivers.keySet()));
     }
     return name;
   }

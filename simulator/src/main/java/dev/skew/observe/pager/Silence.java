@@ -5,10 +5,10 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 
 /**
- * What someone does not want to hear for a while.
+ * Mutes matching alerts for a period.
  *
- * @param fromMillis since the epoch, included
- * @param toMillis since the epoch, excluded
+ * @param fromMillis since the epoch, inclusive
+ * @param toMillis since the epoch, exclusive
  */
 public record Silence(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
 

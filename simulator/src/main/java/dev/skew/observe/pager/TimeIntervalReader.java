@@ -1,7 +1,7 @@
 package dev.skew.observe.pager;
 
-import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.pager.TimeInterval.Field;
 import dev.skew.observe.pager.TimeInterval.Period;
@@ -63,7 +63,7 @@ final class TimeIntervalReader {
     } else if (!name.isEmpty()) {
       value.reject(
           "must be an IANA time zone such as Europe/Berlin"
-              + Nearest.hint(name, new TreeSet<>(known)));
+              + Suggestions.hint(name, new TreeSet<>(known)));
     }
     return UTC;
   }

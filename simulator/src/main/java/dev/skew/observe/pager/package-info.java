@@ -1,9 +1,8 @@
 /**
- * Who is told of an alert, and when: a model of the Alertmanager in virtual time.
+ * A model of Alertmanager in virtual time.
  *
- * <p>{@link Routing} is what its configuration says. {@link Pager} takes in the transitions of
- * alerts, and gives out the notifications that the people on call would have got. Must not know how
- * alerts are found.
+ * <p>{@link Routing} is its configuration. {@link Pager} receives alert transitions and produces
+ * the notifications. This package must not depend on how alerts are evaluated.
  */
 @NullMarked
 package dev.skew.observe.pager;

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Operators that make one series of many. */
+/** The PromQL aggregation operators. */
 public enum AggregateOperator {
   SUM,
   AVG,
@@ -34,7 +34,7 @@ public enum AggregateOperator {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** What stands before the operand, or nothing. */
+  /** Returns the type of the parameter that precedes the operand, or null if there is none. */
   @Nullable ValueType parameter() {
     return switch (this) {
       case TOPK, BOTTOMK, QUANTILE -> ValueType.SCALAR;

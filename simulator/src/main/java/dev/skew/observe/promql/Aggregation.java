@@ -14,20 +14,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Evaluates aggregations: groups series by labels once, then makes one of each group. */
+/** Evaluates aggregations: groups series by labels once, then reduces each group. */
 final class Aggregation {
 
   private Aggregation() {}
 
   /**
-   * Series of which one is made.
+   * The input series of one output series.
    *
-   * @param labels of the one
+   * @param labels of the output series
    */
   record Group(Labels labels, List<Column> members) {
 
-    boolean losesName() {
-      return labels.has(Labels.NAME) && members.stream().anyMatch(Column::losesName);
+    boolean dropsName() {
+      return labels.has(Labels.NAME) && members.stream().anyMatch(Column::dropsName);
     }
   }
 
@@ -64,7 +64,7 @@ final class Aggregation {
   }
 
   private static void add(ColumnBuilder columns, Group group, double[] values) {
-    columns.add(group.labels, values, group.losesName());
+    columns.add(group.labels, values, group.dropsName());
   }
 
   private static Collection<Group> groups(Vector vector, Grouping grouping) {
@@ -83,16 +83,16 @@ final class Aggregation {
 
   private static double[] quantiles(Group group, double[] quantiles) {
     double[] values = Column.absent(quantiles.length);
-    double[] room = new double[group.members.size()];
+    double[] buffer = new double[group.members.size()];
     for (int i = 0; i < values.length; i++) {
       int size = 0;
       for (Column each : group.members) {
         if (each.isPresentAt(i)) {
-          room[size++] = each.values()[i];
+          buffer[size++] = each.values()[i];
         }
       }
       if (size > 0) {
-        values[i] = Quantiles.of(quantiles[i], Arrays.copyOf(room, size));
+        values[i] = Quantiles.of(quantiles[i], Arrays.copyOf(buffer, size));
       }
     }
     return values;

@@ -4,7 +4,7 @@ import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Value.Scalar;
 import dev.skew.observe.promql.Value.Vector;
 
-/** An operator between two values that have been computed. */
+/** Applies a binary operator to two evaluated operands. */
 final class BinaryOperation {
 
   private final Binary binary;
@@ -56,15 +56,15 @@ final class BinaryOperation {
         values[i] = Column.isAbsent(value) ? value : values[i];
       }
       if (operator.dropsName(binary.isBool(), mode)) {
-        columns.addNameless(each, values);
+        columns.addDroppingName(each, values);
       } else {
-        columns.add(each.labels(), values, each.losesName());
+        columns.add(each.labels(), values, each.dropsName());
       }
     }
     return columns.build();
   }
 
-  private static double filtered(double value, double holds) {
-    return holds == 1 ? value : Column.ABSENT;
+  private static double filtered(double value, double comparisonResult) {
+    return comparisonResult == 1 ? value : Column.ABSENT;
   }
 }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Operators between two expressions, and how tightly they bind. */
+/** The PromQL binary operators and their precedence. */
 public enum BinaryOperator {
   OR("or", 1, Family.SET),
   AND("and", 2, Family.SET),
@@ -25,7 +25,7 @@ public enum BinaryOperator {
   ATAN2("atan2", 5, Family.ARITHMETIC),
   POWER("^", 6, Family.ARITHMETIC);
 
-  /** Binds tightest, and to the right. A sign before an operand binds less than it. */
+  /** The highest precedence, above unary signs; {@code ^} is right-associative. */
   static final int POWER_PRECEDENCE = 6;
 
   private static final Map<String, BinaryOperator> BY_SYMBOL =
@@ -68,13 +68,13 @@ public enum BinaryOperator {
     return family == Family.COMPARISON;
   }
 
-  /** Whether what it yields is no longer the metric; 2.42 forgot one operator. */
+  /** Whether the result drops the metric name; Prometheus 2.42 keeps it for {@code atan2}. */
   boolean dropsName(boolean isBool, Mode mode) {
-    boolean isForgotten = this == ATAN2 && mode == Mode.V2;
-    return isComparison() ? isBool : !isForgotten;
+    boolean keepsName = this == ATAN2 && mode == Mode.V2;
+    return isComparison() ? isBool : !keepsName;
   }
 
-  /** The value of an arithmetic operator; a comparison's is 1 where it holds and 0 elsewhere. */
+  /** Applies the operator; a comparison yields 1 if true and 0 otherwise. */
   double apply(double left, double right) {
     return switch (this) {
       case ADD -> left + right;
@@ -84,12 +84,12 @@ public enum BinaryOperator {
       case MODULO -> left % right;
       case ATAN2 -> StrictMath.atan2(left, right);
       case POWER -> power(left, right);
-      default -> holds(left, right) ? 1 : 0;
+      default -> compare(left, right) ? 1 : 0;
     };
   }
 
-  /** Whether a comparison holds. */
-  boolean holds(double left, double right) {
+  /** Evaluates a comparison. */
+  boolean compare(double left, double right) {
     return switch (this) {
       case EQUAL -> left == right;
       case NOT_EQUAL -> left != right;
@@ -97,11 +97,11 @@ public enum BinaryOperator {
       case LESS_OR_EQUAL -> left <= right;
       case GREATER -> left > right;
       case GREATER_OR_EQUAL -> left >= right;
-      default -> throw new IllegalStateException(symbol + " compares nothing");
+      default -> throw new IllegalStateException(symbol + " is not a comparison");
     };
   }
 
-  /** C's and Go's {@code pow}: one to any power, and minus one to an infinite one, is one. */
+  /** As {@code pow} in C and Go: 1 to any power, and -1 to an infinite power, is 1. */
   private static double power(double base, double exponent) {
     boolean isOne = base == 1 || (base == -1 && Double.isInfinite(exponent));
     return isOne ? 1 : StrictMath.pow(base, exponent);

@@ -6,7 +6,7 @@ package dev.skew.observe.promql;
  */
 final class BucketQuantile {
 
-  /** Relative differences below this come from arithmetic, not from the counts. */
+  /** Relative differences below this are floating-point error. */
   private static final double SMALL_DELTA = 1e-12;
 
   private final double[] bounds;
@@ -14,9 +14,9 @@ final class BucketQuantile {
   private final boolean ignoresSmallDeltas;
   private int size;
 
-  BucketQuantile(int bucketsMax, Mode mode) {
-    this.bounds = new double[bucketsMax];
-    this.counts = new double[bucketsMax];
+  BucketQuantile(int maxBuckets, Mode mode) {
+    this.bounds = new double[maxBuckets];
+    this.counts = new double[maxBuckets];
     this.ignoresSmallDeltas = mode == Mode.V3;
   }
 
@@ -28,7 +28,7 @@ final class BucketQuantile {
     return size == 0;
   }
 
-  /** Adds a bucket behind the others; one of the same bound in other words adds to it. */
+  /** Appends a bucket, merging it with the previous one if their bounds are equal. */
   void add(double bound, double count) {
     if (size > 0 && bounds[size - 1] == bound) {
       counts[size - 1] += count;
@@ -73,11 +73,11 @@ final class BucketQuantile {
     return start + (bounds[bucket] - start) * ((rank - below) / inside);
   }
 
-  /** Buckets are scraped and aggregated one by one, so that counts may seem to fall. */
+  /** Buckets are scraped and aggregated separately, so cumulative counts may appear to decrease. */
   private void makeMonotonic() {
     double highest = counts[0];
     for (int i = 1; i < size; i++) {
-      boolean isSame = ignoresSmallDeltas && Nearness.isNear(highest, counts[i], SMALL_DELTA);
+      boolean isSame = ignoresSmallDeltas && AlmostEqual.isNear(highest, counts[i], SMALL_DELTA);
       if (isSame || counts[i] < highest) {
         counts[i] = highest;
       } else if (counts[i] > highest) {

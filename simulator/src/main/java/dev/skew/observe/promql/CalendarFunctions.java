@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToIntFunction;
 
-/** Parts of times in UTC, which are given as seconds since the epoch. */
+/** The date and time functions, which take seconds since the epoch and use UTC. */
 final class CalendarFunctions {
 
-  private static final long DAY = 86_400;
-  private static final double SECONDS_MAX = 9e18;
+  private static final long SECONDS_PER_DAY = 86_400;
+  private static final double MAX_SECONDS = 9e18;
 
   private CalendarFunctions() {}
 
   static void addTo(Map<String, Body> bodies) {
     bodies.put("minute", of(seconds -> part(seconds, 3600, 60)));
-    bodies.put("hour", of(seconds -> part(seconds, DAY, 3600)));
+    bodies.put("hour", of(seconds -> part(seconds, SECONDS_PER_DAY, 3600)));
     // Go counts the days of the week from Sunday, which is 0.
     bodies.put("day_of_week", ofDate(date -> date.getDayOfWeek().getValue() % 7));
     bodies.put("day_of_month", ofDate(LocalDate::getDayOfMonth));
@@ -32,15 +32,15 @@ final class CalendarFunctions {
     return (long) seconds;
   }
 
-  /** How many whole units of a longer one have passed. */
-  private static double part(double seconds, long whole, long unit) {
-    return Math.floorDiv(Math.floorMod(seconds(seconds), whole), unit);
+  /** Returns the number of whole units elapsed within the current period. */
+  private static double part(double seconds, long period, long unit) {
+    return Math.floorDiv(Math.floorMod(seconds(seconds), period), unit);
   }
 
   private static Body ofDate(ToIntFunction<LocalDate> part) {
     return of(
         seconds -> {
-          long day = Math.floorDiv(seconds(seconds), DAY);
+          long day = Math.floorDiv(seconds(seconds), SECONDS_PER_DAY);
           return ChronoField.EPOCH_DAY.range().isValidValue(day)
               ? part.applyAsInt(LocalDate.ofEpochDay(day))
               : Double.NaN;
@@ -48,8 +48,8 @@ final class CalendarFunctions {
   }
 
   /**
-   * A part of the times that are given, or of the time of evaluation. Of what is no time, Go's
-   * answer depends on the processor; here it is no number.
+   * Extracts a field from the given times or the evaluation time. An out-of-range value yields NaN,
+   * whereas Go's result depends on the CPU.
    */
   private static Body of(DoubleUnaryOperator part) {
     return (call, steps, evaluator) -> {
@@ -60,7 +60,7 @@ final class CalendarFunctions {
       return Functions.mapped(
           times,
           evaluator.newColumns(),
-          value -> Math.abs(value) < SECONDS_MAX ? part.applyAsDouble(value) : Double.NaN);
+          value -> Math.abs(value) < MAX_SECONDS ? part.applyAsDouble(value) : Double.NaN);
     };
   }
 }

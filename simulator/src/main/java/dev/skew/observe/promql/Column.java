@@ -8,23 +8,24 @@ final class Column {
 
   private static final long ABSENT_BITS = 0x7ff8_0000_5ca1_ab1eL;
 
-  /** A NaN that no arithmetic makes: operations look for it before they compute. */
+  /** A NaN that arithmetic never produces; operations check for it before computing. */
   static final double ABSENT = Double.longBitsToDouble(ABSENT_BITS);
 
   private final Labels labels;
   private final double[] values;
-  private final boolean losesName;
+  private final boolean dropsName;
 
   /**
-   * A column of its values, which are not copied.
+   * Wraps the values without copying them.
    *
-   * @param values one for each step; {@link #ABSENT} where the series is not
-   * @param losesName whether the metric's name goes away at the end, where that is delayed
+   * @param values one per step; {@link #ABSENT} where the series has no sample
+   * @param dropsName whether the metric name is dropped at the end of the query (delayed name
+   *     removal)
    */
-  Column(Labels labels, double[] values, boolean losesName) {
+  Column(Labels labels, double[] values, boolean dropsName) {
     this.labels = labels;
     this.values = values;
-    this.losesName = losesName;
+    this.dropsName = dropsName;
   }
 
   Labels labels() {
@@ -35,8 +36,8 @@ final class Column {
     return values;
   }
 
-  boolean losesName() {
-    return losesName;
+  boolean dropsName() {
+    return dropsName;
   }
 
   static boolean isAbsent(double value) {

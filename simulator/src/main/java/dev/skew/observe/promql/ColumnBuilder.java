@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Puts a vector together. Columns whose labels have become the same are one series, unless both are
- * there at one step, which is an error; those that are nowhere present vanish.
+ * Builds a vector. Columns with equal labels are merged, which is an error if they overlap at a
+ * step; empty columns are dropped.
  */
 final class ColumnBuilder {
 
@@ -16,19 +16,17 @@ final class ColumnBuilder {
 
   private final boolean delaysNames;
   private final List<Column> columns = new ArrayList<>();
-  private final Map<Labels, Integer> places = new HashMap<>();
+  private final Map<Labels, Integer> indexByLabels = new HashMap<>();
 
   /**
-   * An empty one.
-   *
-   * @param delaysNames whether names are dropped at the end of the query instead of at once
+   * @param delaysNames whether names are dropped at the end of the query instead of immediately
    */
   ColumnBuilder(boolean delaysNames) {
     this.delaysNames = delaysNames;
   }
 
-  /** Adds values that are no longer those of the metric whose name the labels hold. */
-  void addNameless(Column source, double[] values) {
+  /** Adds derived values, dropping the metric name of the source. */
+  void addDroppingName(Column source, double[] values) {
     if (delaysNames) {
       add(source.labels(), values, true);
     } else {
@@ -40,19 +38,19 @@ final class ColumnBuilder {
     return delaysNames;
   }
 
-  void add(Labels labels, double[] values, boolean losesName) {
+  void add(Labels labels, double[] values, boolean dropsName) {
     if (Column.isEmpty(values)) {
       return;
     }
-    Integer place = places.putIfAbsent(labels, columns.size());
-    if (place == null) {
-      columns.add(new Column(labels, values, losesName));
+    Integer index = indexByLabels.putIfAbsent(labels, columns.size());
+    if (index == null) {
+      columns.add(new Column(labels, values, dropsName));
     } else {
-      columns.set(place, merged(columns.get(place), values, losesName));
+      columns.set(index, merged(columns.get(index), values, dropsName));
     }
   }
 
-  private static Column merged(Column first, double[] second, boolean losesName) {
+  private static Column merged(Column first, double[] second, boolean dropsName) {
     double[] values = first.values().clone();
     for (int i = 0; i < values.length; i++) {
       if (Column.isPresent(second[i])) {
@@ -62,7 +60,7 @@ final class ColumnBuilder {
         values[i] = second[i];
       }
     }
-    return new Column(first.labels(), values, first.losesName() || losesName);
+    return new Column(first.labels(), values, first.dropsName() || dropsName);
   }
 
   Value.Vector build() {

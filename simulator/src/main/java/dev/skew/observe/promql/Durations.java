@@ -2,7 +2,7 @@ package dev.skew.observe.promql;
 
 import java.util.List;
 
-/** Spans of time as Prometheus writes them: {@code 1h30m}, {@code 500ms}, {@code 1y}. */
+/** Durations in the Prometheus format: {@code 1h30m}, {@code 500ms}, {@code 1y}. */
 public final class Durations {
 
   private static final long SECOND = 1000;
@@ -10,7 +10,7 @@ public final class Durations {
   private static final long HOUR = 60 * MINUTE;
   private static final long DAY = 24 * HOUR;
 
-  /** In the order in which they may stand, each at most once. */
+  /** In the required order; each may appear at most once. */
   private static final List<Unit> UNITS =
       List.of(
           new Unit("y", 365 * DAY),
@@ -26,9 +26,9 @@ public final class Durations {
   private Durations() {}
 
   /**
-   * Milliseconds of a duration.
+   * Parses a duration into milliseconds.
    *
-   * @throws IllegalArgumentException with a reason, in Prometheus's words
+   * @throws IllegalArgumentException with the error message of Prometheus
    */
   public static long parse(String text) {
     if (text.isEmpty()) {
@@ -38,18 +38,18 @@ public final class Durations {
       return 0;
     }
     long millis = 0;
-    int place = 0;
+    int position = 0;
     int nextUnit = 0;
-    while (place < text.length()) {
-      int digitsEnd = endOf(text, place, true);
+    while (position < text.length()) {
+      int digitsEnd = endOf(text, position, true);
       int unitEnd = endOf(text, digitsEnd, false);
       int unit = unitAt(text.substring(digitsEnd, unitEnd), nextUnit);
-      if (digitsEnd == place || unit < 0) {
+      if (digitsEnd == position || unit < 0) {
         throw new IllegalArgumentException("not a valid duration string: " + Quotes.quote(text));
       }
-      millis = plus(millis, text.substring(place, digitsEnd), UNITS.get(unit));
+      millis = plus(millis, text.substring(position, digitsEnd), UNITS.get(unit));
       nextUnit = unit + 1;
-      place = unitEnd;
+      position = unitEnd;
     }
     return millis;
   }
@@ -83,18 +83,18 @@ public final class Durations {
     }
   }
 
-  /** As Prometheus prints it: the largest units that divide it, {@code 0s} for none. */
+  /** Formats a duration as Prometheus does, with the largest possible units; zero is {@code 0s}. */
   public static String format(long millis) {
     if (millis == 0) {
       return "0s";
     }
     StringBuilder text = new StringBuilder(millis < 0 ? "-" : "");
-    long left = Math.abs(millis);
+    long remaining = Math.abs(millis);
     for (Unit unit : UNITS) {
       boolean isExactOnly = unit.name.equals("y") || unit.name.equals("w");
-      if (left >= unit.millis && (!isExactOnly || left % unit.millis == 0)) {
-        text.append(left / unit.millis).append(unit.name);
-        left %= unit.millis;
+      if (remaining >= unit.millis && (!isExactOnly || remaining % unit.millis == 0)) {
+        text.append(remaining / unit.millis).append(unit.name);
+        remaining %= unit.millis;
       }
     }
     return text.toString();

@@ -20,13 +20,14 @@ import dev.skew.observe.telemetry.SeriesSource;
 final class Evaluator {
 
   private final PromqlOptions options;
-  private final Budget budget;
-  private final Selection selection;
+  private final QueryBudget budget;
+  private final SelectorEvaluator selectors;
 
   Evaluator(PromqlOptions options, SeriesSource source, long startMillis, long endMillis) {
     this.options = options;
-    this.budget = new Budget(options.limits());
-    this.selection = new Selection(this, new SampleCache(source, budget), startMillis, endMillis);
+    this.budget = new QueryBudget(options.limits());
+    this.selectors =
+        new SelectorEvaluator(this, new SampleCache(source, budget), startMillis, endMillis);
   }
 
   PromqlOptions options() {
@@ -37,7 +38,7 @@ final class Evaluator {
     return options.mode();
   }
 
-  Budget budget() {
+  QueryBudget budget() {
     return budget;
   }
 
@@ -46,16 +47,16 @@ final class Evaluator {
   }
 
   Value evaluate(Expr expression, Steps steps) {
-    if (steps.count() > 1 && Invariance.isInvariant(expression)) {
+    if (steps.count() > 1 && StepInvariance.isInvariant(expression)) {
       Value once = compute(expression, Steps.once(steps.firstMillis()));
-      return held(once.repeated(steps.count()), steps);
+      return accountFor(once.repeated(steps.count()), steps);
     }
-    return held(compute(expression, steps), steps);
+    return accountFor(compute(expression, steps), steps);
   }
 
-  private Value held(Value value, Steps steps) {
+  private Value accountFor(Value value, Steps steps) {
     long columns = value instanceof Vector vector ? vector.columns().size() : 1;
-    budget.take(columns * steps.count());
+    budget.addSamples(columns * steps.count());
     return value;
   }
 
@@ -84,9 +85,9 @@ final class Evaluator {
       return Functions.body(call.function().name()).apply(call, steps, this);
     }
     if (expression instanceof VectorSelector selector) {
-      return selection.instant(selector, steps);
+      return selectors.instant(selector, steps);
     }
-    throw new IllegalStateException("a range vector has no value of its own: " + expression);
+    throw new IllegalStateException("cannot evaluate a range vector directly: " + expression);
   }
 
   private Value signed(Unary unary, Steps steps) {
@@ -99,7 +100,7 @@ final class Evaluator {
     }
     ColumnBuilder columns = newColumns();
     for (Column each : ((Vector) operand).columns()) {
-      columns.addNameless(each, negated(each.values()));
+      columns.addDroppingName(each, negated(each.values()));
     }
     return columns.build();
   }
@@ -124,7 +125,7 @@ final class Evaluator {
     return ((Text) evaluate(expression, Steps.once(0))).text();
   }
 
-  Selection selection() {
-    return selection;
+  SelectorEvaluator selectors() {
+    return selectors;
   }
 }

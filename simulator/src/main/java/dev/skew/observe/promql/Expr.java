@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A PromQL expression. Two that mean the same in the same words are equal, wherever they stand. */
+/** A PromQL expression. Equality is structural and ignores source positions. */
 public sealed interface Expr {
 
   Span span();
 
-  /** The expressions that this one is made of, in the order of the text. */
+  /** Returns the direct subexpressions in source order. */
   default List<Expr> children() {
     return List.of();
   }
@@ -21,7 +21,7 @@ public sealed interface Expr {
     return this instanceof VectorSelector || children().stream().anyMatch(Expr::readsSeries);
   }
 
-  /** A number, or a duration that stands for its seconds. */
+  /** A number, or a duration as seconds. */
   record NumberLiteral(double value, Span span) implements Expr {}
 
   record StringLiteral(String value, Span span) implements Expr {}
@@ -34,7 +34,7 @@ public sealed interface Expr {
     }
   }
 
-  /** A sign before an expression. */
+  /** A unary plus or minus. */
   record Unary(boolean isNegative, Expr operand, Span span) implements Expr {
 
     @Override
@@ -44,10 +44,10 @@ public sealed interface Expr {
   }
 
   /**
-   * An operator between two expressions.
+   * A binary operation.
    *
    * @param isBool whether a comparison yields 0 and 1 instead of filtering
-   * @param matching which series of two vectors belong together
+   * @param matching how the series of two vectors are paired
    */
   record Binary(
       BinaryOperator operator, Expr left, Expr right, boolean isBool, Matching matching, Span span)
@@ -60,9 +60,9 @@ public sealed interface Expr {
   }
 
   /**
-   * Many series to one for each group.
+   * An aggregation.
    *
-   * @param parameter the k of topk, the quantile, the label of count_values
+   * @param parameter the k of topk, the quantile, or the label of count_values
    */
   record Aggregate(
       AggregateOperator operator,
@@ -91,10 +91,10 @@ public sealed interface Expr {
   }
 
   /**
-   * The newest value of each series.
+   * An instant vector selector.
    *
-   * @param metric the name before the braces, empty where there is none
-   * @param matchers what stands in the braces
+   * @param metric the name before the braces; may be empty
+   * @param matchers the matchers in the braces
    */
   record VectorSelector(String metric, List<LabelMatcher> matchers, Shift shift, Span span)
       implements Expr {
@@ -103,7 +103,7 @@ public sealed interface Expr {
       matchers = List.copyOf(matchers);
     }
 
-    /** What stands in the braces, and the name. */
+    /** Returns the matchers, including one for the metric name. */
     public List<LabelMatcher> allMatchers() {
       if (metric.isEmpty()) {
         return matchers;
@@ -118,7 +118,7 @@ public sealed interface Expr {
     }
   }
 
-  /** The values of each series over a span of time. Its shift is the selector's. */
+  /** A range vector selector, with the modifiers of its vector selector. */
   record MatrixSelector(VectorSelector vector, long rangeMillis, Span span) implements Expr {
 
     @Override
@@ -128,9 +128,9 @@ public sealed interface Expr {
   }
 
   /**
-   * The values that an expression would have had over a span of time.
+   * A subquery, which evaluates an expression over a time range.
    *
-   * @param stepMillis between two values; 0 where the engine chooses
+   * @param stepMillis the resolution; 0 for the engine's default
    */
   record Subquery(Expr inner, long rangeMillis, long stepMillis, Shift shift, Span span)
       implements Expr {
@@ -142,9 +142,9 @@ public sealed interface Expr {
   }
 
   /**
-   * Which labels make a group.
+   * A {@code by} or {@code without} clause.
    *
-   * @param isWithout whether the labels named are those that do not count
+   * @param isWithout whether the listed labels are excluded
    */
   record Grouping(List<String> labels, boolean isWithout) {
 
@@ -156,14 +156,14 @@ public sealed interface Expr {
   }
 
   /**
-   * Which series of two vectors belong together.
+   * The vector matching of a binary operation.
    *
-   * @param isOn whether the labels named are the only ones that count, or the ones that do not
-   * @param included labels that are copied from the one side to the many
+   * @param isOn true for {@code on}, false for {@code ignoring}
+   * @param included labels that are copied from the "one" side to the "many" side
    */
   record Matching(boolean isOn, List<String> labels, Many many, List<String> included) {
 
-    /** All labels count, and each series has one partner at most. */
+    /** One-to-one matching on all labels. */
     static final Matching DEFAULT = new Matching(false, List.of(), Many.NONE, List.of());
 
     public Matching {
@@ -171,7 +171,7 @@ public sealed interface Expr {
       included = List.copyOf(included);
     }
 
-    /** The side on which several series may have the same partner. */
+    /** The "many" side, from {@code group_left} or {@code group_right}. */
     public enum Many {
       NONE,
       LEFT,
@@ -184,10 +184,10 @@ public sealed interface Expr {
   }
 
   /**
-   * When a selector looks, instead of at the time of evaluation.
+   * The {@code offset} and {@code @} modifiers.
    *
-   * @param offsetMillis how much earlier
-   * @param at the time that the offset is taken from, where it is fixed
+   * @param offsetMillis how far back to look
+   * @param at the fixed time to which the offset applies, if any
    */
   record Shift(long offsetMillis, @Nullable At at) {
 
@@ -197,13 +197,13 @@ public sealed interface Expr {
       return offsetMillis == 0 && at == null;
     }
 
-    /** A fixed time, which does not move with the time of evaluation. */
+    /** The argument of an {@code @} modifier. */
     public sealed interface At {}
 
     /** Milliseconds since the epoch. */
     public record Instant(long millis) implements At {}
 
-    /** An end of the query's span. */
+    /** The start or end of the query range. */
     public enum Bound implements At {
       START,
       END

@@ -2,7 +2,7 @@ package dev.skew.observe.promql;
 
 import java.util.List;
 
-/** Aggregations that take the values of a group one after the other. */
+/** Aggregations that fold the values of a group sequentially. */
 final class Folds {
 
   private Folds() {}
@@ -18,7 +18,7 @@ final class Folds {
       case GROUP -> present(members, steps);
       case STDVAR -> variances(members, steps, mode);
       case STDDEV -> roots(variances(members, steps, mode));
-      default -> throw new IllegalArgumentException(operator.symbol() + " is no fold");
+      default -> throw new IllegalArgumentException(operator.symbol() + " is not a fold");
     };
   }
 
@@ -35,10 +35,10 @@ final class Folds {
     return sums;
   }
 
-  /** As {@link KahanSum}, over columns. */
+  /** Compensated summation as in {@link KahanSum}, over columns. */
   private static double[] sums(List<Column> members, int steps) {
     double[] sums = Column.absent(steps);
-    double[] lost = new double[steps];
+    double[] compensation = new double[steps];
     for (Column each : members) {
       double[] values = each.values();
       for (int i = 0; i < steps; i++) {
@@ -49,15 +49,16 @@ final class Folds {
         }
         double total = Column.isAbsent(sum) ? value : sum + value;
         if (Double.isInfinite(total)) {
-          lost[i] = 0;
+          compensation[i] = 0;
         } else if (Column.isPresent(sum)) {
-          lost[i] += Math.abs(sum) >= Math.abs(value) ? sum - total + value : value - total + sum;
+          compensation[i] +=
+              Math.abs(sum) >= Math.abs(value) ? sum - total + value : value - total + sum;
         }
         sums[i] = total;
       }
     }
     for (int i = 0; i < steps; i++) {
-      sums[i] = Column.isAbsent(sums[i]) ? sums[i] : sums[i] + lost[i];
+      sums[i] = Column.isAbsent(sums[i]) ? sums[i] : sums[i] + compensation[i];
     }
     return sums;
   }
@@ -69,7 +70,7 @@ final class Folds {
       for (Column each : members) {
         if (each.isPresentAt(i)) {
           if (mean == null) {
-            mean = mode == Mode.V2 ? new Means.Stepwise(false) : new Means.SumThenStepwise();
+            mean = mode == Mode.V2 ? new Means.Incremental(false) : new Means.SumThenIncremental();
           }
           mean.add(each.values()[i]);
         }
@@ -99,7 +100,7 @@ final class Folds {
     return present;
   }
 
-  /** NaN only where there is nothing else. */
+  /** The result is NaN only if all values are. */
   private static double[] extremes(List<Column> members, int steps, int sign) {
     double[] extremes = Column.absent(steps);
     for (Column each : members) {
@@ -114,7 +115,7 @@ final class Folds {
     return extremes;
   }
 
-  /** Welford's. Prometheus 2.42 takes a first value that is infinite for no deviation. */
+  /** Welford's algorithm. Prometheus 2.42 gives an infinite first value a deviation of zero. */
   private static double[] variances(List<Column> members, int steps, Mode mode) {
     double[] variances = Column.absent(steps);
     for (int i = 0; i < steps; i++) {

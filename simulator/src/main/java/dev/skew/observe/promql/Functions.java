@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleUnaryOperator;
 
-/** What functions do, by name. */
+/** The implementations of PromQL functions, by name. */
 final class Functions {
 
   private static final Map<String, Body> BODIES = new HashMap<>();
@@ -19,9 +19,9 @@ final class Functions {
     Value apply(Call call, Steps steps, Evaluator evaluator);
   }
 
-  /** Makes a function of windows for a call, whose other arguments it may evaluate. */
+  /** Creates the range function of a call, evaluating its other arguments if needed. */
   @FunctionalInterface
-  interface Ranging {
+  interface RangeFunctionFactory {
 
     RangeFunction of(Call call, Steps steps, Evaluator evaluator);
   }
@@ -34,42 +34,42 @@ final class Functions {
     LabelFunctions.addTo(BODIES);
     HistogramFunctions.addTo(BODIES);
     PresenceFunctions.addTo(BODIES);
-    ranged("rate", RateFunctions::rate);
-    ranged("increase", RateFunctions::increase);
-    ranged("delta", RateFunctions::delta);
-    ranged("avg_over_time", OverTimeFunctions::average);
-    windowed("irate", RateFunctions::irate);
-    windowed("idelta", RateFunctions::idelta);
-    windowed("resets", RateFunctions::resets);
-    windowed("changes", RateFunctions::changes);
-    ranged("deriv", RateFunctions::deriv);
-    ranged("sum_over_time", OverTimeFunctions::sum);
-    windowed("min_over_time", OverTimeFunctions::min);
-    windowed("max_over_time", OverTimeFunctions::max);
-    windowed("count_over_time", OverTimeFunctions::count);
-    windowed("present_over_time", OverTimeFunctions::present);
-    ranged("stddev_over_time", OverTimeFunctions::standardDeviation);
-    ranged("stdvar_over_time", OverTimeFunctions::variance);
-    windowed("mad_over_time", OverTimeFunctions::medianAbsoluteDeviation);
-    windowed("ts_of_first_over_time", OverTimeFunctions::firstTime);
-    windowed("ts_of_last_over_time", OverTimeFunctions::lastTime);
-    windowed("ts_of_min_over_time", OverTimeFunctions::minTime);
-    windowed("ts_of_max_over_time", OverTimeFunctions::maxTime);
+    registerPerMode("rate", RateFunctions::rate);
+    registerPerMode("increase", RateFunctions::increase);
+    registerPerMode("delta", RateFunctions::delta);
+    registerPerMode("avg_over_time", OverTimeFunctions::average);
+    register("irate", RateFunctions::irate);
+    register("idelta", RateFunctions::idelta);
+    register("resets", RateFunctions::resets);
+    register("changes", RateFunctions::changes);
+    registerPerMode("deriv", RateFunctions::deriv);
+    registerPerMode("sum_over_time", OverTimeFunctions::sum);
+    register("min_over_time", OverTimeFunctions::min);
+    register("max_over_time", OverTimeFunctions::max);
+    register("count_over_time", OverTimeFunctions::count);
+    register("present_over_time", OverTimeFunctions::present);
+    registerPerMode("stddev_over_time", OverTimeFunctions::standardDeviation);
+    registerPerMode("stdvar_over_time", OverTimeFunctions::variance);
+    register("mad_over_time", OverTimeFunctions::medianAbsoluteDeviation);
+    register("ts_of_first_over_time", OverTimeFunctions::firstTime);
+    register("ts_of_last_over_time", OverTimeFunctions::lastTime);
+    register("ts_of_min_over_time", OverTimeFunctions::minTime);
+    register("ts_of_max_over_time", OverTimeFunctions::maxTime);
     BODIES.put("first_over_time", keepingNames(OverTimeFunctions::first));
     BODIES.put("last_over_time", keepingNames(OverTimeFunctions::last));
-    parametric(
+    registerWithArguments(
         "quantile_over_time",
         1,
         (call, steps, evaluator) ->
             OverTimeFunctions.quantile(evaluator.scalar(call.arguments().get(0), steps)));
-    parametric(
+    registerWithArguments(
         "predict_linear",
         0,
         (call, steps, evaluator) ->
             RateFunctions.predictLinear(
                 evaluator.scalar(call.arguments().get(1), steps), evaluator.mode()));
-    parametric("holt_winters", 0, Functions::smoothed);
-    parametric("double_exponential_smoothing", 0, Functions::smoothed);
+    registerWithArguments("holt_winters", 0, Functions::smoothed);
+    registerWithArguments("double_exponential_smoothing", 0, Functions::smoothed);
   }
 
   static Body body(String name) {
@@ -82,25 +82,26 @@ final class Functions {
         evaluator.scalar(call.arguments().get(2), steps));
   }
 
-  private static void windowed(String name, RangeFunction function) {
-    parametric(name, 0, (call, steps, evaluator) -> function);
+  private static void register(String name, RangeFunction function) {
+    registerWithArguments(name, 0, (call, steps, evaluator) -> function);
   }
 
-  private static void ranged(
+  private static void registerPerMode(
       String name, java.util.function.Function<Mode, RangeFunction> function) {
-    parametric(name, 0, (call, steps, evaluator) -> function.apply(evaluator.mode()));
+    registerWithArguments(name, 0, (call, steps, evaluator) -> function.apply(evaluator.mode()));
   }
 
-  private static void parametric(String name, int ranged, Ranging ranging) {
+  private static void registerWithArguments(
+      String name, int rangeIndex, RangeFunctionFactory factory) {
     BODIES.put(
         name,
         (call, steps, evaluator) -> {
-          RangeFunction function = ranging.of(call, steps, evaluator);
+          RangeFunction function = factory.of(call, steps, evaluator);
           ColumnBuilder columns = evaluator.newColumns();
           evaluator
-              .selection()
-              .overWindows(call.arguments().get(ranged), steps, function)
-              .forEach(each -> columns.addNameless(each, each.values()));
+              .selectors()
+              .overWindows(call.arguments().get(rangeIndex), steps, function)
+              .forEach(each -> columns.addDroppingName(each, each.values()));
           return columns.build();
         });
   }
@@ -109,19 +110,19 @@ final class Functions {
     return (call, steps, evaluator) -> {
       ColumnBuilder columns = evaluator.newColumns();
       evaluator
-          .selection()
+          .selectors()
           .overWindows(call.arguments().get(0), steps, function)
-          .forEach(each -> columns.add(each.labels(), each.values(), each.losesName()));
+          .forEach(each -> columns.add(each.labels(), each.values(), each.dropsName()));
       return columns.build();
     };
   }
 
-  /** Changes each value of a vector, which is then no longer the metric's. */
+  /** Maps each value of a vector, dropping the metric name. */
   static Vector mapped(Vector vector, ColumnBuilder columns, DoubleUnaryOperator function) {
     return mappedByStep(vector, columns, (value, step) -> function.applyAsDouble(value));
   }
 
-  /** A function of a value and of which step it is. */
+  /** A function of a value and its step index. */
   @FunctionalInterface
   interface StepOperator {
 
@@ -134,7 +135,7 @@ final class Functions {
       for (int i = 0; i < values.length; i++) {
         values[i] = each.isPresentAt(i) ? function.apply(each.values()[i], i) : Column.ABSENT;
       }
-      columns.addNameless(each, values);
+      columns.addDroppingName(each, values);
     }
     return columns.build();
   }

@@ -12,22 +12,22 @@ public final class GoTemplate {
 
   private GoTemplate() {}
 
-  /** A group that is not there is empty; a dollar that begins nothing is gone, as in Go. */
+  /** As in Go, a missing group expands to an empty string. */
   public static String expand(String template, Matcher groups) {
     java.util.regex.Matcher references = REFERENCE.matcher(template);
     StringBuilder text = new StringBuilder();
-    int place = 0;
+    int position = 0;
     while (references.find()) {
-      text.append(template, place, references.start());
+      text.append(template, position, references.start());
       if (references.group(1) != null) {
         text.append('$');
       } else {
         String name = references.group(2) != null ? references.group(2) : references.group(3);
         text.append(group(groups, name));
       }
-      place = references.end();
+      position = references.end();
     }
-    return text.append(template, place, template.length()).toString();
+    return text.append(template, position, template.length()).toString();
   }
 
   private static String group(Matcher groups, String name) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 
-/** Functions of histograms, whose buckets are series with an upper bound as label {@code le}. */
+/** Functions of classic histograms, whose buckets are series with an {@code le} label. */
 final class HistogramFunctions {
 
   private static final String BOUND = "le";
@@ -26,7 +26,7 @@ final class HistogramFunctions {
     bodies.put("histogram_fraction", HistogramFunctions::ofNativeHistograms);
   }
 
-  /** Series hold numbers here, of which these functions make nothing. */
+  /** Returns an empty vector, because native histograms are not supported. */
   private static Value ofNativeHistograms(Call call, Steps steps, Evaluator evaluator) {
     return new Vector(List.of());
   }
@@ -41,13 +41,13 @@ final class HistogramFunctions {
         .forEach(
             (labels, buckets) -> {
               double[] values = quantiles(quantiles, buckets, evaluator.mode());
-              boolean losesName = buckets.stream().anyMatch(each -> each.counts.losesName());
-              columns.addNameless(new Column(labels, values, losesName), values);
+              boolean dropsName = buckets.stream().anyMatch(each -> each.counts.dropsName());
+              columns.addDroppingName(new Column(labels, values, dropsName), values);
             });
     return columns.build();
   }
 
-  /** Buckets by the labels of their histogram, in the order of their bounds. */
+  /** Groups buckets by the labels of their histogram, sorted by bound. */
   private static Map<Labels, List<Bucket>> histograms(Vector vector) {
     Map<Labels, List<Bucket>> histograms = new LinkedHashMap<>();
     for (Column each : vector.columns()) {

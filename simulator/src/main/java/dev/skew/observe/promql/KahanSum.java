@@ -1,48 +1,48 @@
 package dev.skew.observe.promql;
 
-/** A sum that carries what rounding took from it (Kahan, as improved by Neumaier). */
+/** A compensated sum (Kahan, as improved by Neumaier). */
 final class KahanSum {
 
-  private final boolean forgetsAtInfinity;
+  private final boolean resetsAtInfinity;
   private double sum;
-  private double lost;
+  private double compensation;
 
   KahanSum(Mode mode) {
     this(0, 0, mode);
   }
 
-  KahanSum(double first, double lost, Mode mode) {
+  KahanSum(double first, double compensation, Mode mode) {
     this.sum = first;
-    this.lost = lost;
-    this.forgetsAtInfinity = mode == Mode.V3;
+    this.compensation = compensation;
+    this.resetsAtInfinity = mode == Mode.V3;
   }
 
   void add(double value) {
     double total = sum + value;
-    if (forgetsAtInfinity && Double.isInfinite(total)) {
-      lost = 0;
+    if (resetsAtInfinity && Double.isInfinite(total)) {
+      compensation = 0;
     } else if (Math.abs(sum) >= Math.abs(value)) {
-      lost += (sum - total) + value;
+      compensation += (sum - total) + value;
     } else {
-      lost += (value - total) + sum;
+      compensation += (value - total) + sum;
     }
     sum = total;
   }
 
   void scale(double factor) {
     sum *= factor;
-    lost *= factor;
+    compensation *= factor;
   }
 
   double sum() {
     return sum;
   }
 
-  double lost() {
-    return lost;
+  double compensation() {
+    return compensation;
   }
 
   double total() {
-    return Double.isInfinite(sum) ? sum : sum + lost;
+    return Double.isInfinite(sum) ? sum : sum + compensation;
   }
 }

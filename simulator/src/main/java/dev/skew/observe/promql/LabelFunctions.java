@@ -40,9 +40,9 @@ final class LabelFunctions {
     for (Column each : evaluator.vector(arguments.get(0), steps).columns()) {
       Matcher matcher = pattern.matcher(each.labels().get(source));
       if (matcher.matches()) {
-        relabelled(columns, each, target, GoTemplate.expand(replacement, matcher));
+        addRelabeled(columns, each, target, GoTemplate.expand(replacement, matcher));
       } else {
-        columns.add(each.labels(), each.values(), each.losesName());
+        columns.add(each.labels(), each.values(), each.dropsName());
       }
     }
     return columns.build();
@@ -57,22 +57,22 @@ final class LabelFunctions {
     }
   }
 
-  private static void requireName(String name, String what, String function, Mode mode) {
+  private static void requireName(String name, String role, String function, Mode mode) {
     boolean isName =
-        mode == Mode.V3 ? !name.isEmpty() && Quotes.isText(name) : Lexer.isLabelName(name);
+        mode == Mode.V3 ? !name.isEmpty() && Quotes.isValidUtf8(name) : Lexer.isLabelName(name);
     if (!isName) {
       throw new PromqlQueryException(
-          "invalid %s label name in %s(): %s".formatted(what, function, name));
+          "invalid %s label name in %s(): %s".formatted(role, function, name));
     }
   }
 
-  /** A name that is given anew is one that stays. */
-  private static void relabelled(
+  /** A metric name that is set explicitly is not dropped. */
+  private static void addRelabeled(
       ColumnBuilder columns, Column column, String target, String value) {
     columns.add(
         column.labels().with(target, value),
         column.values(),
-        column.losesName() && !target.equals(Labels.NAME));
+        column.dropsName() && !target.equals(Labels.NAME));
   }
 
   private static Value join(Call call, Steps steps, Evaluator evaluator) {
@@ -87,12 +87,12 @@ final class LabelFunctions {
     ColumnBuilder columns = evaluator.newColumns();
     for (Column each : evaluator.vector(call.arguments().get(0), steps).columns()) {
       List<String> values = sources.stream().map(each.labels()::get).toList();
-      relabelled(columns, each, target, String.join(texts.get(1), values));
+      addRelabeled(columns, each, target, String.join(texts.get(1), values));
     }
     return columns.build();
   }
 
-  /** Order is a matter of instant queries; a range query sorts its series by their labels. */
+  /** Sorting affects only instant queries; range query results are sorted by labels. */
   private static Body sorted(Comparator<Double> order) {
     return (call, steps, evaluator) -> {
       Vector vector = evaluator.vector(call.arguments().get(0), steps);

@@ -1,6 +1,6 @@
 package dev.skew.observe.promql;
 
-import dev.skew.observe.promql.Token.Kind;
+import dev.skew.observe.promql.PromqlToken.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts an expression into words. What a word is depends on where it stands: braces hold labels,
- * which may be called as a keyword is, and brackets hold durations.
+ * Splits an expression into tokens. Lexing is context-sensitive: braces hold label names, which may
+ * be keywords, and brackets hold durations.
  */
 final class Lexer {
 
@@ -32,8 +32,8 @@ final class Lexer {
 
   private final String text;
   private final Mode mode;
-  private final List<Token> tokens = new ArrayList<>();
-  private int place;
+  private final List<PromqlToken> tokens = new ArrayList<>();
+  private int position;
   private int ahead;
   private int parens;
   private boolean inBraces;
@@ -45,8 +45,8 @@ final class Lexer {
     this.mode = mode;
   }
 
-  /** Its words; the last one is an end or an error. */
-  static List<Token> read(String text, Mode mode) {
+  /** Returns the tokens, of which the last is {@code END} or {@code ERROR}. */
+  static List<PromqlToken> read(String text, Mode mode) {
     Lexer lexer = new Lexer(text, mode);
     lexer.readAll();
     return lexer.tokens;
@@ -63,12 +63,12 @@ final class Lexer {
   }
 
   private void skipBlanks() {
-    while (place < text.length()) {
-      if (text.charAt(place) == '#') {
-        int end = text.indexOf('\n', place);
-        place = end < 0 ? text.length() : end;
-      } else if (" \t\n\r".indexOf(text.charAt(place)) >= 0) {
-        place++;
+    while (position < text.length()) {
+      if (text.charAt(position) == '#') {
+        int end = text.indexOf('\n', position);
+        position = end < 0 ? text.length() : end;
+      } else if (" \t\n\r".indexOf(text.charAt(position)) >= 0) {
+        position++;
       } else {
         return;
       }
@@ -76,11 +76,11 @@ final class Lexer {
   }
 
   private void next() {
-    if (place == text.length()) {
+    if (position == text.length()) {
       end();
       return;
     }
-    char c = text.charAt(place);
+    char c = text.charAt(position);
     if (c == '"' || c == '\'' || c == '`') {
       string(c);
     } else if (inBraces) {
@@ -92,41 +92,42 @@ final class Lexer {
 
   private void end() {
     if (inBraces) {
-      error(place, "unexpected end of input inside braces");
+      error(position, "unexpected end of input inside braces");
     } else if (parens > 0) {
-      error(place, "unclosed left parenthesis");
+      error(position, "unclosed left parenthesis");
     } else if (inBrackets) {
-      error(place, "unclosed left bracket");
+      error(position, "unclosed left bracket");
     } else {
-      add(Kind.END, "", place);
+      add(Kind.END, "", position);
     }
   }
 
   private void inBraces(char c) {
     switch (c) {
-      case '{' -> error(place, "unexpected left brace '{'");
+      case '{' -> error(position, "unexpected left brace '{'");
       case '}' -> {
         inBraces = false;
-        add(Kind.PUNCTUATION, "}", place + 1);
+        add(Kind.PUNCTUATION, "}", position + 1);
       }
-      case ',' -> add(Kind.PUNCTUATION, ",", place + 1);
+      case ',' -> add(Kind.PUNCTUATION, ",", position + 1);
       case '=' -> {
         boolean isRegex = peek(1) == '~';
         add(isRegex ? Kind.OPERATOR : Kind.PUNCTUATION, isRegex ? "=~" : "=");
       }
       case '!' -> {
         if (peek(1) == '~' || peek(1) == '=') {
-          add(Kind.OPERATOR, text.substring(place, place + 2));
+          add(Kind.OPERATOR, text.substring(position, position + 2));
         } else {
-          error(place, "unexpected character after '!' inside braces: " + character(place + 1));
+          error(
+              position, "unexpected character after '!' inside braces: " + character(position + 1));
         }
       }
       default -> {
         if (isLetter(c)) {
           int end = endOfWord(false);
-          add(Kind.IDENTIFIER, text.substring(place, end), end);
+          add(Kind.IDENTIFIER, text.substring(position, end), end);
         } else {
-          error(place, "unexpected character inside braces: " + character(place));
+          error(position, "unexpected character inside braces: " + character(position));
         }
       }
     }
@@ -159,14 +160,14 @@ final class Lexer {
     } else if (c == '=' && peek(1) != '~') {
       add(Kind.PUNCTUATION, "=");
     } else {
-      error(place, "unexpected character after '" + c + "': " + character(place + 1));
+      error(position, "unexpected character after '" + c + "': " + character(position + 1));
     }
   }
 
   private void rightParenthesis() {
     if (parens == 0) {
-      // Prometheus says where it would have gone on.
-      error(place + 1, "unexpected right parenthesis ')'");
+      // Prometheus reports the position after the parenthesis.
+      error(position + 1, "unexpected right parenthesis ')'");
       return;
     }
     parens--;
@@ -176,7 +177,7 @@ final class Lexer {
   private void bracket(char c) {
     boolean opens = c == '[';
     if (opens == inBrackets) {
-      error(place, opens ? "unexpected left bracket '['" : "unexpected right bracket ']'");
+      error(position, opens ? "unexpected left bracket '['" : "unexpected right bracket ']'");
       return;
     }
     inBrackets = opens;
@@ -195,13 +196,13 @@ final class Lexer {
     } else if (isLetter(c) || (c == ':' && !inBrackets)) {
       word();
     } else {
-      error(place, "unexpected character: " + character(place));
+      error(position, "unexpected character: " + character(position));
     }
   }
 
   private void colon() {
     if (sawColon) {
-      error(place, "unexpected colon ':'");
+      error(position, "unexpected colon ':'");
       return;
     }
     sawColon = true;
@@ -210,7 +211,7 @@ final class Lexer {
 
   private void word() {
     int end = endOfWord(true);
-    String word = text.substring(place, end);
+    String word = text.substring(position, end);
     String lower = word.toLowerCase(Locale.ROOT);
     if (KEYWORDS.contains(lower)) {
       add(Kind.KEYWORD, lower, end);
@@ -225,33 +226,33 @@ final class Lexer {
     }
   }
 
-  /** What begins like a number is one, or a duration; its value is looked at by whom it is for. */
+  /** Scans a number or duration; the parser computes its value. */
   private void number() {
-    ahead = place;
+    ahead = position;
     if (scanNumber()) {
-      add(Kind.NUMBER, text.substring(place, ahead));
+      add(Kind.NUMBER, text.substring(position, ahead));
     } else if (scanDuration()) {
-      add(Kind.DURATION, text.substring(place, ahead));
+      add(Kind.DURATION, text.substring(position, ahead));
     } else {
-      error(place, "bad number or duration syntax: " + scanned());
+      error(position, "bad number or duration syntax: " + scanned());
     }
   }
 
-  /** In 2.x a bracket opens on a duration, and on nothing else. */
+  /** In 2.x, a left bracket must be followed by a duration. */
   private void bracketDuration() {
     skipBlanks();
-    ahead = place;
+    ahead = position;
     if (scanNumber()) {
-      error(place, "missing unit character in duration");
+      error(position, "missing unit character in duration");
     } else if (scanDuration()) {
-      add(Kind.DURATION, text.substring(place, ahead));
+      add(Kind.DURATION, text.substring(position, ahead));
     } else {
-      error(place, "bad duration syntax: " + scanned());
+      error(position, "bad duration syntax: " + scanned());
     }
   }
 
   private String scanned() {
-    return Quotes.quote(text.substring(place, ahead));
+    return Quotes.quote(text.substring(position, ahead));
   }
 
   private boolean scanNumber() {
@@ -265,14 +266,14 @@ final class Lexer {
       accept("+-");
       acceptAll(DIGITS + underscore());
     }
-    return !isOfWordAt(ahead);
+    return !isWordCharAt(ahead);
   }
 
   private String underscore() {
     return mode == Mode.V3 ? "_" : "";
   }
 
-  /** Whether units are in order is looked at when the duration is read. */
+  /** The order of units is checked when the duration is parsed. */
   private boolean scanDuration() {
     if (!accept("smhdwy")) {
       return false;
@@ -285,44 +286,44 @@ final class Lexer {
       }
       accept("s");
     }
-    boolean isWhole = !isOfWordAt(ahead);
+    boolean isWhole = !isWordCharAt(ahead);
     ahead += isWhole ? 0 : 1;
     return isWhole;
   }
 
-  private boolean accept(String any) {
-    boolean isThere = ahead < text.length() && any.indexOf(text.charAt(ahead)) >= 0;
-    ahead += isThere ? 1 : 0;
-    return isThere;
+  private boolean accept(String chars) {
+    boolean matches = ahead < text.length() && chars.indexOf(text.charAt(ahead)) >= 0;
+    ahead += matches ? 1 : 0;
+    return matches;
   }
 
-  private void acceptAll(String any) {
-    while (accept(any)) {
-      // Each step moves on.
+  private void acceptAll(String chars) {
+    while (accept(chars)) {
+      // accept advances the position.
     }
   }
 
-  private boolean isOfWordAt(int at) {
-    return at < text.length() && isOfWord(text.charAt(at), false);
+  private boolean isWordCharAt(int at) {
+    return at < text.length() && isWordChar(text.charAt(at), false);
   }
 
   private void string(char quote) {
     int end = endOfString(quote);
     if (end < 0) {
-      error(place, quote == '`' ? "unterminated raw string" : "unterminated quoted string");
+      error(position, quote == '`' ? "unterminated raw string" : "unterminated quoted string");
       return;
     }
-    String body = text.substring(place + 1, end - 1);
+    String body = text.substring(position + 1, end - 1);
     try {
       add(Kind.STRING, quote == '`' ? body : Quotes.unescape(body, quote), end);
     } catch (IllegalArgumentException e) {
-      error(place, String.valueOf(e.getMessage()));
+      error(position, String.valueOf(e.getMessage()));
     }
   }
 
-  /** Behind the closing quote, or -1 where there is none. */
+  /** Returns the index after the closing quote, or -1 if there is none. */
   private int endOfString(char quote) {
-    for (int i = place + 1; i < text.length(); i++) {
+    for (int i = position + 1; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == quote) {
         return i + 1;
@@ -337,16 +338,16 @@ final class Lexer {
     return -1;
   }
 
-  private int endOfWord(boolean colons) {
-    int end = place;
-    while (end < text.length() && isOfWord(text.charAt(end), colons)) {
+  private int endOfWord(boolean allowColons) {
+    int end = position;
+    while (end < text.length() && isWordChar(text.charAt(end), allowColons)) {
       end++;
     }
     return end;
   }
 
-  private static boolean isOfWord(char c, boolean colons) {
-    return isLetter(c) || isDigit(c) || (colons && c == ':');
+  private static boolean isWordChar(char c, boolean allowColons) {
+    return isLetter(c) || isDigit(c) || (allowColons && c == ':');
   }
 
   static boolean isLetter(char c) {
@@ -358,7 +359,7 @@ final class Lexer {
   }
 
   private char peek(int ahead) {
-    return place + ahead < text.length() ? text.charAt(place + ahead) : '\0';
+    return position + ahead < text.length() ? text.charAt(position + ahead) : '\0';
   }
 
   private String character(int at) {
@@ -366,23 +367,25 @@ final class Lexer {
   }
 
   private void add(Kind kind, String word) {
-    add(kind, word, place + word.length());
+    add(kind, word, position + word.length());
   }
 
   private void add(Kind kind, String word, int end) {
-    tokens.add(new Token(kind, word, place, end));
-    place = end;
+    tokens.add(new PromqlToken(kind, word, position, end));
+    position = end;
   }
 
   private void error(int at, String reason) {
-    tokens.add(new Token(Kind.ERROR, reason, at, at));
+    tokens.add(new PromqlToken(Kind.ERROR, reason, at, at));
   }
 
-  /** Whether a word may name a label: letters, digits and underscores, no digit first. */
+  /**
+   * Whether a name consists of letters, digits and underscores, and does not start with a digit.
+   */
   static boolean isLabelName(@Nullable String name) {
     if (name == null || name.isEmpty() || !isLetter(name.charAt(0))) {
       return false;
     }
-    return name.chars().allMatch(c -> isOfWord((char) c, false));
+    return name.chars().allMatch(c -> isWordChar((char) c, false));
   }
 }

@@ -5,7 +5,7 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The labels by which series of two vectors find each other. */
+/** Computes the label signature by which the series of two vectors are matched. */
 final class MatchingLabels {
 
   private final boolean isOn;

@@ -8,7 +8,7 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.Map;
 import java.util.function.DoubleUnaryOperator;
 
-/** Functions of each value by itself, and those between scalars and vectors. */
+/** Element-wise math functions, and conversions between scalars and vectors. */
 final class MathFunctions {
 
   private static final double LN_2 = 0.6931471805599453;
@@ -117,7 +117,7 @@ final class MathFunctions {
     return seconds;
   }
 
-  /** The times of evaluation, as a series without labels. */
+  /** Returns the evaluation times as a series without labels. */
   static Vector times(Steps steps, Evaluator evaluator) {
     ColumnBuilder columns = evaluator.newColumns();
     columns.add(Labels.EMPTY, seconds(steps), false);
@@ -130,7 +130,7 @@ final class MathFunctions {
     return columns.build();
   }
 
-  /** The one series that is there; NaN where there is none, or more. */
+  /** Returns the value of the only series, or NaN unless there is exactly one. */
   private static Value scalar(Call call, Steps steps, Evaluator evaluator) {
     double[] values = new double[steps.count()];
     int[] found = new int[steps.count()];
@@ -148,7 +148,7 @@ final class MathFunctions {
     return new Scalar(values);
   }
 
-  /** Halves up. Multiplying with the inverse is exact more often than dividing, as 0.1 shows. */
+  /** Rounds ties up. Multiplying by the inverse is exact more often than dividing, as for 0.1. */
   private static Value round(Call call, Steps steps, Evaluator evaluator) {
     double[] nearest =
         call.arguments().size() > 1
@@ -164,7 +164,7 @@ final class MathFunctions {
         });
   }
 
-  /** Nothing where the bounds are the wrong way round. */
+  /** Returns no samples if min is greater than max. */
   private static Value clamp(Call call, Steps steps, Evaluator evaluator) {
     double[] min = evaluator.scalar(call.arguments().get(1), steps);
     double[] max = evaluator.scalar(call.arguments().get(2), steps);

@@ -1,11 +1,11 @@
 package dev.skew.observe.promql;
 
-/** Averages that survive sums which overflow. */
+/** Means that tolerate overflow of the sum. */
 final class Means {
 
   private Means() {}
 
-  /** A mean that takes values one by one. */
+  /** An incrementally computed mean. */
   interface Mean {
 
     void add(double value);
@@ -13,12 +13,12 @@ final class Means {
     double mean();
   }
 
-  /** Prometheus 3: the compensated sum through the count, and step by step once it overflows. */
-  static final class SumThenStepwise implements Mean {
+  /** Prometheus 3: the compensated sum divided by the count, or incremental after an overflow. */
+  static final class SumThenIncremental implements Mean {
 
     private KahanSum sum = new KahanSum(Mode.V3);
     private double count;
-    private boolean isStepwise;
+    private boolean isIncremental;
 
     @Override
     public void add(double value) {
@@ -27,13 +27,13 @@ final class Means {
         sum = new KahanSum(value, 0, Mode.V3);
         return;
       }
-      if (!isStepwise) {
+      if (!isIncremental) {
         if (!Double.isInfinite(sum.sum() + value)) {
           sum.add(value);
           return;
         }
-        isStepwise = true;
-        sum = new KahanSum(sum.sum() / (count - 1), sum.lost() / (count - 1), Mode.V3);
+        isIncremental = true;
+        sum = new KahanSum(sum.sum() / (count - 1), sum.compensation() / (count - 1), Mode.V3);
       }
       sum.scale((count - 1) / count);
       sum.add(value / count);
@@ -41,25 +41,29 @@ final class Means {
 
     @Override
     public double mean() {
-      return isStepwise ? sum.sum() + sum.lost() : sum.sum() / count + sum.lost() / count;
+      return isIncremental
+          ? sum.sum() + sum.compensation()
+          : sum.sum() / count + sum.compensation() / count;
     }
   }
 
-  /** Prometheus 2.42: step by step, where an infinite mean stays unless it is contradicted. */
-  static final class Stepwise implements Mean {
+  /**
+   * Prometheus 2.42: incremental; an infinite mean changes only on NaN or the opposite infinity.
+   */
+  static final class Incremental implements Mean {
 
     private final boolean isCompensated;
     private KahanSum mean = new KahanSum(Mode.V2);
     private double count;
 
-    Stepwise(boolean isCompensated) {
+    Incremental(boolean isCompensated) {
       this.isCompensated = isCompensated;
     }
 
     @Override
     public void add(double value) {
       count++;
-      if (Double.isInfinite(mean.sum()) && agrees(value)) {
+      if (Double.isInfinite(mean.sum()) && preservesInfinity(value)) {
         return;
       }
       double change = value / count - mean.sum() / count;
@@ -70,7 +74,7 @@ final class Means {
       }
     }
 
-    private boolean agrees(double value) {
+    private boolean preservesInfinity(double value) {
       return Double.isInfinite(value) ? (mean.sum() > 0) == (value > 0) : !Double.isNaN(value);
     }
 

@@ -1,6 +1,8 @@
 package dev.skew.observe.promql;
 
-/** The order of texts in which runs of digits count as numbers: {@code 4m5} before {@code 4m10}. */
+/**
+ * Natural sort order, in which runs of digits compare as numbers: {@code 4m5} before {@code 4m10}.
+ */
 final class NaturalOrder {
 
   private NaturalOrder() {}
@@ -11,7 +13,7 @@ final class NaturalOrder {
     while (i < one.length() && j < other.length()) {
       int iEnd = endOfChunk(one, i);
       int jEnd = endOfChunk(other, j);
-      int order = chunks(one.substring(i, iEnd), other.substring(j, jEnd));
+      int order = compareChunks(one.substring(i, iEnd), other.substring(j, jEnd));
       if (order != 0) {
         return order;
       }
@@ -30,7 +32,7 @@ final class NaturalOrder {
     return end;
   }
 
-  private static int chunks(String one, String other) {
+  private static int compareChunks(String one, String other) {
     boolean bothNumbers = Lexer.isDigit(one.charAt(0)) && Lexer.isDigit(other.charAt(0));
     if (!bothNumbers) {
       return one.compareTo(other);

@@ -21,11 +21,11 @@ public final class Numbers {
 
   private Numbers() {}
 
-  /** The value of a number without a sign, or nothing where it is none. */
-  static OptionalDouble parse(String text, boolean underscores) {
+  /** Parses an unsigned number; empty if the text is not one. */
+  static OptionalDouble parse(String text, boolean allowUnderscores) {
     String plain = text;
     if (text.indexOf('_') >= 0) {
-      if (!underscores || BAD_UNDERSCORE.matcher(text).find()) {
+      if (!allowUnderscores || BAD_UNDERSCORE.matcher(text).find()) {
         return OptionalDouble.empty();
       }
       plain = text.replace("_", "");
@@ -37,7 +37,7 @@ public final class Numbers {
     };
   }
 
-  /** {@code strconv.ParseInt} with a base of its own comes first, so {@code 010} is eight. */
+  /** As in {@code strconv.ParseInt} with base 0, which is tried first, {@code 010} is eight. */
   private static OptionalDouble finite(String text) {
     if (HEXADECIMAL.matcher(text).matches()) {
       return integer(text.substring(2), 16);
@@ -58,7 +58,7 @@ public final class Numbers {
     }
   }
 
-  /** The value of a number that may have a sign, as {@code strconv.ParseFloat} reads it. */
+  /** Parses an optionally signed number, as {@code strconv.ParseFloat} does. */
   public static OptionalDouble parseSigned(String text) {
     boolean isSigned = text.startsWith("-") || text.startsWith("+");
     String digits = isSigned ? text.substring(1) : text;
@@ -79,14 +79,14 @@ public final class Numbers {
     };
   }
 
-  /** The fewest digits that say this number and no other, without an exponent. */
+  /** Formats the shortest decimal that round-trips, without an exponent. */
   public static String format(double value) {
     return Double.isFinite(value) && value != 0
         ? FloatText.digits(value).toPlainString()
         : FloatText.plain(value);
   }
 
-  /** The same, with an exponent where many zeros would stand, as Go's {@code %v} has it. */
+  /** Formats as Go's {@code %v} does, with an exponent for very large or small values. */
   static String formatShort(double value) {
     if (Double.isNaN(value) || Double.isInfinite(value) || value == 0) {
       return format(value);
@@ -98,7 +98,7 @@ public final class Numbers {
         : FloatText.scientific(digits, exponent);
   }
 
-  /** With six digits behind the point, as {@code %f} has them. */
+  /** Formats with six decimals, as {@code %f} does. */
   static String formatFixed(double value) {
     return Double.isNaN(value) || Double.isInfinite(value)
         ? format(value)

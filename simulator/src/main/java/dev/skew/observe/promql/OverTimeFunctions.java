@@ -9,7 +9,8 @@ final class OverTimeFunctions {
 
   static RangeFunction average(Mode mode) {
     return window -> {
-      Means.Mean mean = mode == Mode.V2 ? new Means.Stepwise(true) : new Means.SumThenStepwise();
+      Means.Mean mean =
+          mode == Mode.V2 ? new Means.Incremental(true) : new Means.SumThenIncremental();
       for (int i = 0; i < window.size(); i++) {
         mean.add(window.value(i));
       }
@@ -67,7 +68,7 @@ final class OverTimeFunctions {
     return window.millis(lastExtreme(window, 1)) / 1000.0;
   }
 
-  /** The first sample that no other is beyond; NaN only where there is nothing else. */
+  /** Returns the index of the first extreme value, which is NaN only if all values are. */
   private static int extreme(Window window, int sign) {
     int best = 0;
     for (int i = 1; i < window.size(); i++) {
@@ -100,24 +101,23 @@ final class OverTimeFunctions {
     return window -> variance(window, mode);
   }
 
-  /** Welford's, with compensated sums. */
+  /** Welford's algorithm, with compensated sums. */
   private static double variance(Window window, Mode mode) {
     KahanSum mean = new KahanSum(mode);
     KahanSum squares = new KahanSum(mode);
     for (int i = 0; i < window.size(); i++) {
       double value = window.value(i);
-      double delta = value - (mean.sum() + mean.lost());
+      double delta = value - (mean.sum() + mean.compensation());
       mean.add(delta / (i + 1));
-      squares.add(delta * (value - (mean.sum() + mean.lost())));
+      squares.add(delta * (value - (mean.sum() + mean.compensation())));
     }
-    return (squares.sum() + squares.lost()) / window.size();
+    return (squares.sum() + squares.compensation()) / window.size();
   }
 
   static RangeFunction quantile(double[] quantiles) {
     return window -> Quantiles.of(quantiles[window.step()], values(window));
   }
 
-  /** Half of the values lie nearer to the median than this. */
   static double medianAbsoluteDeviation(Window window) {
     double[] values = values(window);
     if (Arrays.stream(values).anyMatch(Double::isNaN)) {

@@ -9,7 +9,7 @@ import dev.skew.observe.promql.Expr.NumberLiteral;
 import dev.skew.observe.promql.Expr.Parens;
 import dev.skew.observe.promql.Expr.StringLiteral;
 import dev.skew.observe.promql.Expr.Unary;
-import dev.skew.observe.promql.Token.Kind;
+import dev.skew.observe.promql.PromqlToken.Kind;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayDeque;
@@ -21,22 +21,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads expressions: recursive descent, with precedence climbing between operands. A sign binds as
- * {@code *} does, so {@code -1^2} is -1.
+ * A recursive descent parser for PromQL, with precedence climbing for binary operators. A unary
+ * sign binds like {@code *}, so {@code -1^2} is -1.
  */
 final class Parser {
 
-  /** Longer than any that people or generators of rules write. */
-  static final int LENGTH_MAX = 128 * 1024;
+  /** Exceeds the length of any handwritten or generated rule. */
+  static final int MAX_LENGTH = 128 * 1024;
 
-  /** Deep enough for all that is written by hand, and safe on a stack of 512 KiB. */
-  static final int DEPTH_MAX = 300;
+  /** Enough for any handwritten expression, and safe on a stack of 512 KiB. */
+  static final int MAX_DEPTH = 300;
 
   private final TokenReader in;
   private final Mode mode;
   private final SelectorParser selectors;
   private int depth;
-  private int aggregates;
+  private int aggregateDepth;
 
   private Parser(String text, Mode mode) {
     this.in = new TokenReader(text, mode);
@@ -45,29 +45,29 @@ final class Parser {
   }
 
   /**
-   * Reads an expression and checks its types.
+   * Parses and type-checks an expression.
    *
-   * @throws PromqlParseException with the first mistake and its place
+   * @throws PromqlParseException with the first error and its position
    */
   static Expr parse(String text, Mode mode) {
-    if (text.length() > LENGTH_MAX) {
+    if (text.length() > MAX_LENGTH) {
       throw PromqlParseException.at(
           0,
           text,
           "expression has %d characters, exceeding the limit of %d"
-              .formatted(text.length(), LENGTH_MAX));
+              .formatted(text.length(), MAX_LENGTH));
     }
-    Expr expression = new Parser(text, mode).whole();
+    Expr expression = new Parser(text, mode).parseAll();
     requireShallow(expression, text);
     TypeChecker.check(expression, text);
     return expression;
   }
 
-  /** The labels of a series that is written as a selector. */
+  /** Parses the labels of a series that is written as a selector. */
   static Labels labels(String series, Mode mode) {
     Parser parser = new Parser(series, mode);
     boolean isNamed = !parser.in.at("{");
-    Token name = isNamed ? parser.in.takeName() : null;
+    PromqlToken name = isNamed ? parser.in.takeName() : null;
     Map<String, String> labels = new TreeMap<>();
     for (LabelMatcher each : parser.selectors.vector(name).allMatchers()) {
       if (each.kind() != LabelMatcher.Kind.EQUAL) {
@@ -81,7 +81,7 @@ final class Parser {
     return Labels.of(labels);
   }
 
-  private Expr whole() {
+  private Expr parseAll() {
     if (in.peek().kind() == Kind.END) {
       throw in.error(0, "no expression found in input");
     }
@@ -99,7 +99,7 @@ final class Parser {
     while (!expressions.isEmpty()) {
       Expr expression = expressions.pop();
       int depth = depths.pop();
-      if (depth > DEPTH_MAX) {
+      if (depth > MAX_DEPTH) {
         throw PromqlParseException.at(expression.span().start(), text, tooDeep());
       }
       for (Expr child : expression.children()) {
@@ -110,32 +110,33 @@ final class Parser {
   }
 
   private static String tooDeep() {
-    return "expression nesting exceeds " + DEPTH_MAX + " levels";
+    return "expression nesting exceeds " + MAX_DEPTH + " levels";
   }
 
-  /** Operands and the operators between them that bind at least as tightly as told. */
-  private Expr operation(int precedenceMin) {
+  /** Parses operands joined by operators of at least the given precedence. */
+  private Expr operation(int minPrecedence) {
     Expr left = operand();
     while (true) {
       BinaryOperator operator = nextOperator();
-      if (operator == null || operator.precedence() < precedenceMin) {
+      if (operator == null || operator.precedence() < minPrecedence) {
         return left;
       }
-      Token symbol = in.take();
+      PromqlToken symbol = in.take();
       boolean isBool = in.atKeyword("bool");
       if (isBool) {
         in.take();
       }
       Matching matching = matching(operator, left.span());
-      boolean bindsRight = operator == BinaryOperator.POWER;
+      boolean isRightAssociative = operator == BinaryOperator.POWER;
       enter(symbol);
-      Expr right = operation(operator.precedence() + (bindsRight ? 0 : 1));
+      Expr right = operation(operator.precedence() + (isRightAssociative ? 0 : 1));
       depth--;
       left = binary(symbol, left, right, isBool, matching);
     }
   }
 
-  private Binary binary(Token symbol, Expr left, Expr right, boolean isBool, Matching matching) {
+  private Binary binary(
+      PromqlToken symbol, Expr left, Expr right, boolean isBool, Matching matching) {
     BinaryOperator operator = BinaryOperator.of(symbol.text());
     if (operator == null) {
       throw unexpected();
@@ -147,7 +148,7 @@ final class Parser {
   }
 
   private @Nullable BinaryOperator nextOperator() {
-    Token next = in.peek();
+    PromqlToken next = in.peek();
     return next.kind() == Kind.OPERATOR ? BinaryOperator.of(next.text()) : null;
   }
 
@@ -160,7 +161,7 @@ final class Parser {
     Matching.Many many = Matching.Many.NONE;
     List<String> included = List.of();
     if (in.atKeyword("group_left") || in.atKeyword("group_right")) {
-      Token word = in.take();
+      PromqlToken word = in.take();
       if (operator.isSet()) {
         throw in.error(
             left, "no grouping allowed for \"%s\" operation".formatted(operator.symbol()));
@@ -172,7 +173,7 @@ final class Parser {
   }
 
   private Expr operand() {
-    Token sign = in.peek();
+    PromqlToken sign = in.peek();
     boolean isNegative = sign.is(Kind.OPERATOR, "-");
     if (!isNegative && !sign.is(Kind.OPERATOR, "+")) {
       return selectors.suffixes(primary());
@@ -188,14 +189,14 @@ final class Parser {
     return new Unary(isNegative, operand, span);
   }
 
-  private void enter(Token at) {
-    if (++depth > DEPTH_MAX) {
+  private void enter(PromqlToken at) {
+    if (++depth > MAX_DEPTH) {
       throw in.error(at.start(), tooDeep());
     }
   }
 
   private Expr primary() {
-    Token next = in.peek();
+    PromqlToken next = in.peek();
     return switch (next.kind()) {
       case NUMBER -> number();
       case DURATION -> duration();
@@ -211,7 +212,7 @@ final class Parser {
   }
 
   private NumberLiteral number() {
-    Token word = in.take();
+    PromqlToken word = in.take();
     return new NumberLiteral(selectors.valueOf(word), word.span());
   }
 
@@ -222,21 +223,21 @@ final class Parser {
     return number();
   }
 
-  private Expr metricNamedLikeAKeyword(Token word) {
+  private Expr metricNamedLikeAKeyword(PromqlToken word) {
     if (!isMetricName(word)) {
       throw unexpected();
     }
     return selectors.vector(in.takeName());
   }
 
-  private static boolean isMetricName(Token word) {
+  private static boolean isMetricName(PromqlToken word) {
     return switch (word.text()) {
       case "by", "without", "offset", "start", "end", "and", "or", "unless" -> true;
       default -> false;
     };
   }
 
-  private Expr punctuated(Token mark) {
+  private Expr punctuated(PromqlToken mark) {
     if (mark.isPunctuation("{")) {
       return selectors.vector(null);
     }
@@ -247,22 +248,22 @@ final class Parser {
     enter(mark);
     Expr inner = operation(1);
     depth--;
-    Token end = in.need(")", context(), "");
+    PromqlToken end = in.expect(")", context(), "");
     return new Parens(inner, mark.span().to(end.span()));
   }
 
   private boolean isAggregation() {
-    Token second = in.peekSecond();
+    PromqlToken second = in.peekSecond();
     return second.isPunctuation("(") || second.isKeyword("by") || second.isKeyword("without");
   }
 
   private Aggregate aggregate() {
-    Token name = in.take();
+    PromqlToken name = in.take();
     AggregateOperator operator = AggregateOperator.of(name.text());
     Grouping before = grouping();
-    aggregates++;
+    aggregateDepth++;
     List<Expr> arguments = arguments(name);
-    aggregates--;
+    aggregateDepth--;
     Grouping grouping = before == null ? grouping() : before;
     if (operator == null) {
       throw unexpected();
@@ -278,7 +279,7 @@ final class Parser {
         name.span().to(in.last()));
   }
 
-  private void requireArguments(AggregateOperator operator, int given, Token name) {
+  private void requireArguments(AggregateOperator operator, int given, PromqlToken name) {
     int needed = operator.parameter() == null ? 1 : 2;
     if (given == 0) {
       throw in.error(name.start(), "no arguments for aggregate expression provided");
@@ -304,9 +305,9 @@ final class Parser {
     return in.list("grouping opts", "\",\" or \")\"", this::label);
   }
 
-  /** Labels may be called as keywords are. */
+  /** A label name may be a keyword. */
   private String label() {
-    Token next = in.peek();
+    PromqlToken next = in.peek();
     boolean isQuoted = next.kind() == Kind.STRING && mode == Mode.V3;
     boolean isWord =
         switch (next.kind()) {
@@ -321,7 +322,7 @@ final class Parser {
   }
 
   private Call call() {
-    Token name = in.take();
+    PromqlToken name = in.take();
     List<Expr> arguments = arguments(name);
     Signature function = Signatures.of(name.text(), mode);
     if (function == null) {
@@ -330,13 +331,13 @@ final class Parser {
     return new Call(function, arguments, name.span().to(in.last()));
   }
 
-  private List<Expr> arguments(Token name) {
-    in.need("(", context(), "");
+  private List<Expr> arguments(PromqlToken name) {
+    in.expect("(", context(), "");
     enter(name);
     List<Expr> arguments = new ArrayList<>();
     while (!in.at(")")) {
       arguments.add(operation(1));
-      Token next = in.peek();
+      PromqlToken next = in.peek();
       if (in.takeIf(",")) {
         requireArgument(next);
       } else if (!in.at(")")) {
@@ -348,17 +349,17 @@ final class Parser {
     return arguments;
   }
 
-  private void requireArgument(Token comma) {
-    Token next = in.peek();
+  private void requireArgument(PromqlToken comma) {
+    PromqlToken next = in.peek();
     boolean isSign = next.is(Kind.OPERATOR, "-") || next.is(Kind.OPERATOR, "+");
-    boolean begins =
+    boolean startsExpression =
         switch (next.kind()) {
           case PUNCTUATION -> in.at("(") || in.at("{");
           case OPERATOR, KEYWORD -> isSign || isMetricName(next);
           case END, ERROR -> false;
           default -> true;
         };
-    if (!begins) {
+    if (!startsExpression) {
       throw in.error(comma.start(), "trailing commas not allowed in function call args");
     }
   }
@@ -367,8 +368,8 @@ final class Parser {
     return in.unexpected(context(), "");
   }
 
-  /** Prometheus's grammar notices mistakes where the innermost aggregation is. */
+  /** Prometheus reports errors in the context of the innermost aggregation. */
   private String context() {
-    return aggregates > 0 ? "aggregation" : "";
+    return aggregateDepth > 0 ? "aggregation" : "";
   }
 }

@@ -11,7 +11,7 @@ import dev.skew.observe.promql.Expr.Unary;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import org.jspecify.annotations.Nullable;
 
-/** Gives selectors a fixed time, unless they have one or stand in a subquery, which gets it. */
+/** Adds an {@code @} modifier to subqueries and to selectors outside them, unless they have one. */
 final class Pinning {
 
   private final Shift.At at;

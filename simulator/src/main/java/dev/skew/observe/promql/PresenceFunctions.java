@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Functions of whether samples are there, and of when they were taken. */
+/** The functions {@code absent}, {@code absent_over_time} and {@code timestamp}. */
 final class PresenceFunctions {
 
   private PresenceFunctions() {}
@@ -32,7 +32,7 @@ final class PresenceFunctions {
             absent(
                 call.arguments().get(0),
                 evaluator
-                    .selection()
+                    .selectors()
                     .overWindows(call.arguments().get(0), steps, OverTimeFunctions::present),
                 steps,
                 evaluator));
@@ -53,11 +53,11 @@ final class PresenceFunctions {
       }
     }
     ColumnBuilder result = evaluator.newColumns();
-    result.add(labelsOf(Selection.unwrapped(argument)), values, false);
+    result.add(labelsOf(SelectorEvaluator.unwrapped(argument)), values, false);
     return result.build();
   }
 
-  /** What the selector says for certain: labels that must be equal to one value. */
+  /** Returns the labels that the selector fixes with a single equality matcher. */
   private static Labels labelsOf(Expr argument) {
     List<LabelMatcher> matchers = List.of();
     if (argument instanceof VectorSelector selector) {
@@ -77,12 +77,12 @@ final class PresenceFunctions {
     return Labels.of(labels);
   }
 
-  /** Of a selector, when its samples were taken; of all else, when it is evaluated. */
+  /** Returns the sample timestamps for a selector, and the evaluation time for anything else. */
   private static Value timestamp(Expr argument, Steps steps, Evaluator evaluator) {
     ColumnBuilder columns = evaluator.newColumns();
-    if (Selection.unwrapped(argument) instanceof VectorSelector selector) {
-      for (Column each : evaluator.selection().timestamps(selector, steps).columns()) {
-        columns.addNameless(each, each.values());
+    if (SelectorEvaluator.unwrapped(argument) instanceof VectorSelector selector) {
+      for (Column each : evaluator.selectors().timestamps(selector, steps).columns()) {
+        columns.addDroppingName(each, each.values());
       }
       return columns.build();
     }

@@ -17,7 +17,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes expressions in the one form that says the same and reads back equal. */
+/** Prints expressions in a canonical form that parses back to an equal expression. */
 final class Printer {
 
   private final StringBuilder out = new StringBuilder();
@@ -54,7 +54,7 @@ final class Printer {
     }
   }
 
-  /** A sign before a power would be one of the power, so none is written that need not be. */
+  /** Omits the plus of {@code +Inf}, because a sign before a power applies to the whole power. */
   private static String literal(double value) {
     return value == Double.POSITIVE_INFINITY ? "Inf" : Numbers.format(value);
   }
@@ -119,7 +119,7 @@ final class Printer {
     out.append(')');
   }
 
-  /** With the space that parts it from what follows. */
+  /** Writes a label list and a trailing space. */
   private void writeLabels(List<String> labels) {
     out.append(labels.stream().map(Printer::label).collect(Collectors.joining(", ", "(", ") ")));
   }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Reads PromQL and answers it from series. */
+/** Parses and evaluates PromQL. */
 public final class PromqlEngine {
 
   private final PromqlOptions options;
@@ -24,18 +24,18 @@ public final class PromqlEngine {
   }
 
   /**
-   * Reads an expression and checks its types.
+   * Parses and type-checks an expression.
    *
-   * @throws PromqlParseException with the first mistake and its place
+   * @throws PromqlParseException with the first error and its position
    */
   public Expr parse(String expression) {
     return Parser.parse(expression, options.mode());
   }
 
   /**
-   * Reads what selects series: the name of a metric, matchers in braces, or both.
+   * Parses a series selector: a metric name, matchers in braces, or both.
    *
-   * @throws PromqlParseException where that is not all
+   * @throws PromqlParseException if the text is anything else
    */
   public List<LabelMatcher> parseSelector(String text) {
     if (parse(text) instanceof Expr.VectorSelector selector && selector.shift().isNone()) {
@@ -44,7 +44,7 @@ public final class PromqlEngine {
     throw PromqlParseException.at(0, text, "expected a series selector");
   }
 
-  /** The text of an expression in its one canonical form, which reads back equal. */
+  /** Formats an expression in a canonical form that parses back to an equal expression. */
   public static String format(Expr expression) {
     return Printer.print(expression);
   }
@@ -54,16 +54,16 @@ public final class PromqlEngine {
   }
 
   /**
-   * What an expression yields at one time.
+   * Evaluates an instant query.
    *
    * @param atMillis since the epoch
-   * @throws PromqlQueryException where there is no answer over these series
+   * @throws PromqlQueryException if evaluation fails
    */
   public PromqlResult instant(Expr expression, SeriesSource source, long atMillis) {
     Steps steps = Steps.once(atMillis);
     Evaluator evaluator = new Evaluator(options, source, atMillis, atMillis);
     if (typeOf(expression) == ValueType.MATRIX) {
-      return selected(expression, evaluator, steps);
+      return rawSamples(expression, evaluator, steps);
     }
     Value value = evaluator.evaluate(expression, steps);
     if (value instanceof Scalar scalar) {
@@ -73,42 +73,42 @@ public final class PromqlEngine {
       return new PromqlResult.Text(atMillis, text.text());
     }
     List<Sample> samples = new ArrayList<>();
-    for (Column each : named((Vector) value).columns()) {
+    for (Column each : dropDelayedNames((Vector) value).columns()) {
       samples.add(new Sample(each.labels(), atMillis, each.values()[0]));
     }
     return new PromqlResult.Vector(samples);
   }
 
   /**
-   * What an expression yields at each step of a span, both ends included.
+   * Evaluates a range query, including both ends.
    *
-   * @throws PromqlRangeException for a span that no query may have, or an expression
-   * @throws PromqlQueryException where there is no answer over these series
+   * @throws PromqlRangeException if the range or the expression's type is invalid
+   * @throws PromqlQueryException if evaluation fails
    */
   public Matrix range(
       Expr expression, SeriesSource source, long startMillis, long endMillis, long stepMillis) {
     return range(expression, source, new PromqlRange(startMillis, endMillis, stepMillis));
   }
 
-  /** The same by the clock of who asks, which the answer keeps to. */
+  /** Evaluates a range query whose range and result use the caller's clock. */
   public Matrix range(Expr expression, SeriesSource source, PromqlRange range) {
-    requirePossible(expression, range);
+    validateRange(expression, range);
     Steps steps = Steps.of(range);
     Evaluator evaluator =
-        new Evaluator(options, source, steps.firstMillis(), range.clockedEndMillis());
+        new Evaluator(options, source, steps.firstMillis(), range.seriesEndMillis());
     Value value = evaluator.evaluate(expression, steps);
     if (value instanceof Scalar scalar) {
       return new Matrix(List.of(points(Labels.EMPTY, scalar.values(), range)));
     }
     List<Points> series = new ArrayList<>();
-    for (Column each : named((Vector) value).columns()) {
+    for (Column each : dropDelayedNames((Vector) value).columns()) {
       series.add(points(each.labels(), each.values(), range));
     }
     series.sort(Comparator.comparing(Points::labels));
     return new Matrix(series);
   }
 
-  private void requirePossible(Expr expression, PromqlRange range) {
+  private void validateRange(Expr expression, PromqlRange range) {
     if (range.endMillis() < range.startMillis()) {
       throw new PromqlRangeException("end", "end timestamp must not be before start time");
     }
@@ -118,7 +118,7 @@ public final class PromqlEngine {
           "zero or negative query resolution step widths are not accepted."
               + " Try a positive integer");
     }
-    // As in Prometheus, the point at the start is one more.
+    // As in Prometheus, the point at the start does not count toward the limit.
     if (range.steps() - 1 > options.limits().points()) {
       throw new PromqlRangeException(
           "",
@@ -135,35 +135,35 @@ public final class PromqlEngine {
     }
   }
 
-  /** A range selector by itself shows the samples that it selects. */
-  private static Matrix selected(Expr expression, Evaluator evaluator, Steps steps) {
-    List<Samples> shown = new ArrayList<>();
-    RangeFunction show =
+  /** A top-level range selector returns its raw samples. */
+  private static Matrix rawSamples(Expr expression, Evaluator evaluator, Steps steps) {
+    List<Samples> windows = new ArrayList<>();
+    RangeFunction capture =
         window -> {
           Samples samples = new Samples(window.size());
           for (int i = 0; i < window.size(); i++) {
             samples.add(window.millis(i), window.value(i));
           }
-          shown.add(samples);
+          windows.add(samples);
           return 1;
         };
-    List<Column> columns = evaluator.selection().overWindows(expression, steps, show);
-    List<Points> named = new ArrayList<>();
+    List<Column> columns = evaluator.selectors().overWindows(expression, steps, capture);
+    List<Points> series = new ArrayList<>();
     for (Column each : columns) {
       if (each.isPresentAt(0)) {
-        named.add(new Points(each.labels(), shown.get(named.size())));
+        series.add(new Points(each.labels(), windows.get(series.size())));
       }
     }
-    return new Matrix(named);
+    return new Matrix(series);
   }
 
-  private Vector named(Vector vector) {
-    if (vector.columns().stream().noneMatch(Column::losesName)) {
+  private Vector dropDelayedNames(Vector vector) {
+    if (vector.columns().stream().noneMatch(Column::dropsName)) {
       return vector;
     }
     ColumnBuilder columns = new ColumnBuilder(false);
     for (Column each : vector.columns()) {
-      Labels labels = each.losesName() ? each.labels().withoutName() : each.labels();
+      Labels labels = each.dropsName() ? each.labels().withoutName() : each.labels();
       columns.add(labels, each.values(), false);
     }
     return columns.build();

@@ -1,6 +1,6 @@
 package dev.skew.observe.promql;
 
-/** An expression that cannot be read, or cannot be answered. */
+/** Thrown when an expression cannot be parsed or evaluated. */
 public abstract class PromqlException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

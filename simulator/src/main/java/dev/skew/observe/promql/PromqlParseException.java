@@ -1,6 +1,6 @@
 package dev.skew.observe.promql;
 
-/** Text that is no expression; says where, as Prometheus says it. */
+/** A syntax or type error, with its position in the format of Prometheus. */
 public final class PromqlParseException extends PromqlException {
 
   private static final long serialVersionUID = 1L;
@@ -30,7 +30,7 @@ public final class PromqlParseException extends PromqlException {
     return new PromqlParseException(offset, line, offset - lineStart + 1, reason);
   }
 
-  /** The same place in characters from the beginning of the text. */
+  /** Returns the position in characters from the start of the text. */
   public int offset() {
     return offset;
   }
@@ -45,7 +45,7 @@ public final class PromqlParseException extends PromqlException {
     return column;
   }
 
-  /** What is wrong, without its place. */
+  /** Returns the message without the position. */
   public String reason() {
     return reason;
   }

@@ -1,6 +1,6 @@
 package dev.skew.observe.promql;
 
-/** An expression that is well formed and has no answer over these series. */
+/** Thrown when a valid expression fails during evaluation. */
 public final class PromqlQueryException extends PromqlException {
 
   private static final long serialVersionUID = 1L;

@@ -3,26 +3,25 @@ package dev.skew.observe.promql;
 import java.util.function.LongUnaryOperator;
 
 /**
- * When a range query is evaluated: at its start, and after each step until its end.
+ * The evaluation times of a range query: its start, and every step up to its end.
  *
- * @param clock what time it is for the series when it is one of these for who asks; it may stand,
- *     but not go back
+ * @param clock maps the caller's time to the time of the series; must be non-decreasing
  */
 public record PromqlRange(
     long startMillis, long endMillis, long stepMillis, LongUnaryOperator clock) {
 
-  /** In the time of the series. */
+  /** Creates a range in the time of the series. */
   public PromqlRange(long startMillis, long endMillis, long stepMillis) {
     this(startMillis, endMillis, stepMillis, LongUnaryOperator.identity());
   }
 
-  /** How often that is. */
+  /** Returns the number of steps. */
   long steps() {
     return (endMillis - startMillis) / stepMillis + 1;
   }
 
-  /** The end by the clock of the series, which need not be a step. */
-  long clockedEndMillis() {
+  /** Returns the end in the time of the series, which need not fall on a step. */
+  long seriesEndMillis() {
     return clock.applyAsLong(endMillis);
   }
 

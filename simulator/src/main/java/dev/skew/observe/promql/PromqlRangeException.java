@@ -1,6 +1,6 @@
 package dev.skew.observe.promql;
 
-/** A range query that would have no answer over any series. */
+/** Thrown for a range query with invalid parameters. */
 public final class PromqlRangeException extends PromqlException {
 
   private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ public final class PromqlRangeException extends PromqlException {
     this.parameter = parameter;
   }
 
-  /** What is wrong, as the HTTP interface calls it; empty where several parts do not fit. */
+  /** Returns the invalid HTTP API parameter; empty if a combination is invalid. */
   public String parameter() {
     return parameter;
   }

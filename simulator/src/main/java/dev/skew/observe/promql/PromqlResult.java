@@ -4,10 +4,10 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import java.util.List;
 
-/** The answer to a query. */
+/** The result of a query. */
 public sealed interface PromqlResult {
 
-  /** How answers of the HTTP interface call this kind. */
+  /** Returns the result type, as in the HTTP API. */
   ValueType type();
 
   record Scalar(long atMillis, double value) implements PromqlResult {
@@ -26,7 +26,7 @@ public sealed interface PromqlResult {
     }
   }
 
-  /** In the order of evaluation, which {@code sort} and {@code topk} decide. */
+  /** An instant vector in evaluation order, which {@code sort} and {@code topk} determine. */
   record Vector(List<Sample> samples) implements PromqlResult {
 
     @Override
@@ -35,7 +35,7 @@ public sealed interface PromqlResult {
     }
   }
 
-  /** In the order of the labels. */
+  /** A range vector, sorted by labels. */
   record Matrix(List<Points> series) implements PromqlResult {
 
     @Override

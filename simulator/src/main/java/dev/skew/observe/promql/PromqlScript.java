@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A test of a PromQL engine in the language that Prometheus tests its own with: series are loaded,
- * expressions evaluated, and answers expected.
+ * A test script in the Prometheus {@code promqltest} language, which loads series, evaluates
+ * expressions and checks results.
  *
  * @param name for messages
  */
@@ -25,30 +25,36 @@ public record PromqlScript(String name, Mode mode, List<Command> commands) {
     return new PromqlScript(name, mode, new ScriptReader(name, text, mode).read());
   }
 
-  /** Runs it, with each instant evaluation also in the other ways that must agree with it. */
+  /** Runs the script, also checking each instant evaluation in equivalent forms. */
   public PromqlScriptReport run() {
     return new ScriptRunner(this).run();
   }
 
   sealed interface Command {}
 
-  /** Forgets all series. */
+  /** Removes all series. */
   record Clear() implements Command {}
 
   /**
-   * Adds series, whose samples begin at the epoch.
+   * Adds series whose samples begin at the epoch.
    *
-   * @param isNative whether histograms are made of them that this engine does not know
+   * @param isNative whether they are converted to native histograms, which this engine does not
+   *     support
    */
   record Load(long intervalMillis, List<Row> rows, boolean isNative) implements Command {}
 
   /**
-   * An expression and its answer.
+   * An expression and its expected result.
    *
    * @param stepMillis between steps; 0 for one evaluation at the start
    */
   record Evaluate(
-      int line, String expression, long startMillis, long endMillis, long stepMillis, Answer answer)
+      int line,
+      String expression,
+      long startMillis,
+      long endMillis,
+      long stepMillis,
+      Expected expected)
       implements Command {
 
     boolean isInstant() {
@@ -56,7 +62,7 @@ public record PromqlScript(String name, Mode mode, List<Command> commands) {
     }
   }
 
-  /** A series and its values in a row. */
+  /** A series and its values. */
   static final class Row {
 
     private final Labels labels;
@@ -64,9 +70,9 @@ public record PromqlScript(String name, Mode mode, List<Command> commands) {
     private final boolean isNative;
 
     /**
-     * A row of its values, which are not copied.
+     * Wraps the values without copying them.
      *
-     * @param values {@link Column#ABSENT} for those left out
+     * @param values {@link Column#ABSENT} for omitted ones
      * @param isNative whether it has native histograms, which are not read
      */
     Row(Labels labels, double[] values, boolean isNative) {
@@ -89,16 +95,16 @@ public record PromqlScript(String name, Mode mode, List<Command> commands) {
   }
 
   /**
-   * What is expected.
+   * The expected result.
    *
-   * @param failure nothing unless evaluation is to fail
-   * @param isOrdered whether the rows come in this order
-   * @param scalar the number, where the answer is one
-   * @param text the string, where the answer is one
+   * @param failure null unless evaluation should fail
+   * @param isOrdered whether the order of rows matters
+   * @param scalar the expected scalar, if any
+   * @param text the expected string, if any
    * @param rangeVector the timestamps, if an instant query should return a range vector
    * @param invalidDirective why an {@code expect} line cannot be used, which fails this case
    */
-  record Answer(
+  record Expected(
       @Nullable Failure failure,
       boolean isOrdered,
       List<Row> rows,
@@ -111,10 +117,10 @@ public record PromqlScript(String name, Mode mode, List<Command> commands) {
   record Grid(long startMillis, long endMillis, long stepMillis) {}
 
   /**
-   * An error that is expected.
+   * An expected error.
    *
-   * @param message its words, where they are told
-   * @param isRegex whether the words are a regular expression
+   * @param message the expected message, or null for any
+   * @param isRegex whether the message is a regular expression
    */
   record Failure(@Nullable String message, boolean isRegex) {}
 }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How an engine did in a script.
+ * The results of running a script.
  *
- * @param evaluations that were run
- * @param queries of which they were made, with the other ways that must agree
- * @param failures one for each evaluation that does not conform, with file and line
- * @param skipped evaluations that were not run, by what they need
+ * @param evaluations the number that were run
+ * @param queries the number of queries, including equivalent forms
+ * @param failures one for each failed evaluation, with file and line
+ * @param skipped counts of skipped evaluations, by missing feature
  */
 public record PromqlScriptReport(
     int evaluations, int queries, List<String> failures, Map<String, Integer> skipped) {

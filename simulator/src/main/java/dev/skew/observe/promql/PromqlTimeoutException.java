@@ -1,6 +1,6 @@
 package dev.skew.observe.promql;
 
-/** A query whose time was up before it had an answer. */
+/** Thrown when a query exceeds its deadline. */
 public final class PromqlTimeoutException extends PromqlException {
 
   private static final long serialVersionUID = 1L;

@@ -2,12 +2,12 @@ package dev.skew.observe.promql;
 
 import java.util.Arrays;
 
-/** Quantiles of values, with linear interpolation between neighbours. */
+/** Quantiles of values, with linear interpolation between neighbors. */
 final class Quantiles {
 
   private Quantiles() {}
 
-  /** A quantile of values, which are sorted on the way. A NaN counts as less than all others. */
+  /** Returns a quantile, sorting the values in place. NaN ranks below all other values. */
   static double of(double quantile, double[] values) {
     if (values.length == 0 || Double.isNaN(quantile)) {
       return Double.NaN;
@@ -30,7 +30,7 @@ final class Quantiles {
     return at(values, lower, nans) * (1 - weight) + at(values, upper, nans) * weight;
   }
 
-  /** Java sorts a NaN behind all others, PromQL before them. */
+  /** Java sorts NaN last, and PromQL first. */
   private static double at(double[] values, int index, int nans) {
     return index < nans ? Double.NaN : values[index - nans];
   }

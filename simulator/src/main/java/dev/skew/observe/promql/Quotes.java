@@ -3,13 +3,13 @@ package dev.skew.observe.promql;
 import java.util.Arrays;
 
 /**
- * Strings as Go writes them. A byte that belongs to no UTF-8 character, which {@code "\xff"} can
- * say, is kept as a lone surrogate, U+DC00 and its value, so that it can be told from all text.
+ * Quotes and unescapes Go string literals. An invalid UTF-8 byte, such as {@code "\xff"}, is kept
+ * as the lone surrogate U+DC00 plus its value, which valid text never contains.
  */
 public final class Quotes {
 
-  private static final String SIMPLE = "abfnrtv\\'\"";
-  private static final String MEANS = "\u0007\b\f\n\r\t\u000b\\'\"";
+  private static final String ESCAPE_LETTERS = "abfnrtv\\'\"";
+  private static final String ESCAPED_CHARS = "\u0007\b\f\n\r\t\u000b\\'\"";
 
   private Quotes() {}
 
@@ -22,7 +22,7 @@ public final class Quotes {
     return Lexer.isLabelName(name);
   }
 
-  /** Between double quotes, with what needs it escaped. */
+  /** Returns the text escaped and in double quotes. */
   public static String quote(String text) {
     StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
     text.chars().forEach(c -> append(quoted, (char) c));
@@ -30,9 +30,9 @@ public final class Quotes {
   }
 
   private static void append(StringBuilder quoted, char c) {
-    int simple = MEANS.indexOf(c);
+    int simple = ESCAPED_CHARS.indexOf(c);
     if (simple >= 0 && c != '\'') {
-      quoted.append('\\').append(SIMPLE.charAt(simple));
+      quoted.append('\\').append(ESCAPE_LETTERS.charAt(simple));
     } else if (c >= 0xdc80 && c <= 0xdcff && !endsInHighSurrogate(quoted)) {
       quoted.append("\\x%02x".formatted(c - 0xdc00));
     } else if (c < 0x20 || c == 0x7f) {
@@ -46,55 +46,55 @@ public final class Quotes {
     return Character.isHighSurrogate(text.charAt(text.length() - 1));
   }
 
-  /** Whether a text is UTF-8, and not bytes that are none. */
-  static boolean isText(String text) {
-    return text.codePoints().noneMatch(point -> point >= 0xd800 && point < 0xe000);
+  /** Whether a text is valid UTF-8. */
+  static boolean isValidUtf8(String text) {
+    return text.codePoints().noneMatch(codePoint -> codePoint >= 0xd800 && codePoint < 0xe000);
   }
 
   /**
-   * What stands between the quotes of a string that is no raw one.
+   * Resolves the escapes in the body of a non-raw string.
    *
-   * @throws IllegalArgumentException for an escape that Go does not know
+   * @throws IllegalArgumentException for an escape that is invalid in Go
    */
   public static String unescape(String body, char quote) {
     if (body.indexOf('\\') < 0) {
       return body;
     }
     Bytes bytes = new Bytes();
-    int place = 0;
-    while (place < body.length()) {
-      char c = body.charAt(place);
+    int position = 0;
+    while (position < body.length()) {
+      char c = body.charAt(position);
       if (c == '\\') {
-        place = escape(body, place + 1, quote, bytes);
+        position = escape(body, position + 1, quote, bytes);
       } else {
-        int point = body.codePointAt(place);
-        bytes.addCharacter(point);
-        place += Character.charCount(point);
+        int codePoint = body.codePointAt(position);
+        bytes.addCharacter(codePoint);
+        position += Character.charCount(codePoint);
       }
     }
     return bytes.toText();
   }
 
-  /** Reads what follows a backslash, and says where the text goes on. */
-  private static int escape(String body, int place, char quote, Bytes into) {
-    if (place == body.length()) {
+  /** Reads the escape after a backslash, and returns the index after it. */
+  private static int escape(String body, int position, char quote, Bytes into) {
+    if (position == body.length()) {
       throw new IllegalArgumentException("escape sequence not terminated");
     }
-    char c = body.charAt(place);
-    int simple = SIMPLE.indexOf(c);
+    char c = body.charAt(position);
+    int simple = ESCAPE_LETTERS.indexOf(c);
     if (simple >= 0) {
       if ((c == '"' || c == '\'') && c != quote) {
-        throw unknown(body, place);
+        throw unknown(body, position);
       }
-      into.addCharacter(MEANS.charAt(simple));
-      return place + 1;
+      into.addCharacter(ESCAPED_CHARS.charAt(simple));
+      return position + 1;
     }
     return switch (c) {
-      case 'x' -> number(body, place + 1, 2, 16, into);
-      case 'u' -> number(body, place + 1, 4, 16, into);
-      case 'U' -> number(body, place + 1, 8, 16, into);
-      case '0', '1', '2', '3', '4', '5', '6', '7' -> number(body, place, 3, 8, into);
-      default -> throw unknown(body, place);
+      case 'x' -> number(body, position + 1, 2, 16, into);
+      case 'u' -> number(body, position + 1, 4, 16, into);
+      case 'U' -> number(body, position + 1, 8, 16, into);
+      case '0', '1', '2', '3', '4', '5', '6', '7' -> number(body, position, 3, 8, into);
+      default -> throw unknown(body, position);
     };
   }
 
@@ -107,7 +107,7 @@ public final class Quotes {
       int digit = Character.digit(body.charAt(i), radix);
       if (digit < 0) {
         throw new IllegalArgumentException(
-            "illegal character " + named(body, i) + " in escape sequence");
+            "illegal character " + describeChar(body, i) + " in escape sequence");
       }
       value = value * radix + digit;
     }
@@ -124,16 +124,16 @@ public final class Quotes {
     return from + digits;
   }
 
-  private static IllegalArgumentException unknown(String body, int place) {
-    return new IllegalArgumentException("unknown escape sequence " + named(body, place));
+  private static IllegalArgumentException unknown(String body, int position) {
+    return new IllegalArgumentException("unknown escape sequence " + describeChar(body, position));
   }
 
-  private static String named(String body, int place) {
-    int point = body.codePointAt(place);
-    return "U+%04X '%s'".formatted(point, Character.toString(point));
+  private static String describeChar(String body, int position) {
+    int codePoint = body.codePointAt(position);
+    return "U+%04X '%s'".formatted(codePoint, Character.toString(codePoint));
   }
 
-  /** Bytes that are put together from characters and numbers, and read as UTF-8 at the end. */
+  /** A buffer of characters and raw bytes, decoded as UTF-8 at the end. */
   private static final class Bytes {
 
     private byte[] bytes = new byte[32];
@@ -146,40 +146,41 @@ public final class Quotes {
       bytes[size++] = (byte) value;
     }
 
-    void addCharacter(int point) {
-      if (point < 0x80) {
-        addByte(point);
+    void addCharacter(int codePoint) {
+      if (codePoint < 0x80) {
+        addByte(codePoint);
         return;
       }
-      int following = point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
-      addByte(((0xff00 >> (following + 1)) & 0xff) | (point >> (6 * following)));
-      for (int i = following - 1; i >= 0; i--) {
-        addByte(0x80 | ((point >> (6 * i)) & 0x3f));
+      int continuationBytes = codePoint < 0x800 ? 1 : codePoint < 0x10000 ? 2 : 3;
+      addByte(
+          ((0xff00 >> (continuationBytes + 1)) & 0xff) | (codePoint >> (6 * continuationBytes)));
+      for (int i = continuationBytes - 1; i >= 0; i--) {
+        addByte(0x80 | ((codePoint >> (6 * i)) & 0x3f));
       }
     }
 
     String toText() {
       StringBuilder text = new StringBuilder(size);
-      int place = 0;
-      while (place < size) {
-        int length = lengthOf(at(place));
-        int point = length == 0 ? -1 : pointAt(place, length);
-        if (point < 0) {
-          text.append((char) (0xdc00 + at(place)));
-          place++;
+      int position = 0;
+      while (position < size) {
+        int length = lengthOf(at(position));
+        int codePoint = length == 0 ? -1 : codePointAt(position, length);
+        if (codePoint < 0) {
+          text.append((char) (0xdc00 + at(position)));
+          position++;
         } else {
-          text.appendCodePoint(point);
-          place += length;
+          text.appendCodePoint(codePoint);
+          position += length;
         }
       }
       return text.toString();
     }
 
-    private int at(int place) {
-      return place < size ? bytes[place] & 0xff : 0;
+    private int at(int position) {
+      return position < size ? bytes[position] & 0xff : 0;
     }
 
-    /** How many bytes a character has by its first, or none where it cannot be a first. */
+    /** Returns the length of a sequence from its first byte, or 0 if that is not a leading byte. */
     private static int lengthOf(int first) {
       if (first < 0x80) {
         return 1;
@@ -190,21 +191,23 @@ public final class Quotes {
       return first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
     }
 
-    /** The character, or -1 where the bytes are none, or one in more bytes than it needs. */
-    private int pointAt(int place, int length) {
+    /** Returns the code point, or -1 for an invalid or overlong sequence. */
+    private int codePointAt(int position, int length) {
       if (length == 1) {
-        return at(place);
+        return at(position);
       }
-      int point = at(place) & (0xff >> (length + 1));
+      int codePoint = at(position) & (0xff >> (length + 1));
       for (int i = 1; i < length; i++) {
-        if ((at(place + i) & 0xc0) != 0x80) {
+        if ((at(position + i) & 0xc0) != 0x80) {
           return -1;
         }
-        point = (point << 6) | (at(place + i) & 0x3f);
+        codePoint = (codePoint << 6) | (at(position + i) & 0x3f);
       }
-      int least = length == 2 ? 0x80 : length == 3 ? 0x800 : 0x10000;
-      boolean isSurrogate = point >= 0xd800 && point < 0xe000;
-      return point < least || point > Character.MAX_CODE_POINT || isSurrogate ? -1 : point;
+      int min = length == 2 ? 0x80 : length == 3 ? 0x800 : 0x10000;
+      boolean isSurrogate = codePoint >= 0xd800 && codePoint < 0xe000;
+      return codePoint < min || codePoint > Character.MAX_CODE_POINT || isSurrogate
+          ? -1
+          : codePoint;
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.skew.observe.promql;
 
-/** What a function makes of the samples in a window, of which there is at least one. */
+/** A function of the samples in a non-empty window. */
 @FunctionalInterface
 interface RangeFunction {
 
-  /** Its value, or {@link Column#ABSENT}. */
+  /** Returns the result, or {@link Column#ABSENT}. */
   double of(Window window);
 }

@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The series of a group with the greatest or the least values, chosen at each step anew. Which of
- * equal ones are chosen is seen by users, so that the heap is that of Go's {@code container/heap}.
+ * Evaluates {@code topk} and {@code bottomk} at each step. Tie-breaking is visible to users, so the
+ * heap mirrors Go's {@code container/heap}.
  */
 final class Ranking {
 
@@ -53,33 +53,33 @@ final class Ranking {
       }
     }
     for (int i = 0; i < heap.size; i++) {
-      chosen.get(heap.places[i])[step] = heap.value(i);
+      chosen.get(heap.indexes[i])[step] = heap.value(i);
     }
   }
 
-  /** In the order of the values, where there is one step; which is what instant queries show. */
+  /** Orders the series by value if there is only one step, as instant queries do. */
   private void add(ColumnBuilder columns, List<Column> members, List<double[]> chosen, Heap heap) {
     if (counts.length == 1) {
       heap.sort();
     }
     for (int i = 0; i < (counts.length == 1 ? heap.size : members.size()); i++) {
-      int place = counts.length == 1 ? heap.places[i] : i;
-      Column member = members.get(place);
-      columns.add(member.labels(), chosen.get(place), member.losesName());
+      int index = counts.length == 1 ? heap.indexes[i] : i;
+      Column member = members.get(index);
+      columns.add(member.labels(), chosen.get(index), member.dropsName());
     }
   }
 
-  /** Members by their values at a step, the one that goes first at the root. */
+  /** A heap of members by their value at a step, with the next to be evicted at the root. */
   private final class Heap {
 
     private final List<Column> members;
-    private final int[] places;
+    private final int[] indexes;
     private int step;
     private int size;
 
     Heap(List<Column> members) {
       this.members = members;
-      this.places = new int[members.size()];
+      this.indexes = new int[members.size()];
     }
 
     void clear(int newStep) {
@@ -88,21 +88,21 @@ final class Ranking {
     }
 
     double value(int index) {
-      return members.get(places[index]).values()[step];
+      return members.get(indexes[index]).values()[step];
     }
 
     void offer(int member, long count) {
       if (size < count) {
-        places[size++] = member;
-        rise(size - 1);
-      } else if (goesBefore(value(0), members.get(member).values()[step])) {
-        places[0] = member;
-        sink();
+        indexes[size++] = member;
+        siftUp(size - 1);
+      } else if (ranksBelow(value(0), members.get(member).values()[step])) {
+        indexes[0] = member;
+        siftDown();
       }
     }
 
-    /** A NaN goes before all else, and not before another. */
-    private boolean goesBefore(double one, double other) {
+    /** NaN is evicted before any number, but not before another NaN. */
+    private boolean ranksBelow(double one, double other) {
       return Double.isNaN(one) ? !Double.isNaN(other) : sign * one < sign * other;
     }
 
@@ -110,7 +110,7 @@ final class Ranking {
       return Double.isNaN(value(one)) || sign * value(one) < sign * value(other);
     }
 
-    private void rise(int from) {
+    private void siftUp(int from) {
       int child = from;
       while (child > 0 && isLess(child, (child - 1) / 2)) {
         swap(child, (child - 1) / 2);
@@ -118,7 +118,7 @@ final class Ranking {
       }
     }
 
-    private void sink() {
+    private void siftDown() {
       int parent = 0;
       while (2 * parent + 1 < size) {
         int child = 2 * parent + 1;
@@ -133,7 +133,7 @@ final class Ranking {
       }
     }
 
-    /** Insertion, which keeps the order of equals, as Go does it with few. */
+    /** A stable insertion sort, which Go uses for small inputs. */
     void sort() {
       for (int i = 1; i < size; i++) {
         for (int j = i; j > 0 && isLess(j - 1, j); j--) {
@@ -143,9 +143,9 @@ final class Ranking {
     }
 
     private void swap(int one, int other) {
-      int place = places[one];
-      places[one] = places[other];
-      places[other] = place;
+      int index = indexes[one];
+      indexes[one] = indexes[other];
+      indexes[other] = index;
     }
   }
 }

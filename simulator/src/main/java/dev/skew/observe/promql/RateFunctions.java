@@ -1,10 +1,12 @@
 package dev.skew.observe.promql;
 
-/** How fast series change ({@code promql/functions.go}). */
+/** Rates, deltas and regressions over a range ({@code promql/functions.go}). */
 final class RateFunctions {
 
-  /** A gap at an end of the window of more mean spacings than this is no accident of scraping. */
-  private static final double GAP_MAX = 1.1;
+  /**
+   * A gap at a window edge of this many mean sample intervals means that the series starts or ends.
+   */
+  private static final double EXTRAPOLATION_THRESHOLD = 1.1;
 
   private RateFunctions() {}
 
@@ -29,10 +31,10 @@ final class RateFunctions {
     double first = window.value(0);
     double change = window.lastValue() - first;
     if (isCounter) {
-      change = window.withoutResets(change);
+      change = window.adjustForResets(change);
     }
     double sampled = (window.lastMillis() - window.millis(0)) / 1000.0;
-    double spacing = sampled / (size - 1);
+    double meanInterval = sampled / (size - 1);
     double zeroGap =
         isCounter && change > 0 && first >= 0
             ? sampled * (first / change)
@@ -41,16 +43,16 @@ final class RateFunctions {
     double endGap = (window.endMillis() - window.lastMillis()) / 1000.0;
     double covered =
         mode == Mode.V2
-            ? sampled + bridged(Math.min(startGap, zeroGap), spacing)
-            : sampled + Math.min(bridged(startGap, spacing), zeroGap);
-    double factor = (covered + bridged(endGap, spacing)) / sampled;
+            ? sampled + extrapolation(Math.min(startGap, zeroGap), meanInterval)
+            : sampled + Math.min(extrapolation(startGap, meanInterval), zeroGap);
+    double factor = (covered + extrapolation(endGap, meanInterval)) / sampled;
     double seconds = (window.endMillis() - window.startMillis()) / 1000.0;
     return change * (isPerSecond ? factor / seconds : factor);
   }
 
-  /** To the edge of the window, or half a spacing where the series seems to begin or end. */
-  private static double bridged(double gap, double spacing) {
-    return gap < spacing * GAP_MAX ? gap : spacing / 2;
+  /** Extrapolates to the window edge, or by half an interval if the series starts or ends. */
+  private static double extrapolation(double gap, double meanInterval) {
+    return gap < meanInterval * EXTRAPOLATION_THRESHOLD ? gap : meanInterval / 2;
   }
 
   static double irate(Window window) {
@@ -110,7 +112,7 @@ final class RateFunctions {
     };
   }
 
-  /** Double exponential smoothing, which is called after Holt and Winters in 2.x. */
+  /** Double exponential smoothing, named {@code holt_winters} in 2.x. */
   static RangeFunction smoothed(double[] smoothing, double[] trend) {
     return window -> {
       double level = requireFactor("smoothing", "sf", smoothing[window.step()]);
@@ -119,11 +121,11 @@ final class RateFunctions {
     };
   }
 
-  private static double requireFactor(String what, String name, double value) {
+  private static double requireFactor(String factorName, String name, double value) {
     if (!(value > 0 && value < 1)) {
       throw new PromqlQueryException(
           "invalid %s factor. Expected: 0 < %s < 1, got: %s"
-              .formatted(what, name, Numbers.formatFixed(value)));
+              .formatted(factorName, name, Numbers.formatFixed(value)));
     }
     return value;
   }
@@ -143,7 +145,7 @@ final class RateFunctions {
     return level;
   }
 
-  /** Simple linear regression, with times counted from where the intercept is wanted. */
+  /** Simple linear regression, with times relative to the intercept time. */
   private record Line(double slope, double intercept) {
 
     static Line through(Window window, long interceptMillis, Mode mode) {
@@ -166,10 +168,11 @@ final class RateFunctions {
         return Double.isInfinite(first) ? new Line(Double.NaN, Double.NaN) : new Line(0, first);
       }
       double n = window.size();
-      double x = sumX.sum() + sumX.lost();
-      double y = sumY.sum() + sumY.lost();
+      double x = sumX.sum() + sumX.compensation();
+      double y = sumY.sum() + sumY.compensation();
       double slope =
-          (sumXy.sum() + sumXy.lost() - x * y / n) / (sumXx.sum() + sumXx.lost() - x * x / n);
+          (sumXy.sum() + sumXy.compensation() - x * y / n)
+              / (sumXx.sum() + sumXx.compensation() - x * x / n);
       return new Line(slope, y / n - slope * x / n);
     }
   }

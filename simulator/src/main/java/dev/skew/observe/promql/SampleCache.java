@@ -9,11 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads series once for each query, however often its selectors name them. */
+/** Reads series once per query, however many selectors match them. */
 final class SampleCache {
 
   private final SeriesSource source;
-  private final Budget budget;
+  private final QueryBudget budget;
   private final Map<List<LabelMatcher>, List<Read>> reads = new HashMap<>();
 
   private record Read(long fromMillis, long toMillis, List<SeriesSamples> series) {
@@ -23,15 +23,15 @@ final class SampleCache {
     }
   }
 
-  SampleCache(SeriesSource source, Budget budget) {
+  SampleCache(SeriesSource source, QueryBudget budget) {
     this.source = source;
     this.budget = budget;
   }
 
-  /** The series that match, with all samples of a closed span, and maybe some around it. */
+  /** Returns the matching series with at least the samples in an inclusive time range. */
   List<SeriesSamples> read(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
-    List<Read> known = reads.computeIfAbsent(matchers, key -> new ArrayList<>());
-    for (Read each : known) {
+    List<Read> cached = reads.computeIfAbsent(matchers, key -> new ArrayList<>());
+    for (Read each : cached) {
       if (each.covers(fromMillis, toMillis)) {
         return each.series;
       }
@@ -40,10 +40,10 @@ final class SampleCache {
     for (Series each : source.select(matchers, fromMillis, toMillis)) {
       Samples samples = new Samples(256);
       each.read(fromMillis, toMillis, samples);
-      budget.take(samples.size());
+      budget.addSamples(samples.size());
       series.add(new SeriesSamples(each.labels(), samples, false));
     }
-    known.add(new Read(fromMillis, toMillis, series));
+    cached.add(new Read(fromMillis, toMillis, series));
     return series;
   }
 }

@@ -1,9 +1,9 @@
 package dev.skew.observe.promql;
 
-import dev.skew.observe.promql.PromqlScript.Answer;
 import dev.skew.observe.promql.PromqlScript.Clear;
 import dev.skew.observe.promql.PromqlScript.Command;
 import dev.skew.observe.promql.PromqlScript.Evaluate;
+import dev.skew.observe.promql.PromqlScript.Expected;
 import dev.skew.observe.promql.PromqlScript.Failure;
 import dev.skew.observe.promql.PromqlScript.Grid;
 import dev.skew.observe.promql.PromqlScript.Load;
@@ -74,15 +74,15 @@ final class ScriptReader {
     } else if (instant.matches()) {
       int at = next;
       long millis = instant.group(2) == null ? 0 : time(instant.group(2));
-      Answer answer = answer(instant.group(1));
-      commands.add(new Evaluate(at, instant.group(3), millis, millis, 0, answer));
+      Expected expected = readExpected(instant.group(1));
+      commands.add(new Evaluate(at, instant.group(3), millis, millis, 0, expected));
     } else if (range.matches()) {
       int at = next;
-      Answer answer = answer(range.group(1));
+      Expected expected = readExpected(range.group(1));
       long start = time(range.group(2));
       commands.add(
           new Evaluate(
-              at, range.group(5), start, time(range.group(3)), time(range.group(4)), answer));
+              at, range.group(5), start, time(range.group(3)), time(range.group(4)), expected));
     } else {
       throw new IllegalArgumentException(
           "'" + line + "' is not a command; expected load, clear or eval");
@@ -111,7 +111,7 @@ final class ScriptReader {
     return new Load(Durations.parse(load.group(2)), rows, load.group(1) != null);
   }
 
-  /** The next line of a block, empty where it is a comment, or nothing at its end. */
+  /** Returns the next line of a block: empty for a comment, or null at the block's end. */
   private @Nullable String block() {
     if (next == lines.length || lines[next].isBlank() || isCommand(lines[next])) {
       return null;
@@ -136,16 +136,16 @@ final class ScriptReader {
   }
 
   private static int endOfSeries(String line) {
-    int place = 0;
-    while (place < line.length() && !isEndOfName(line, place)) {
-      place++;
+    int position = 0;
+    while (position < line.length() && !isEndOfName(line, position)) {
+      position++;
     }
-    boolean hasBraces = line.startsWith("{", place) && !line.startsWith("{{", place);
-    return hasBraces ? endOfBraces(line, place) : place;
+    boolean hasBraces = line.startsWith("{", position) && !line.startsWith("{{", position);
+    return hasBraces ? endOfBraces(line, position) : position;
   }
 
-  private static boolean isEndOfName(String line, int place) {
-    char c = line.charAt(place);
+  private static boolean isEndOfName(String line, int position) {
+    char c = line.charAt(position);
     return c == '{' || Character.isWhitespace(c);
   }
 
@@ -165,14 +165,14 @@ final class ScriptReader {
     throw new IllegalArgumentException("'" + line + "' is missing a closing brace");
   }
 
-  private Answer answer(@Nullable String kind) {
+  private Expected readExpected(@Nullable String kind) {
     Expectations expected = new Expectations();
     expected.fails = "_fail".equals(kind);
     expected.isOrdered = "_ordered".equals(kind);
     for (String line = block(); line != null; line = block()) {
       expect(line, expected);
     }
-    return new Answer(
+    return new Expected(
         expected.fails ? new Failure(expected.message, expected.isRegex) : null,
         expected.isOrdered,
         expected.rows,
@@ -182,7 +182,7 @@ final class ScriptReader {
         expected.invalidDirective);
   }
 
-  /** What has been read of an answer. */
+  /** The expectations parsed so far. */
   private static final class Expectations {
 
     private boolean fails;

@@ -18,14 +18,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a script. An instant evaluation must have the same answer when its selectors are fixed to
- * its time and it is evaluated at others, and in the middle of a range query around it.
+ * Runs a script. An instant evaluation must give the same result when pinned with {@code @} and
+ * evaluated at other times, and in the middle of a range query.
  */
 final class ScriptRunner {
 
   private static final long MINUTE = 60_000;
 
-  /** What Prometheus 3 knows only behind a flag, and this engine does not. */
+  /** Features behind a flag in Prometheus 3, which this engine does not support. */
   private static final Pattern EXPERIMENTAL =
       Pattern.compile(
           "(?<!@ )\\b(info|step|range|start|end|min_of|max_of|limitk|limit_ratio|histogram_\\w+"
@@ -44,7 +44,7 @@ final class ScriptRunner {
   ScriptRunner(PromqlScript script) {
     this.script = script;
     PromqlOptions options = PromqlOptions.of(script.mode());
-    // Prometheus 3 tests itself with this flag on.
+    // Prometheus 3 runs its own tests with this flag enabled.
     this.engine = new PromqlEngine(script.mode() == Mode.V3 ? options.withDelayedNames() : options);
   }
 
@@ -84,7 +84,7 @@ final class ScriptRunner {
       return experimental.group(1) + "()";
     }
     boolean isNative =
-        evaluate.answer().rows().stream().anyMatch(PromqlScript.Row::isNative)
+        evaluate.expected().rows().stream().anyMatch(PromqlScript.Row::isNative)
             || selectsNative(evaluate.expression());
     return isNative ? "native histograms" : null;
   }
@@ -104,10 +104,10 @@ final class ScriptRunner {
   }
 
   private @Nullable String problem(Evaluate evaluate) {
-    if (evaluate.answer().invalidDirective() != null) {
-      return evaluate.answer().invalidDirective();
+    if (evaluate.expected().invalidDirective() != null) {
+      return evaluate.expected().invalidDirective();
     }
-    if (evaluate.answer().rangeVector() != null && !evaluate.isInstant()) {
+    if (evaluate.expected().rangeVector() != null && !evaluate.isInstant()) {
       return "'expect range vector' applies to instant queries only";
     }
     try {
@@ -116,7 +116,7 @@ final class ScriptRunner {
           ? instantProblem(evaluate, expression)
           : rangeProblem(evaluate, expression);
     } catch (PromqlException e) {
-      return failureProblem(evaluate.answer().failure(), e);
+      return failureProblem(evaluate.expected().failure(), e);
     }
   }
 
@@ -124,20 +124,20 @@ final class ScriptRunner {
     if (expected == null) {
       return "failed: " + e.getMessage();
     }
-    String words = String.valueOf(e.getMessage());
+    String actual = String.valueOf(e.getMessage());
     String message = expected.message();
-    boolean isRight =
+    boolean isMatch =
         message == null
             || (expected.isRegex()
-                ? Pattern.compile(message).matcher(words).find()
-                : words.equals(message));
-    return isRight ? null : "expected the error '%s', got '%s'".formatted(message, words);
+                ? Pattern.compile(message).matcher(actual).find()
+                : actual.equals(message));
+    return isMatch ? null : "expected the error '%s', got '%s'".formatted(message, actual);
   }
 
   private @Nullable String instantProblem(Evaluate evaluate, Expr expression) {
     long at = evaluate.startMillis();
     String problem = problemAt(evaluate, expression, at, "");
-    if (problem != null || Invariance.hasTimeDependence(expression)) {
+    if (problem != null || StepInvariance.hasTimeDependence(expression)) {
       return problem;
     }
     String text = PromqlEngine.format(Pinning.at(expression, at));
@@ -155,24 +155,24 @@ final class ScriptRunner {
     return at == 0 ? List.of(-1000L, 0L, 1000L) : List.of(-10 * at, 0L, at / 5, at, 10 * at);
   }
 
-  /** Where an error is expected, one must come each time, of which the last is looked at. */
-  private @Nullable String problemAt(Evaluate evaluate, Expr expression, long at, String how) {
+  /** An expected error must occur in every form of the evaluation. */
+  private @Nullable String problemAt(Evaluate evaluate, Expr expression, long at, String context) {
     PromqlResult result;
     queries++;
     try {
       result = engine.instant(expression, store, at);
     } catch (PromqlQueryException e) {
-      String problem = failureProblem(evaluate.answer().failure(), e);
-      return problem == null ? null : problem + how;
+      String problem = failureProblem(evaluate.expected().failure(), e);
+      return problem == null ? null : problem + context;
     }
-    if (evaluate.answer().failure() != null) {
-      return "expected an error, got " + result + how;
+    if (evaluate.expected().failure() != null) {
+      return "expected an error, got " + result + context;
     }
-    String problem = Comparison.of(evaluate.answer(), result);
-    if (problem == null && !evaluate.answer().isOrdered()) {
+    String problem = ResultComparison.mismatch(evaluate.expected(), result);
+    if (problem == null && !evaluate.expected().isOrdered()) {
       problem = middleProblem(evaluate, expression, at);
     }
-    return problem == null ? null : problem + how;
+    return problem == null ? null : problem + context;
   }
 
   private @Nullable String middleProblem(Evaluate evaluate, Expr expression, long at) {
@@ -194,7 +194,7 @@ final class ScriptRunner {
         type == ValueType.SCALAR
             ? new PromqlResult.Scalar(at, middle.get(0).value())
             : new PromqlResult.Vector(middle);
-    String problem = Comparison.of(evaluate.answer(), result);
+    String problem = ResultComparison.mismatch(evaluate.expected(), result);
     return problem == null ? null : problem + " (in the middle of a range query)";
   }
 
@@ -203,9 +203,9 @@ final class ScriptRunner {
     Matrix matrix =
         engine.range(
             expression, store, evaluate.startMillis(), evaluate.endMillis(), evaluate.stepMillis());
-    if (evaluate.answer().failure() != null) {
-      return "expected an error, got " + Comparison.words(matrix);
+    if (evaluate.expected().failure() != null) {
+      return "expected an error, got " + ResultComparison.format(matrix);
     }
-    return Comparison.of(evaluate, matrix);
+    return ResultComparison.mismatch(evaluate, matrix);
   }
 }

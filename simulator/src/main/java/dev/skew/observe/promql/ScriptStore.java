@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Series that tests have written down, whose samples begin at the epoch. */
+/** Series defined by tests, whose samples begin at the epoch. */
 public final class ScriptStore implements SeriesSource {
 
   private final Map<Labels, NavigableMap<Long, Double>> series = new TreeMap<>();
@@ -26,19 +26,19 @@ public final class ScriptStore implements SeriesSource {
   /**
    * Adds a series in the notation of Prometheus's tests.
    *
-   * @param labels as a selector has them: {@code up{job="etcd"}}
-   * @param values in a row: {@code 1 2 _ stale 0+10x5}
-   * @throws IllegalArgumentException for values that are none
-   * @throws PromqlParseException for labels that are none
+   * @param labels in selector syntax: {@code up{job="etcd"}}
+   * @param values in expanding notation: {@code 1 2 _ stale 0+10x5}
+   * @throws IllegalArgumentException for invalid values
+   * @throws PromqlParseException for invalid labels
    */
   public void load(String labels, String values, long intervalMillis, Mode mode) {
     add(labels(labels, mode), ScriptValues.read(values), intervalMillis);
   }
 
   /**
-   * The labels of a series that is written as a selector.
+   * Parses the labels of a series that is written as a selector.
    *
-   * @throws PromqlParseException for what is none
+   * @throws PromqlParseException if the text is invalid
    */
   public static Labels labels(String series, Mode mode) {
     return Parser.labels(series, mode);
@@ -66,7 +66,7 @@ public final class ScriptStore implements SeriesSource {
     }
   }
 
-  /** Whether native histograms, which are not kept, belong to what a selector names. */
+  /** Whether the matchers select any native histogram; those are not stored. */
   boolean hasNative(List<LabelMatcher> matchers) {
     return isAllNative || natives.stream().anyMatch(each -> matches(each, matchers));
   }

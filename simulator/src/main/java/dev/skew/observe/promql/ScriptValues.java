@@ -7,10 +7,10 @@ import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Values in a row: {@code 1 2 _ stale 0+10x5 3x2 _x4}. */
+/** Parses the expanding notation for sample values: {@code 1 2 _ stale 0+10x5 3x2 _x4}. */
 final class ScriptValues {
 
-  private static final int VALUES_MAX = 1_000_000;
+  private static final int MAX_VALUES = 1_000_000;
 
   private static final Pattern ITEMS = Pattern.compile("\\s+");
   private static final String NUMBER = "(?:[0-9]*\\.?[0-9]+(?:e[+-]?[0-9]+)?|[0-9]+\\.|inf|nan)";
@@ -23,9 +23,9 @@ final class ScriptValues {
   private ScriptValues() {}
 
   /**
-   * The values, {@link Column#ABSENT} for each that is left out.
+   * Returns the values, with {@link Column#ABSENT} for omitted ones.
    *
-   * @throws IllegalArgumentException for what is none
+   * @throws IllegalArgumentException for an invalid value
    */
   static double[] read(String text) {
     ScriptValues values = new ScriptValues();
@@ -67,8 +67,8 @@ final class ScriptValues {
   }
 
   private void add(double value, int times) {
-    if (size + times > VALUES_MAX) {
-      throw new IllegalArgumentException("series has more than " + VALUES_MAX + " values");
+    if (size + times > MAX_VALUES) {
+      throw new IllegalArgumentException("series has more than " + MAX_VALUES + " values");
     }
     if (size + times > values.length) {
       values = Arrays.copyOf(values, Math.max(2 * values.length, size + times));

@@ -4,7 +4,7 @@ import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.Shift;
 import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.Token.Kind;
+import dev.skew.observe.promql.PromqlToken.Kind;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
-/** Reads selectors, and what may follow one: a range, an offset, a fixed time. */
+/** Parses selectors and their suffixes: a range, {@code offset} and {@code @}. */
 final class SelectorParser {
 
   private static final String MATCHING = "label matching";
-  private static final double MILLIS_MAX = 9.2e18;
+  private static final double MAX_MILLIS = 9.2e18;
 
   private final TokenReader in;
   private final Mode mode;
@@ -26,8 +26,8 @@ final class SelectorParser {
     this.mode = mode;
   }
 
-  /** A selector that begins with a name, which has been taken, or with a brace. */
-  VectorSelector vector(@Nullable Token name) {
+  /** Parses a selector after its name, or from its brace if the name is null. */
+  VectorSelector vector(@Nullable PromqlToken name) {
     Span start = name == null ? in.peek().span() : name.span();
     String metric = name == null ? "" : name.text();
     List<LabelMatcher> matchers = new ArrayList<>();
@@ -50,7 +50,7 @@ final class SelectorParser {
   }
 
   private LabelMatcher matcher() {
-    Token name = in.peek();
+    PromqlToken name = in.peek();
     boolean isQuoted = name.kind() == Kind.STRING && mode == Mode.V3;
     if (name.kind() != Kind.IDENTIFIER && !isQuoted) {
       throw in.unexpected(MATCHING, "identifier or \"}\"");
@@ -63,7 +63,7 @@ final class SelectorParser {
     if (in.peek().kind() != Kind.STRING) {
       throw in.unexpected(MATCHING, "string");
     }
-    Token value = in.take();
+    PromqlToken value = in.take();
     try {
       return LabelMatcher.of(kind, name.text(), value.text(), mode == Mode.V3);
     } catch (IllegalArgumentException e) {
@@ -72,7 +72,7 @@ final class SelectorParser {
   }
 
   private LabelMatcher.Kind comparison() {
-    Token next = in.peek();
+    PromqlToken next = in.peek();
     if (next.kind() == Kind.PUNCTUATION || next.kind() == Kind.OPERATOR) {
       for (LabelMatcher.Kind each : LabelMatcher.Kind.values()) {
         if (each.operator().equals(next.text())) {
@@ -84,75 +84,76 @@ final class SelectorParser {
     throw in.unexpected(MATCHING, "label matching operator");
   }
 
-  /** Reads all that follows an expression and belongs to it. */
+  /** Parses all suffixes of an expression. */
   Expr suffixes(Expr expression) {
-    Expr whole = expression;
+    Expr result = expression;
     while (true) {
-      Token next = in.peek();
+      PromqlToken next = in.peek();
       if (next.isPunctuation("[")) {
-        whole = range(whole);
+        result = range(result);
       } else if (next.isKeyword("offset")) {
-        whole = offset(whole);
+        result = offset(result);
       } else if (next.is(Kind.OPERATOR, "@")) {
-        whole = fixed(whole);
+        result = atModifier(result);
       } else {
-        return whole;
+        return result;
       }
     }
   }
 
-  private Expr range(Expr of) {
-    Token bracket = in.take();
+  private Expr range(Expr target) {
+    PromqlToken bracket = in.take();
     long rangeMillis = positiveDuration("duration");
     if (in.takeIf(":")) {
       long stepMillis = in.at("]") ? 0 : positiveDuration("duration or \"]\"");
-      Token end = in.need("]", "subquery selector", "\"]\"");
-      return new Subquery(of, rangeMillis, stepMillis, Shift.NONE, of.span().to(end.span()));
+      PromqlToken end = in.expect("]", "subquery selector", "\"]\"");
+      return new Subquery(
+          target, rangeMillis, stepMillis, Shift.NONE, target.span().to(end.span()));
     }
-    Token end = in.need("]", "subquery or range", "\":\" or \"]\"");
-    if (!(of instanceof VectorSelector selector)) {
+    PromqlToken end = in.expect("]", "subquery or range", "\":\" or \"]\"");
+    if (!(target instanceof VectorSelector selector)) {
       throw in.error(bracket.start(), "ranges only allowed for vector selectors");
     }
     if (selector.shift().offsetMillis() != 0) {
       throw in.error(bracket.start(), "no offset modifiers allowed before range");
     }
-    // As in Prometheus, @ start() and @ end() may stand before the range.
+    // As in Prometheus, @ start() and @ end() may precede the range.
     if (selector.shift().at() instanceof Shift.Instant) {
       throw in.error(bracket.start(), "no @ modifiers allowed before range");
     }
-    return new MatrixSelector(selector, rangeMillis, of.span().to(end.span()));
+    return new MatrixSelector(selector, rangeMillis, target.span().to(end.span()));
   }
 
-  private Expr offset(Expr of) {
+  private Expr offset(Expr target) {
     in.take();
-    Token sign = in.peek();
+    PromqlToken sign = in.peek();
     boolean isSigned = sign.is(Kind.OPERATOR, "-") || sign.is(Kind.OPERATOR, "+");
     if (isSigned) {
       in.take();
     }
     long millis = duration("offset", "duration");
-    Shift shift = shiftOf(of);
+    Shift shift = shiftOf(target);
     if (shift == null) {
-      throw in.error(of.span(), misplaced("offset modifier"));
+      throw in.error(target.span(), misplaced("offset modifier"));
     }
     if (shift.offsetMillis() != 0) {
-      throw in.error(of.span(), "offset may not be set multiple times");
+      throw in.error(target.span(), "offset may not be set multiple times");
     }
-    boolean isLater = sign.is(Kind.OPERATOR, "-");
-    return shifted(of, new Shift(isLater ? -millis : millis, shift.at()));
+    boolean isNegative = sign.is(Kind.OPERATOR, "-");
+    return shifted(target, new Shift(isNegative ? -millis : millis, shift.at()));
   }
 
-  private Expr fixed(Expr of) {
+  private Expr atModifier(Expr target) {
     in.take();
-    Shift.At at = in.peek().kind() == Kind.KEYWORD ? bound() : instant(of.span());
-    Shift shift = shiftOf(of);
+    Shift.At at = in.peek().kind() == Kind.KEYWORD ? bound() : instant(target.span());
+    Shift shift = shiftOf(target);
     if (shift == null) {
-      throw in.error(of.span(), misplaced("@ modifier"));
+      throw in.error(target.span(), misplaced("@ modifier"));
     }
     if (shift.at() != null) {
-      throw in.error(of.span(), "@ <timestamp> may not be set multiple times");
+      throw in.error(target.span(), "@ <timestamp> may not be set multiple times");
     }
-    return shifted(of, new Shift(shift.offsetMillis(), at));
+    return shifted(target, new Shift(shift.offsetMillis(), at));
   }
 
   private Shift.At bound() {
@@ -161,18 +162,18 @@ final class SelectorParser {
       throw in.unexpected("@", "timestamp");
     }
     in.take();
-    in.need("(", "@", "timestamp");
-    in.need(")", "@", "timestamp");
+    in.expect("(", "@", "timestamp");
+    in.expect(")", "@", "timestamp");
     return isStart ? Shift.Bound.START : Shift.Bound.END;
   }
 
-  private Shift.At instant(Span of) {
-    Token sign = in.peek();
+  private Shift.At instant(Span target) {
+    PromqlToken sign = in.peek();
     boolean isNegative = sign.is(Kind.OPERATOR, "-");
     if (isNegative || sign.is(Kind.OPERATOR, "+")) {
       in.take();
     }
-    Token number = in.peek();
+    PromqlToken number = in.peek();
     boolean isDuration = number.kind() == Kind.DURATION && mode == Mode.V3;
     if (number.kind() != Kind.NUMBER && !isDuration) {
       throw in.unexpected("@", "timestamp");
@@ -180,45 +181,45 @@ final class SelectorParser {
     in.take();
     double seconds = valueOf(number);
     double millis = Math.rint(1000 * (isNegative ? -seconds : seconds));
-    if (Double.isNaN(millis) || Math.abs(millis) > MILLIS_MAX) {
+    if (Double.isNaN(millis) || Math.abs(millis) > MAX_MILLIS) {
       throw in.error(
-          of,
+          target,
           "timestamp out of bounds for @ modifier: "
               + Numbers.formatFixed(isNegative ? -seconds : seconds));
     }
     return new Shift.Instant((long) millis);
   }
 
-  private static String misplaced(String what) {
-    return what
+  private static String misplaced(String modifier) {
+    return modifier
         + " must be preceded by an instant vector selector or range vector selector or a subquery";
   }
 
-  private static @Nullable Shift shiftOf(Expr of) {
-    if (of instanceof VectorSelector selector) {
+  private static @Nullable Shift shiftOf(Expr target) {
+    if (target instanceof VectorSelector selector) {
       return selector.shift();
     }
-    if (of instanceof MatrixSelector selector) {
+    if (target instanceof MatrixSelector selector) {
       return selector.vector().shift();
     }
-    return of instanceof Subquery subquery ? subquery.shift() : null;
+    return target instanceof Subquery subquery ? subquery.shift() : null;
   }
 
-  private static Expr shifted(Expr of, Shift shift) {
-    if (of instanceof VectorSelector selector) {
+  private static Expr shifted(Expr target, Shift shift) {
+    if (target instanceof VectorSelector selector) {
       return selector.with(shift);
     }
-    if (of instanceof MatrixSelector selector) {
+    if (target instanceof MatrixSelector selector) {
       return new MatrixSelector(
           selector.vector().with(shift), selector.rangeMillis(), selector.span());
     }
-    Subquery subquery = (Subquery) of;
+    Subquery subquery = (Subquery) target;
     return new Subquery(
         subquery.inner(), subquery.rangeMillis(), subquery.stepMillis(), shift, subquery.span());
   }
 
   private long positiveDuration(String expected) {
-    Token first = in.peek();
+    PromqlToken first = in.peek();
     long millis = duration("subquery selector", expected);
     if (millis <= 0) {
       throw in.error(first.span(), "duration must be greater than 0");
@@ -226,9 +227,9 @@ final class SelectorParser {
     return millis;
   }
 
-  /** Prometheus 3 takes a number for its seconds. */
+  /** Prometheus 3 also accepts a number of seconds. */
   private long duration(String context, String expected) {
-    Token next = in.peek();
+    PromqlToken next = in.peek();
     boolean isNumber = next.kind() == Kind.NUMBER && mode == Mode.V3;
     if (!isNumber && next.kind() != Kind.DURATION) {
       throw in.unexpected(context, expected);
@@ -236,31 +237,31 @@ final class SelectorParser {
     in.take();
     double seconds = valueOf(next);
     double millis = Math.rint(seconds * 1000);
-    if (Double.isNaN(millis) || Math.abs(millis) > MILLIS_MAX) {
+    if (Double.isNaN(millis) || Math.abs(millis) > MAX_MILLIS) {
       throw in.error(next.span(), "duration out of range");
     }
     return next.kind() == Kind.DURATION ? millis(next) : (long) millis;
   }
 
-  /** The number that a word is, or the seconds of a duration. */
-  double valueOf(Token word) {
-    if (word.kind() == Kind.DURATION) {
-      return millis(word) / 1000.0;
+  /** Returns the value of a number token, or the seconds of a duration token. */
+  double valueOf(PromqlToken token) {
+    if (token.kind() == Kind.DURATION) {
+      return millis(token) / 1000.0;
     }
-    OptionalDouble value = Numbers.parse(word.text(), mode == Mode.V3);
+    OptionalDouble value = Numbers.parse(token.text(), mode == Mode.V3);
     return value.orElseThrow(
         () ->
             in.error(
-                word.span(),
+                token.span(),
                 "error parsing number: strconv.ParseFloat: parsing %s: invalid syntax"
-                    .formatted(Quotes.quote(word.text()))));
+                    .formatted(Quotes.quote(token.text()))));
   }
 
-  private long millis(Token word) {
+  private long millis(PromqlToken token) {
     try {
-      return Durations.parse(word.text());
+      return Durations.parse(token.text());
     } catch (IllegalArgumentException e) {
-      throw in.error(word.span(), String.valueOf(e.getMessage()));
+      throw in.error(token.span(), String.valueOf(e.getMessage()));
     }
   }
 }

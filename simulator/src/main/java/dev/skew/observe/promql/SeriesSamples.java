@@ -6,11 +6,11 @@ import dev.skew.observe.telemetry.Samples;
 /**
  * A series and its samples.
  *
- * @param losesName whether the metric's name goes away at the end of the query
+ * @param dropsName whether the metric name is dropped at the end of the query
  */
-record SeriesSamples(Labels labels, Samples samples, boolean losesName) {
+record SeriesSamples(Labels labels, Samples samples, boolean dropsName) {
 
-  /** Without stale markers, which range selectors do not see. */
+  /** Removes stale markers, which range selectors ignore. */
   SeriesSamples withoutStale() {
     int stale = 0;
     for (int i = 0; i < samples.size(); i++) {
@@ -25,6 +25,6 @@ record SeriesSamples(Labels labels, Samples samples, boolean losesName) {
         real.add(samples.millisAt(i), samples.valueAt(i));
       }
     }
-    return new SeriesSamples(labels, real, losesName);
+    return new SeriesSamples(labels, real, dropsName);
   }
 }

@@ -6,10 +6,12 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.HashMap;
 import java.util.Map;
 
-/** {@code and}, {@code or} and {@code unless}: which series are there decides, not their values. */
+/**
+ * Evaluates {@code and}, {@code or} and {@code unless}, which depend on presence and not on values.
+ */
 final class SetOperation {
 
-  private static final boolean[] NOWHERE = {};
+  private static final boolean[] NO_STEPS = {};
 
   private final BinaryOperator operator;
   private final MatchingLabels matching;
@@ -23,7 +25,7 @@ final class SetOperation {
 
   Vector apply(Vector left, Vector right, int steps) {
     if (operator == BinaryOperator.OR) {
-      left.columns().forEach(each -> columns.add(each.labels(), each.values(), each.losesName()));
+      left.columns().forEach(each -> columns.add(each.labels(), each.values(), each.dropsName()));
       keep(right, present(left, steps), false);
     } else {
       keep(left, present(right, steps), operator == BinaryOperator.AND);
@@ -31,27 +33,27 @@ final class SetOperation {
     return columns.build();
   }
 
-  /** For each group of labels, at which steps any of its series is present. */
+  /** Returns, for each label signature, the steps at which any of its series is present. */
   private Map<Labels, boolean[]> present(Vector vector, int steps) {
     Map<Labels, boolean[]> present = new HashMap<>();
     for (Column each : vector.columns()) {
-      boolean[] where = present.computeIfAbsent(matching.of(each), key -> new boolean[steps]);
+      boolean[] presentAt = present.computeIfAbsent(matching.of(each), key -> new boolean[steps]);
       for (int i = 0; i < steps; i++) {
-        where[i] |= each.isPresentAt(i);
+        presentAt[i] |= each.isPresentAt(i);
       }
     }
     return present;
   }
 
-  private void keep(Vector vector, Map<Labels, boolean[]> others, boolean whereOthersAre) {
+  private void keep(Vector vector, Map<Labels, boolean[]> others, boolean keepMatched) {
     for (Column each : vector.columns()) {
-      boolean[] where = others.getOrDefault(matching.of(each), NOWHERE);
+      boolean[] presentAt = others.getOrDefault(matching.of(each), NO_STEPS);
       double[] values = each.values().clone();
       for (int i = 0; i < values.length; i++) {
-        boolean isThere = i < where.length && where[i];
-        values[i] = isThere == whereOthersAre ? values[i] : Column.ABSENT;
+        boolean isMatched = i < presentAt.length && presentAt[i];
+        values[i] = isMatched == keepMatched ? values[i] : Column.ABSENT;
       }
-      columns.add(each.labels(), values, each.losesName());
+      columns.add(each.labels(), values, each.dropsName());
     }
   }
 }

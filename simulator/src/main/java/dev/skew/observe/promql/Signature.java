@@ -3,11 +3,10 @@ package dev.skew.observe.promql;
 import java.util.List;
 
 /**
- * What a function takes and yields.
+ * The signature of a PromQL function.
  *
  * @param parameters the types of its arguments
- * @param optional how many of the last may be left out; -1 where the last may stand any number of
- *     times, or not at all
+ * @param optional the number of optional trailing parameters; -1 if the last is variadic
  */
 public record Signature(String name, List<ValueType> parameters, int optional, ValueType result) {
 
@@ -19,11 +18,11 @@ public record Signature(String name, List<ValueType> parameters, int optional, V
     return optional < 0;
   }
 
-  int argumentsMin() {
+  int minArguments() {
     return parameters.size() - Math.abs(optional);
   }
 
-  /** The type that the argument at a place must have. */
+  /** Returns the required type of the argument at an index. */
   ValueType parameter(int index) {
     return parameters.get(Math.min(index, parameters.size() - 1));
   }

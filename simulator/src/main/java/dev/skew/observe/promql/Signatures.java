@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions by name ({@code promql/parser/functions.go}). The two that are about native
- * histograms alone take them and yield nothing for others, as in Prometheus.
+ * The function signatures by name ({@code promql/parser/functions.go}). As in Prometheus, the
+ * functions for native histograms return nothing for float samples.
  */
 final class Signatures {
 
@@ -28,35 +28,35 @@ final class Signatures {
             "abs ceil exp floor ln log10 log2 sgn sqrt deg rad sin cos tan asin acos atan sinh",
             "cosh tanh asinh acosh atanh sort sort_desc timestamp absent",
             "histogram_count histogram_sum")
-        .forEach(names -> all(names, 0, VECTOR, VECTOR));
-    all(
+        .forEach(names -> putAll(names, 0, VECTOR, VECTOR));
+    putAll(
         "minute hour day_of_week day_of_month day_of_year days_in_month month year",
         1,
         VECTOR,
         VECTOR);
-    all("rate increase delta irate idelta deriv resets changes", 0, VECTOR, MATRIX);
-    all(
+    putAll("rate increase delta irate idelta deriv resets changes", 0, VECTOR, MATRIX);
+    putAll(
         "avg_over_time sum_over_time min_over_time max_over_time count_over_time",
         0,
         VECTOR,
         MATRIX);
-    all(
+    putAll(
         "stddev_over_time stdvar_over_time last_over_time present_over_time absent_over_time",
         0,
         VECTOR,
         MATRIX);
-    all("quantile_over_time", 0, VECTOR, SCALAR, MATRIX);
-    all("predict_linear", 0, VECTOR, MATRIX, SCALAR);
-    all("histogram_quantile", 0, VECTOR, SCALAR, VECTOR);
-    all("histogram_fraction", 0, VECTOR, SCALAR, SCALAR, VECTOR);
-    all("clamp", 0, VECTOR, VECTOR, SCALAR, SCALAR);
-    all("clamp_min clamp_max", 0, VECTOR, VECTOR, SCALAR);
-    all("round", 1, VECTOR, VECTOR, SCALAR);
-    all("label_replace", 0, VECTOR, VECTOR, STRING, STRING, STRING, STRING);
-    all("label_join", -1, VECTOR, VECTOR, STRING, STRING, STRING);
-    all("scalar", 0, SCALAR, VECTOR);
-    all("vector", 0, VECTOR, SCALAR);
-    all("time pi", 0, SCALAR);
+    putAll("quantile_over_time", 0, VECTOR, SCALAR, MATRIX);
+    putAll("predict_linear", 0, VECTOR, MATRIX, SCALAR);
+    putAll("histogram_quantile", 0, VECTOR, SCALAR, VECTOR);
+    putAll("histogram_fraction", 0, VECTOR, SCALAR, SCALAR, VECTOR);
+    putAll("clamp", 0, VECTOR, VECTOR, SCALAR, SCALAR);
+    putAll("clamp_min clamp_max", 0, VECTOR, VECTOR, SCALAR);
+    putAll("round", 1, VECTOR, VECTOR, SCALAR);
+    putAll("label_replace", 0, VECTOR, VECTOR, STRING, STRING, STRING, STRING);
+    putAll("label_join", -1, VECTOR, VECTOR, STRING, STRING, STRING);
+    putAll("scalar", 0, SCALAR, VECTOR);
+    putAll("vector", 0, VECTOR, SCALAR);
+    putAll("time pi", 0, SCALAR);
     put(V2, "holt_winters", 0, VECTOR, MATRIX, SCALAR, SCALAR);
     put(V3, "double_exponential_smoothing", 0, VECTOR, MATRIX, SCALAR, SCALAR);
     put(V3, "first_over_time", 0, VECTOR, MATRIX);
@@ -69,7 +69,8 @@ final class Signatures {
     put(V3, "sort_by_label_desc", -1, VECTOR, VECTOR, STRING);
   }
 
-  private static void all(String names, int optional, ValueType result, ValueType... parameters) {
+  private static void putAll(
+      String names, int optional, ValueType result, ValueType... parameters) {
     for (String name : names.split(" ", -1)) {
       put(V2, name, optional, result, parameters);
       put(V3, name, optional, result, parameters);
@@ -89,7 +90,7 @@ final class Signatures {
     return (mode == Mode.V2 ? V2 : V3).get(name);
   }
 
-  /** All names of a mode, in their order. */
+  /** Returns the sorted function names of a mode. */
   static List<String> names(Mode mode) {
     return new ArrayList<>(new TreeSet<>((mode == Mode.V2 ? V2 : V3).keySet()));
   }

@@ -1,8 +1,8 @@
 package dev.skew.observe.promql;
 
 /**
- * Where an expression stands in the text, from a first character to the one behind the last. It is
- * no part of what an expression means: any two are equal, so that expressions compare by meaning.
+ * The source range of an expression, with an exclusive end. All spans are equal, so that positions
+ * do not affect the equality of expressions.
  */
 public final class Span {
 

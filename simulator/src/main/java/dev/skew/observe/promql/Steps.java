@@ -2,7 +2,7 @@ package dev.skew.observe.promql;
 
 import java.util.Arrays;
 
-/** The times at which an expression is evaluated, since the epoch; none is before the last. */
+/** The non-decreasing evaluation times of an expression, in milliseconds since the epoch. */
 final class Steps {
 
   private final long[] millis;

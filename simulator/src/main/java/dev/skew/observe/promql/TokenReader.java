@@ -1,39 +1,39 @@
 package dev.skew.observe.promql;
 
-import dev.skew.observe.promql.Token.Kind;
+import dev.skew.observe.promql.PromqlToken.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Walks along the words of an expression, and says where they are not what is needed. */
+/** A cursor over the tokens of an expression, which creates parse errors. */
 final class TokenReader {
 
   private final String text;
-  private final List<Token> tokens;
-  private int place;
+  private final List<PromqlToken> tokens;
+  private int position;
 
   TokenReader(String text, Mode mode) {
     this.text = text;
     this.tokens = Lexer.read(text, mode);
   }
 
-  /** The next word, which stays. */
-  Token peek() {
-    Token next = tokens.get(place);
+  /** Returns the next token without consuming it. */
+  PromqlToken peek() {
+    PromqlToken next = tokens.get(position);
     if (next.kind() == Kind.ERROR) {
       throw error(next.start(), next.text());
     }
     return next;
   }
 
-  /** The word behind the next; an error there is not looked at yet. */
-  Token peekSecond() {
-    return tokens.get(Math.min(place + 1, tokens.size() - 1));
+  /** Returns the token after the next, without throwing if it is an error. */
+  PromqlToken peekSecond() {
+    return tokens.get(Math.min(position + 1, tokens.size() - 1));
   }
 
-  Token take() {
-    Token next = peek();
-    place = Math.min(place + 1, tokens.size() - 1);
+  PromqlToken take() {
+    PromqlToken next = peek();
+    position = Math.min(position + 1, tokens.size() - 1);
     return next;
   }
 
@@ -46,44 +46,43 @@ final class TokenReader {
   }
 
   boolean takeIf(String mark) {
-    boolean isThere = at(mark);
-    if (isThere) {
+    boolean matches = at(mark);
+    if (matches) {
       take();
     }
-    return isThere;
+    return matches;
   }
 
-  /** Where the word stands that was taken last. */
+  /** Returns the span of the last consumed token. */
   Span last() {
-    return place == 0 ? Span.NONE : tokens.get(place - 1).span();
+    return position == 0 ? Span.NONE : tokens.get(position - 1).span();
   }
 
-  /** Takes a word as its author wrote it: labels tell case, keywords do not. */
+  /**
+   * Consumes a token in its original case, because labels are case-sensitive and keywords are not.
+   */
   String takeLabel() {
-    Token word = take();
+    PromqlToken word = take();
     return word.kind() == Kind.STRING ? word.text() : text.substring(word.start(), word.end());
   }
 
-  /** Takes a word as the name of a metric, which a keyword may be as well. */
-  Token takeName() {
-    Token word = peek();
-    return new Token(Token.Kind.IDENTIFIER, takeLabel(), word.start(), word.end());
+  /** Consumes a token as a metric name, which may be a keyword. */
+  PromqlToken takeName() {
+    PromqlToken word = peek();
+    return new PromqlToken(PromqlToken.Kind.IDENTIFIER, takeLabel(), word.start(), word.end());
   }
 
-  /** Takes what must be there. */
-  Token need(String mark, String context, String expected) {
+  /** Consumes the given punctuation, or throws. */
+  PromqlToken expect(String mark, String context, String expected) {
     if (!at(mark)) {
       throw unexpected(context, expected);
     }
     return take();
   }
 
-  /**
-   * Reads a list in parentheses whose items are separated by commas, with one more at the end if
-   * its author likes.
-   */
+  /** Reads a comma-separated list in parentheses, with an optional trailing comma. */
   <T> List<T> list(String context, String expected, Supplier<T> item) {
-    need("(", context, "\"(\"");
+    expect("(", context, "\"(\"");
     List<T> items = new ArrayList<>();
     while (!at(")")) {
       items.add(item.get());
@@ -95,9 +94,9 @@ final class TokenReader {
     return items;
   }
 
-  /** The next word is not what is needed here. */
+  /** Creates the error for an unexpected next token. */
   PromqlParseException unexpected(String context, String expected) {
-    Token next = peek();
+    PromqlToken next = peek();
     String reason =
         "unexpected "
             + next.describe(text)

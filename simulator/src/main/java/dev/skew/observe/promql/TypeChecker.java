@@ -14,7 +14,7 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 
-/** Says of what type expressions are, and refuses those whose parts do not fit. */
+/** Infers the types of expressions and rejects ill-typed ones. */
 final class TypeChecker {
 
   private final String text;
@@ -24,15 +24,15 @@ final class TypeChecker {
   }
 
   /**
-   * Checks an expression and all of its parts.
+   * Checks an expression and all its subexpressions.
    *
-   * @throws PromqlParseException with the first part that does not fit
+   * @throws PromqlParseException for the first type error
    */
   static void check(Expr expression, String text) {
     new TypeChecker(text).checkAll(expression);
   }
 
-  /** What an expression yields, if it is well typed. */
+  /** Returns the type of a well-typed expression. */
   static ValueType typeOf(Expr expression) {
     if (expression instanceof NumberLiteral) {
       return ValueType.SCALAR;
@@ -109,11 +109,11 @@ final class TypeChecker {
   }
 
   private int operatorStart(Binary binary) {
-    int place = binary.left().span().end();
-    while (Character.isWhitespace(text.charAt(place))) {
-      place++;
+    int position = binary.left().span().end();
+    while (Character.isWhitespace(text.charAt(position))) {
+      position++;
     }
-    return place;
+    return position;
   }
 
   private void checkMatching(Binary binary) {
@@ -147,20 +147,22 @@ final class TypeChecker {
   private void checkCall(Call call) {
     Signature function = call.function();
     int given = call.arguments().size();
-    int most = function.parameters().size();
-    int least = function.argumentsMin();
+    int max = function.parameters().size();
+    int min = function.minArguments();
     if (function.optional() == 0) {
       require(
-          given == most, call, count("expected %d argument(s) in call to %s, got %d", most, call));
+          given == max,
+          call,
+          arityMessage("expected %d argument(s) in call to %s, got %d", max, call));
     }
     require(
-        given >= least,
+        given >= min,
         call,
-        count("expected at least %d argument(s) in call to %s, got %d", least, call));
+        arityMessage("expected at least %d argument(s) in call to %s, got %d", min, call));
     require(
-        function.isVariadic() || given <= most,
+        function.isVariadic() || given <= max,
         call,
-        count("expected at most %d argument(s) in call to %s, got %d", most, call));
+        arityMessage("expected at most %d argument(s) in call to %s, got %d", max, call));
     for (int i = 0; i < given; i++) {
       requireType(
           call.arguments().get(i),
@@ -169,8 +171,9 @@ final class TypeChecker {
     }
   }
 
-  private static String count(String words, int expected, Call call) {
-    return words.formatted(expected, Quotes.quote(call.function().name()), call.arguments().size());
+  private static String arityMessage(String format, int expected, Call call) {
+    return format.formatted(
+        expected, Quotes.quote(call.function().name()), call.arguments().size());
   }
 
   private void checkUnary(Unary unary) {
@@ -206,8 +209,8 @@ final class TypeChecker {
         "expected type %s in %s, got %s".formatted(expected.words(), context, actual.words()));
   }
 
-  private void require(boolean isRight, Expr where, String reason) {
-    if (!isRight) {
+  private void require(boolean condition, Expr where, String reason) {
+    if (!condition) {
       throw PromqlParseException.at(where.span().start(), text, reason);
     }
   }

@@ -3,10 +3,10 @@ package dev.skew.observe.promql;
 import java.util.Arrays;
 import java.util.List;
 
-/** What an expression yields at all steps at once. */
+/** The value of an expression at all steps. */
 sealed interface Value {
 
-  /** The same at each of many steps, of a value that has one. */
+  /** Repeats a single-step value for the given number of steps. */
   Value repeated(int steps);
 
   /** One number for each step. */
@@ -52,7 +52,7 @@ sealed interface Value {
                   each -> {
                     double[] values = new double[steps];
                     Arrays.fill(values, each.values()[0]);
-                    return new Column(each.labels(), values, each.losesName());
+                    return new Column(each.labels(), values, each.dropsName());
                   })
               .toList());
     }

@@ -6,17 +6,17 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** How many series of a group have the same value, which becomes a label. */
+/** Evaluates {@code count_values}. */
 final class ValueCounts {
 
   private ValueCounts() {}
 
   static void addTo(ColumnBuilder columns, Collection<Group> groups, String label, Mode mode) {
-    boolean isName = mode == Mode.V3 ? Quotes.isText(label) : Lexer.isLabelName(label);
+    boolean isName = mode == Mode.V3 ? Quotes.isValidUtf8(label) : Lexer.isLabelName(label);
     if (!isName || label.isEmpty()) {
       throw new PromqlQueryException("invalid label name " + Quotes.quote(label));
     }
-    // A label that is overwritten tells no groups apart, so that their counts are one.
+    // Overwriting a label can make groups identical, so their counts are merged.
     Map<Labels, double[]> counts = new LinkedHashMap<>();
     for (Group group : groups) {
       for (Column each : group.members()) {

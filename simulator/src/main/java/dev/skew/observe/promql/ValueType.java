@@ -1,6 +1,6 @@
 package dev.skew.observe.promql;
 
-/** What an expression yields. */
+/** The type of a PromQL expression. */
 public enum ValueType {
   SCALAR("scalar", "scalar"),
   VECTOR("vector", "instant vector"),
@@ -15,12 +15,12 @@ public enum ValueType {
     this.words = words;
   }
 
-  /** As answers of the HTTP interface name it. */
+  /** Returns the name used in the HTTP API. */
   public String wireName() {
     return wireName;
   }
 
-  /** As Prometheus's messages name it. */
+  /** Returns the name used in Prometheus's error messages. */
   public String words() {
     return words;
   }

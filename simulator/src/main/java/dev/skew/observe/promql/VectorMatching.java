@@ -15,9 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Arithmetic and comparisons between the series of two vectors that belong together. The side that
- * may have several partners is called the many, the other the one; with one-to-one matching the
- * left is the many.
+ * Arithmetic and comparisons between the matching series of two vectors. In one-to-one matching,
+ * the left operand is treated as the "many" side.
  */
 final class VectorMatching {
 
@@ -75,19 +74,19 @@ final class VectorMatching {
     return present;
   }
 
-  /** Where anything is to be matched at all, each group has one partner at most. */
+  /** Rejects duplicates on the "one" side at every step where the "many" side has samples. */
   private void requireDistinct(
-      Vector ones, Map<Labels, Group> groups, MatchingLabels labels, boolean[] anywhere) {
-    List<Group> places = new ArrayList<>();
-    ones.columns().forEach(each -> places.add(group(groups, labels.of(each))));
+      Vector ones, Map<Labels, Group> groups, MatchingLabels labels, boolean[] manyPresent) {
+    List<Group> groupOfSeries = new ArrayList<>();
+    ones.columns().forEach(each -> groupOfSeries.add(group(groups, labels.of(each))));
     for (int i = 0; i < steps; i++) {
       Map<Labels, Column> found = new HashMap<>();
-      for (int j = 0; j < places.size() && anywhere[i]; j++) {
+      for (int j = 0; j < groupOfSeries.size() && manyPresent[i]; j++) {
         Column one = ones.columns().get(j);
-        if (places.get(j).ones.size() > 1 && one.isPresentAt(i)) {
-          Column before = found.put(places.get(j).labels, one);
+        if (groupOfSeries.get(j).ones.size() > 1 && one.isPresentAt(i)) {
+          Column before = found.put(groupOfSeries.get(j).labels, one);
           if (before != null) {
-            throw duplicates(places.get(j), before, one);
+            throw duplicates(groupOfSeries.get(j), before, one);
           }
         }
       }
@@ -108,7 +107,7 @@ final class VectorMatching {
             + "many-to-many matching not allowed: matching labels must be unique on one side");
   }
 
-  /** As Go prints labels, the name among the others. */
+  /** Formats labels as Go does, with the metric name inside the braces. */
   private static String inBraces(Labels labels) {
     List<String> pairs = new ArrayList<>();
     labels.forEach((name, value) -> pairs.add(name + "=" + Quotes.quote(value)));
@@ -126,16 +125,16 @@ final class VectorMatching {
       for (int i = 0; i < steps; i++) {
         values[i] = value(many, one, i);
       }
-      columns.add(labels(many, one), values, losesName(many));
+      columns.add(labels(many, one), values, resultDropsName(many));
       return;
     }
     matchStepByStep(group);
   }
 
-  /** Who is whose partner may change from step to step. */
+  /** The matching series may change from step to step. */
   private void matchStepByStep(Group group) {
     Map<Labels, double[]> results = new LinkedHashMap<>();
-    Map<Column, Map<Column, Labels>> known = new HashMap<>();
+    Map<Column, Map<Column, Labels>> labelCache = new HashMap<>();
     Map<Labels, BitSet> matched = new HashMap<>();
     for (Column many : group.many) {
       for (int i = 0; i < steps; i++) {
@@ -144,12 +143,12 @@ final class VectorMatching {
         // Prometheus 3 checks cardinality before a comparison filters; 2.42 checks it afterwards.
         if (one != null && (mode == Mode.V3 || Column.isPresent(value))) {
           Labels labels =
-              known
+              labelCache
                   .computeIfAbsent(many, key -> new HashMap<>())
                   .computeIfAbsent(one, key -> labels(many, key));
           BitSet taken =
               matched.computeIfAbsent(isOneToOne ? group.labels : labels, key -> new BitSet());
-          requireFree(taken.get(i));
+          requireUnmatched(taken.get(i));
           taken.set(i);
           if (Column.isPresent(value)) {
             results.computeIfAbsent(labels, key -> Column.absent(steps))[i] = value;
@@ -157,8 +156,8 @@ final class VectorMatching {
         }
       }
     }
-    boolean losesName = group.many.stream().anyMatch(this::losesName);
-    results.forEach((labels, values) -> columns.add(labels, values, losesName));
+    boolean resultDropsName = group.many.stream().anyMatch(this::resultDropsName);
+    results.forEach((labels, values) -> columns.add(labels, values, resultDropsName));
   }
 
   private static @Nullable Column partner(List<Column> ones, int step) {
@@ -170,8 +169,8 @@ final class VectorMatching {
     return null;
   }
 
-  private void requireFree(boolean isTaken) {
-    if (isTaken) {
+  private void requireUnmatched(boolean isMatched) {
+    if (isMatched) {
       throw new PromqlQueryException(
           isOneToOne
               ? "multiple matches for labels: many-to-one matching must be explicit"
@@ -189,11 +188,11 @@ final class VectorMatching {
     if (!operator.isComparison() || binary.isBool()) {
       return operator.apply(left, right);
     }
-    return operator.holds(left, right) ? left : Column.ABSENT;
+    return operator.compare(left, right) ? left : Column.ABSENT;
   }
 
-  private boolean losesName(Column many) {
-    return columns.delaysNames() && (dropsName || many.losesName());
+  private boolean resultDropsName(Column many) {
+    return columns.delaysNames() && (dropsName || many.dropsName());
   }
 
   private Labels labels(Column many, Column one) {

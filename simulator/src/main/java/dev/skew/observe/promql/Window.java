@@ -2,7 +2,7 @@ package dev.skew.observe.promql;
 
 import dev.skew.observe.telemetry.Samples;
 
-/** The samples of one series in a span of time that slides from step to step. */
+/** A sliding window over the samples of one series. */
 final class Window {
 
   private final Samples samples;
@@ -21,10 +21,10 @@ final class Window {
   }
 
   /**
-   * Moves on; spans may not move back.
+   * Moves the window, which must not go backward.
    *
-   * @param atStep which step is evaluated
-   * @param atMillis when that is, which need not be the end of the span
+   * @param atStep the index of the step being evaluated
+   * @param atMillis its evaluation time, which need not be the end of the window
    */
   void moveTo(long newStartMillis, long newEndMillis, int atStep, long atMillis) {
     startMillis = newStartMillis;
@@ -83,21 +83,21 @@ final class Window {
   }
 
   /**
-   * The change of a counter, with what it lost when it began anew within the window. Most windows
-   * have no reset, and the place of the next one answers that at once.
+   * Adjusts a counter's change for resets in the window. Most windows have none, which the index of
+   * the next reset shows in constant time.
    */
-  double withoutResets(double change) {
+  double adjustForResets(double change) {
     if (nextReset.length == 0) {
       nextReset = nextResets(samples);
     }
-    double whole = change;
+    double adjusted = change;
     for (int i = nextReset[from]; i < to; i = nextReset[i]) {
-      whole += samples.valueAt(i - 1);
+      adjusted += samples.valueAt(i - 1);
     }
-    return whole;
+    return adjusted;
   }
 
-  /** For each sample, the next one behind it that is less than the one before it. */
+  /** Returns, for each sample, the index of the next counter reset after it. */
   private static int[] nextResets(Samples samples) {
     int[] next = new int[samples.size()];
     int reset = Integer.MAX_VALUE;

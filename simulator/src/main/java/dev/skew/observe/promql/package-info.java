@@ -1,10 +1,9 @@
 /**
- * PromQL: reads expressions and answers them from time series, as Prometheus 2.42 or 3 would.
+ * A PromQL parser and engine with the semantics of Prometheus 2.42 or 3.
  *
- * <p>{@link PromqlEngine} is the door: it parses, checks and evaluates. {@link PromqlScript} holds
- * the engine against scripts of the format that Prometheus tests itself with. Everything is a
- * function of an expression, a source of series and a span of time; no clock, file or thread is
- * seen.
+ * <p>{@link PromqlEngine} is the entry point. {@link PromqlScript} tests the engine with scripts in
+ * Prometheus's own test format. Results depend only on the expression, the series and the time
+ * range; no clocks, files or threads are used.
  */
 @NullMarked
 package dev.skew.observe.promql;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Series, and what rules make of them.
+ * One rule test: input series and the expected alerts and query results.
  *
  * @param name may be empty
  */
@@ -26,7 +26,7 @@ public record RuleTest(
     expressions = List.copyOf(expressions);
   }
 
-  /** Up to when rules are evaluated. */
+  /** Returns the time up to which rules must be evaluated. */
   long endMillis() {
     long end = 0;
     for (AlertCheck each : alerts) {
@@ -38,11 +38,11 @@ public record RuleTest(
     return end;
   }
 
-  /** All alerts of a name that fire after the last evaluation that is not later than an instant. */
-  record AlertCheck(YamlValue source, long atMillis, String alert, List<Fired> expected) {}
+  /** The alerts of one name that should fire after the last evaluation at or before a time. */
+  record AlertCheck(YamlValue source, long atMillis, String alert, List<FiringAlert> expected) {}
 
-  /** An alert with its labels, its name among them, and its annotations. */
-  record Fired(Labels labels, Map<String, String> annotations) {
+  /** A firing alert; its labels include {@code alertname}. */
+  record FiringAlert(Labels labels, Map<String, String> annotations) {
 
     @Override
     public String toString() {
@@ -50,7 +50,7 @@ public record RuleTest(
     }
   }
 
-  /** What an expression yields at an instant, in any order. */
+  /** The expected result of an instant query, in any order. */
   record ExpressionCheck(
       YamlValue source, long atMillis, Expr expression, Map<Labels, Double> expected) {}
 }

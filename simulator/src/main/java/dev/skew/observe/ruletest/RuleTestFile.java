@@ -7,11 +7,11 @@ import dev.skew.observe.promql.Mode;
 import java.util.List;
 
 /**
- * A file of tests.
+ * A rule test file.
  *
- * @param ruleFiles patterns of names, relative to the file
- * @param intervalMillis at which all groups are evaluated, whatever interval they name
- * @param groupOrder names of groups that are evaluated first, in this order
+ * @param ruleFiles glob patterns, relative to the file
+ * @param intervalMillis the evaluation interval, which overrides that of every group
+ * @param groupOrder names of groups in evaluation order
  * @param isFuzzy whether values may differ in their last digit
  */
 public record RuleTestFile(
@@ -30,9 +30,9 @@ public record RuleTestFile(
   }
 
   /**
-   * Reads the text of a file.
+   * Parses the text of a file.
    *
-   * @param name as problems show it
+   * @param name the file name for error messages
    * @throws BadFileException with every problem
    */
   public static RuleTestFile read(String name, String text, Mode mode) throws BadFileException {
@@ -42,7 +42,7 @@ public record RuleTestFile(
   /**
    * Runs all tests.
    *
-   * @param groups of the files that it names, in their order
+   * @param groups those of its rule files, in order
    */
   public RuleTestReport run(List<RuleGroup> groups) {
     return run(groups, List.of());

@@ -15,7 +15,7 @@ import dev.skew.observe.promql.PromqlParseException;
 import dev.skew.observe.promql.ScriptStore;
 import dev.skew.observe.ruletest.RuleTest.AlertCheck;
 import dev.skew.observe.ruletest.RuleTest.ExpressionCheck;
-import dev.skew.observe.ruletest.RuleTest.Fired;
+import dev.skew.observe.ruletest.RuleTest.FiringAlert;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.TemplateFacts.Server;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads files of tests ({@code cmd/promtool/unittest.go}). */
+/** Reads rule test files ({@code cmd/promtool/unittest.go}). */
 final class RuleTestReader {
 
   private static final YamlTree.Kind KIND =
@@ -115,12 +115,12 @@ final class RuleTestReader {
     if (name.isEmpty()) {
       check.reject("alertname is required (the alert to check)");
     }
-    List<Fired> expected = new ArrayList<>();
+    List<FiringAlert> expected = new ArrayList<>();
     for (YamlValue each : items(fields, "exp_alerts")) {
       Map<String, YamlValue> alert = each.fields("exp_labels", "exp_annotations");
       Map<String, String> labels = map(alert, "exp_labels");
       labels.put(AlertTransition.ALERT_NAME, name);
-      expected.add(new Fired(Labels.of(labels), map(alert, "exp_annotations")));
+      expected.add(new FiringAlert(Labels.of(labels), map(alert, "exp_annotations")));
     }
     return new AlertCheck(check, duration(fields, "eval_time", 0), name, expected);
   }
@@ -183,13 +183,13 @@ final class RuleTestReader {
     return value == null ? "" : value.text();
   }
 
-  private static long duration(Map<String, YamlValue> fields, String key, long otherwise) {
+  private static long duration(Map<String, YamlValue> fields, String key, long defaultValue) {
     YamlValue value = fields.get(key);
     try {
-      return value == null ? otherwise : Durations.parse(value.text());
+      return value == null ? defaultValue : Durations.parse(value.text());
     } catch (IllegalArgumentException e) {
       value.reject("must be a duration such as 30s or 1h30m, got " + value.text());
-      return otherwise;
+      return defaultValue;
     }
   }
 }

@@ -4,10 +4,10 @@ import dev.skew.kernel.text.Problem;
 import java.util.List;
 
 /**
- * What came of a file of tests.
+ * The results of a rule test file.
  *
- * @param checks alerts and expressions that were looked at
- * @param failures each with the place of its check
+ * @param checks the number of alerts and expressions checked
+ * @param failures each with the position of its check
  */
 public record RuleTestReport(int checks, List<Problem> failures) {
 

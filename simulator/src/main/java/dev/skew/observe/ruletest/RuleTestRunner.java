@@ -5,10 +5,10 @@ import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Phases;
 import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.alert.SkippedRule;
-import dev.skew.observe.alert.WrittenSeries;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
@@ -17,7 +17,7 @@ import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.promql.PromqlResult.Sample;
 import dev.skew.observe.ruletest.RuleTest.AlertCheck;
 import dev.skew.observe.ruletest.RuleTest.ExpressionCheck;
-import dev.skew.observe.ruletest.RuleTest.Fired;
+import dev.skew.observe.ruletest.RuleTest.FiringAlert;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Runs tests as promtool does: all groups at one interval from the epoch on, and what an alert is
- * at an instant is what the last evaluation before it has made of it.
+ * Runs tests as promtool does: all groups are evaluated at one interval from the epoch, and an
+ * alert check sees the last evaluation at or before its time.
  */
 final class RuleTestRunner {
 
@@ -61,7 +61,7 @@ final class RuleTestRunner {
   }
 
   private void run(RuleTest test) {
-    WrittenSeries series = new WrittenSeries(test.input());
+    RuleOutputOverlay series = new RuleOutputOverlay(test.input());
     RuleSetup setup = new RuleSetup(engine, series, series, Phases.NONE, test.server());
     RuleEngine rules = new RuleEngine(groups, setup, 0);
     List<AlertCheck> alerts = new ArrayList<>(test.alerts());
@@ -80,7 +80,7 @@ final class RuleTestRunner {
     test.expressions().forEach(each -> check(test, each, series));
   }
 
-  /** A rule without a result ends the test, since nothing that comes after it would count. */
+  /** A rule error ends the test, because later results would be meaningless. */
   private boolean hasFailed(RuleTest test, List<RuleStatus> statuses, long atMillis) {
     for (RuleStatus each : statuses) {
       if (!each.error().isEmpty()) {
@@ -105,11 +105,11 @@ final class RuleTestRunner {
     for (RuleStatus status : statuses) {
       for (RuleStatus.Alert each : status.alerts()) {
         if (each.state() == AlertState.FIRING && status.rule().name().equals(check.alert())) {
-          actual.add(new Fired(each.labels(), each.annotations()).toString());
+          actual.add(new FiringAlert(each.labels(), each.annotations()).toString());
         }
       }
     }
-    List<String> expected = check.expected().stream().map(Fired::toString).sorted().toList();
+    List<String> expected = check.expected().stream().map(FiringAlert::toString).sorted().toList();
     actual.sort(null);
     if (!expected.equals(actual)) {
       String message =
@@ -119,7 +119,7 @@ final class RuleTestRunner {
     }
   }
 
-  private void check(RuleTest test, ExpressionCheck check, WrittenSeries series) {
+  private void check(RuleTest test, ExpressionCheck check, RuleOutputOverlay series) {
     checks++;
     String at = " at " + Durations.format(check.atMillis());
     String expression = PromqlEngine.format(check.expression());

@@ -4,8 +4,8 @@ import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
-import dev.skew.observe.alert.WrittenSeries;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
@@ -24,12 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes a run as a file of tests: the series that its rules read, and what they make of them, so
- * that a finding can be tried with {@code promtool test rules}.
+ * Writes a run as a file for {@code promtool test rules}, with the series that its rules read and
+ * the resulting alerts.
  *
- * <p>Such a test scrapes all targets and evaluates all groups in one phase. What it expects is what
- * the rules find then; in the run itself an alert may have come an interval sooner or later. Where
- * Prometheus 2 and 3 would find different things, it expects nothing.
+ * <p>The test aligns all scrapes and evaluations, so an expected alert may be one interval earlier
+ * or later than in the run. Checks on which Prometheus 2 and 3 disagree are omitted.
  */
 public final class RuleTestWriter {
 
@@ -38,7 +37,7 @@ public final class RuleTestWriter {
   private final long intervalMillis;
   private final ScriptStore store = new ScriptStore();
   private final Map<Labels, String> values = new TreeMap<>();
-  private final Set<Labels> read = new TreeSet<>();
+  private final Set<Labels> selectedSeries = new TreeSet<>();
   private final StringBuilder alertTests = new StringBuilder();
   private final StringBuilder expressionTests = new StringBuilder();
 
@@ -50,10 +49,10 @@ public final class RuleTestWriter {
   }
 
   /**
-   * Writes a whole file.
+   * Writes a complete test file.
    *
    * @param groups at least one
-   * @param ruleFiles where they stand, relative to the file
+   * @param ruleFiles their paths, relative to the test file
    */
   public static void write(
       ScrapedRun run, List<RuleGroup> groups, List<String> ruleFiles, Appendable out)
@@ -64,7 +63,7 @@ public final class RuleTestWriter {
     writer.writeTo(out, ruleFiles);
   }
 
-  /** The rules see what others will read, in the same notation. */
+  /** Loads the series from the test notation, so the rules see the same values as promtool. */
   private void load() {
     Set<String> written = new TreeSet<>(Set.of("ALERTS", "ALERTS_FOR_STATE"));
     rules().filter(Rule.Recording.class::isInstance).forEach(rule -> written.add(rule.name()));
@@ -100,31 +99,34 @@ public final class RuleTestWriter {
   }
 
   private RuleEngine engine(Mode mode) {
-    WrittenSeries series = new WrittenSeries(this::select);
+    RuleOutputOverlay series = new RuleOutputOverlay(this::select);
     PromqlOptions options = PromqlOptions.of(mode).withSubqueryStep(intervalMillis);
     return new RuleEngine(groups, RuleSetup.of(new PromqlEngine(options), series, series), 0);
   }
 
-  /** Only what somebody asks for belongs into the file. */
+  /** Tracks the selected series, because only those are written to the file. */
   private List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
     List<Series> selected = store.select(matchers, fromMillis, toMillis);
-    selected.forEach(each -> read.add(each.labels()));
+    selected.forEach(each -> selectedSeries.add(each.labels()));
     return selected;
   }
 
   private void expect(String alert, long atMillis, List<RuleEngine> versions) {
-    List<AlertFinding> findings =
-        versions.stream().map(each -> AlertFinding.of(alert, atMillis, each.statuses())).toList();
+    List<AlertExpectation> expectations =
+        versions.stream()
+            .map(each -> AlertExpectation.of(alert, atMillis, each.statuses()))
+            .toList();
     String disagreement =
         "  # %s at %s is omitted: Prometheus 2 and 3 give different results.\n"
             .formatted(alert, Durations.format(atMillis));
-    alertTests.append(agreed(findings.stream().map(AlertFinding::asAlertTest), disagreement));
+    alertTests.append(
+        agreed(expectations.stream().map(AlertExpectation::asAlertTest), disagreement));
     expressionTests.append(
-        agreed(findings.stream().map(AlertFinding::asExpressionTest), disagreement));
+        agreed(expectations.stream().map(AlertExpectation::asExpressionTest), disagreement));
   }
 
-  private static String agreed(Stream<String> versions, String otherwise) {
-    return versions.reduce((one, other) -> one.equals(other) ? one : otherwise).orElse(otherwise);
+  private static String agreed(Stream<String> versions, String fallback) {
+    return versions.reduce((one, other) -> one.equals(other) ? one : fallback).orElse(fallback);
   }
 
   private void writeTo(Appendable out, List<String> ruleFiles) throws IOException {
@@ -136,8 +138,8 @@ public final class RuleTestWriter {
     out.append(texts(groups.stream().map(RuleGroup::name).distinct().toList())).append('\n');
     out.append("tests:\n- interval: ");
     out.append(Durations.format(new TestSeries(run).intervalMillis())).append('\n');
-    out.append("  input_series:").append(read.isEmpty() ? " []\n" : "\n");
-    for (Labels each : read) {
+    out.append("  input_series:").append(selectedSeries.isEmpty() ? " []\n" : "\n");
+    for (Labels each : selectedSeries) {
       out.append("  - series: ").append(YamlText.quoted(each.toString())).append('\n');
       out.append("    values: ")
           .append(YamlText.quoted(String.valueOf(values.get(each))))

@@ -3,13 +3,13 @@ package dev.skew.observe.ruletest;
 import dev.skew.observe.telemetry.SeriesSource;
 
 /**
- * What a monitoring system knows of a run.
+ * The monitoring data of a run.
  *
- * @param title for people: scenario and seed
- * @param series scraped ones, and those that rules have written
- * @param startMillis the beginning of the run, since the epoch
+ * @param title a description with the scenario and seed
+ * @param series the scraped series and the output of rules
+ * @param startMillis the start of the run, since the epoch
  * @param endMillis its end, since the epoch
- * @param scrapeMillis between two scrapes of a target
+ * @param scrapeMillis the scrape interval
  */
 public record ScrapedRun(
     String title, SeriesSource series, long startMillis, long endMillis, long scrapeMillis) {}

@@ -5,24 +5,24 @@ import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 
 /**
- * Series of a run in the notation of tests, whose time begins at the epoch and knows no offsets.
+ * Converts the series of a run to test notation, which starts at the epoch and has no scrape
+ * offsets.
  *
- * <p>Each scrape moves to the middle of its interval. At its borders, where rules are evaluated, a
- * sample would be in two windows for Prometheus 2 and in one for Prometheus 3; in life there is
- * none.
+ * <p>Each scrape moves to the middle of its interval. A sample exactly at an evaluation time, which
+ * is rare in production, would be in two windows in Prometheus 2 but one in Prometheus 3.
  */
 record TestSeries(ScrapedRun run) {
 
-  private static final double MICROS = 1e6;
+  private static final double MICROS_PER_SECOND = 1e6;
 
-  /** Between two values; every other one is left out. */
+  /** The time between two values; every other value is a gap. */
   long intervalMillis() {
     return run.scrapeMillis() / 2;
   }
 
-  /** The values of a series in a row: {@code _ 1 _ 2 _ stale}. */
+  /** Returns the values of a series: {@code _ 1 _ 2 _ stale}. */
   String values(Series series) {
-    boolean isDate = series.labels().metric().matches(".*(^|_)time(stamp)?_seconds");
+    boolean isTimestamp = series.labels().metric().matches(".*(^|_)time(stamp)?_seconds");
     Samples samples = new Samples();
     series.read(run.startMillis(), run.endMillis(), samples);
     StringBuilder text = new StringBuilder();
@@ -34,7 +34,8 @@ record TestSeries(ScrapedRun run) {
       }
       if (next == scrape) {
         double value = samples.valueAt(i);
-        text.append("_ ").append(text(isDate ? moved(value, samples.millisAt(i), scrape) : value));
+        text.append("_ ")
+            .append(text(isTimestamp ? shifted(value, samples.millisAt(i), scrape) : value));
         text.append(' ');
         next++;
       }
@@ -46,12 +47,13 @@ record TestSeries(ScrapedRun run) {
     return Samples.isStale(value) ? "stale" : FloatText.plain(value);
   }
 
-  /** A date keeps its distance from the instant at which it was read. */
-  private double moved(double seconds, long atMillis, long scrape) {
+  /** Shifts a timestamp value along with its sample, preserving their difference. */
+  private double shifted(double seconds, long atMillis, long scrape) {
     if (seconds < run.startMillis() / 2000.0 || Samples.isStale(seconds)) {
       return seconds;
     }
     double toSeconds = (scrape * run.scrapeMillis() + intervalMillis()) / 1000.0;
-    return Math.rint((seconds - atMillis / 1000.0 + toSeconds) * MICROS) / MICROS;
+    return Math.rint((seconds - atMillis / 1000.0 + toSeconds) * MICROS_PER_SECOND)
+        / MICROS_PER_SECOND;
   }
 }

@@ -1,8 +1,8 @@
 /**
- * Tests of rules in the files that {@code promtool test rules} takes.
+ * Rule unit tests in the format of {@code promtool test rules}.
  *
- * <p>{@link RuleTestFile} reads one and runs it against the groups that it names; {@link
- * RuleTestWriter} makes one of a run. Neither opens files itself.
+ * <p>{@link RuleTestFile} parses and runs a test file; {@link RuleTestWriter} generates one from a
+ * run. Neither opens files itself.
  */
 @NullMarked
 package dev.skew.observe.ruletest;

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Statements that are MySQL's and no SQL, answered with the names that MySQL 8.0 gives. */
+/** Handles MySQL's {@code SHOW TABLES} and {@code DESCRIBE}, with the column names of MySQL 8.0. */
 record CatalogStatements(List<Table> tables) {
 
   private static final Pattern SHOW_TABLES = statement("show\\s+(full\\s+)?tables");
@@ -21,8 +21,8 @@ record CatalogStatements(List<Table> tables) {
     return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
   }
 
-  /** The answer, where it needs no more than the names of tables and columns. */
-  Optional<SqlAnswer> answer(String statement) {
+  /** Returns the result if the statement needs only table and column metadata. */
+  Optional<SqlAnswer> execute(String statement) {
     if (SHOW_TABLES.matcher(statement).matches()) {
       return Optional.of(listOfTables());
     }

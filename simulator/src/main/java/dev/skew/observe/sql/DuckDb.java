@@ -12,16 +12,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets a database up: in memory, with all tables in it and a clock that stands at the instant of
- * the sandbox, and closed to everything outside. Settings are those of DuckDB 2.0.
+ * Generates the setup script of an in-memory database with a fixed virtual clock and no external
+ * access. Settings are those of DuckDB 2.0.
  */
 final class DuckDb {
 
   /**
-   * Every way to ask for the time. A macro of the database comes before a function of the system,
-   * so that {@code now()} and the keywords made of these answer virtual time.
+   * All functions that return the current time. A database macro shadows a built-in function, so
+   * {@code now()} and the keywords based on these return virtual time.
    */
-  private static final Map<String, String> CLOCK =
+  private static final Map<String, String> CLOCK_FUNCTIONS =
       new TreeMap<>(
           Map.of(
               "now", "TIMESTAMP",
@@ -36,10 +36,10 @@ final class DuckDb {
   private DuckDb() {}
 
   /**
-   * The statements that set up a database with empty tables.
+   * Returns the statements that set up a database with empty tables.
    *
-   * @param nowNanos what its clock shows, since the Unix epoch
-   * @param exportFile the one file that may be written, or null
+   * @param nowNanos its current time, since the Unix epoch
+   * @param exportFile the only file that may be written, or null
    */
   static String setup(
       List<Table> tables, long nowNanos, SqlLimits limits, @Nullable Path exportFile) {
@@ -71,14 +71,14 @@ final class DuckDb {
 
   private static void setClock(StringJoiner script, long nowNanos) {
     long micros = Math.floorDiv(nowNanos, SimTime.MICROSECOND);
-    for (Map.Entry<String, String> function : CLOCK.entrySet()) {
+    for (Map.Entry<String, String> function : CLOCK_FUNCTIONS.entrySet()) {
       script.add(
           "CREATE MACRO %s() AS CAST(make_timestamp(%s) AS %s)"
               .formatted(quoted(function.getKey()), micros, function.getValue()));
     }
   }
 
-  /** The last setting is that no other may be changed. */
+  /** The last setting locks the configuration. */
   private static void lock(StringJoiner script, SqlLimits limits, @Nullable Path exportFile) {
     script.add("SET memory_limit = '" + limits.memoryMegabytes() + "MB'");
     script.add("SET temp_directory = ''");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TimeZone;
 import org.duckdb.DuckDBDriver;
 
-/** How an operating system starts, limits and measures an engine process. */
+/** Starts, limits and measures an engine process on each operating system. */
 enum EngineCommand {
 
   /**
@@ -77,7 +77,7 @@ enum EngineCommand {
     this.limits = limits;
   }
 
-  /** A text whose digits are the resident size. */
+  /** Returns text whose digits are the resident size. */
   abstract String residentKilobytes(long pid) throws IOException;
 
   /** The resident size of a process, or 0 if it is unknown. */
@@ -94,24 +94,24 @@ enum EngineCommand {
    * @param directory for its temporary files
    */
   ProcessBuilder builder(int megabytes, Path directory) {
-    List<String> words = new ArrayList<>();
+    List<String> command = new ArrayList<>();
     if (Files.isExecutable(SHELL)) {
       // Ctrl-C reaches the whole process group, but is meant for the parent.
       String script = "trap '' INT; { ulimit -c 0; " + limits + "; } 2>/dev/null; exec \"$@\"";
       long dataKilobytes = (megabytes - CODE_MEGABYTES) * 1024L;
-      words.addAll(List.of(SHELL.toString(), "-c", script, Long.toString(dataKilobytes)));
+      command.addAll(List.of(SHELL.toString(), "-c", script, Long.toString(dataKilobytes)));
     }
-    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    words.addAll(JVM_OPTIONS);
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(JVM_OPTIONS);
     if (Runtime.version().feature() >= 22) {
-      words.add("--enable-native-access=ALL-UNNAMED");
+      command.add("--enable-native-access=ALL-UNNAMED");
     }
-    words.add("-Djava.io.tmpdir=" + directory);
-    words.add("-Duser.timezone=" + TimeZone.getDefault().getID());
+    command.add("-Djava.io.tmpdir=" + directory);
+    command.add("-Duser.timezone=" + TimeZone.getDefault().getID());
     String classPath =
         location(EngineMain.class) + File.pathSeparator + location(DuckDBDriver.class);
-    words.addAll(List.of("-cp", classPath, EngineMain.class.getName()));
-    ProcessBuilder builder = new ProcessBuilder(words);
+    command.addAll(List.of("-cp", classPath, EngineMain.class.getName()));
+    ProcessBuilder builder = new ProcessBuilder(command);
     OPTION_VARIABLES.forEach(builder.environment()::remove);
     return builder;
   }

@@ -1,6 +1,6 @@
 package dev.skew.observe.sql;
 
-/** A request to the engine failed. {@link QueryErrors} words it for the user. */
+/** A failed request to the engine. {@link QueryErrors} converts it to a message for the user. */
 final class EngineException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -29,8 +29,8 @@ import org.duckdb.DuckDBDriver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The child process that runs DuckDB. It answers {@link Wire} requests on its standard streams, and
- * exits when its input ends, which includes the death of its parent.
+ * The child process that runs DuckDB. It serves {@link Wire} requests on its standard streams, and
+ * exits when its input ends, including when its parent dies.
  */
 final class EngineMain {
 

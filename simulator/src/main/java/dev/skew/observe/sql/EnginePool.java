@@ -66,7 +66,7 @@ final class EnginePool {
     }
   }
 
-  void giveBack(EngineProcess process) {
+  void release(EngineProcess process) {
     try {
       if (process.isAlive() && !process.isBloated()) {
         idle.push(process);

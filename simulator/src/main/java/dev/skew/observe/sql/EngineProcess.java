@@ -22,7 +22,7 @@ final class EngineProcess {
   private static final Duration MAX_IDLE = Duration.ofMinutes(5);
   private static final long MAX_IDLE_MEGABYTES = 256;
 
-  /** What the JVM and DuckDB's code take beside the memory of a query. */
+  /** The memory that the JVM and DuckDB's code use in addition to that of a query. */
   private static final int OVERHEAD_MEGABYTES = 192;
 
   /**

@@ -77,15 +77,15 @@ final class EngineSession implements AutoCloseable {
     return writer.rows();
   }
 
-  SqlAnswer query(String text, List<String> values, int rowsMax) throws EngineException {
-    List<List<@Nullable Object>> reply = statement(Request.QUERY, text, values, rowsMax + 1L);
+  SqlAnswer query(String text, List<String> values, int maxRows) throws EngineException {
+    List<List<@Nullable Object>> reply = statement(Request.QUERY, text, values, maxRows + 1L);
     List<Column> columns = new ArrayList<>();
     for (int i = 0; i < reply.get(0).size(); i++) {
       columns.add(
           new Column(String.valueOf(reply.get(0).get(i)), String.valueOf(reply.get(1).get(i))));
     }
-    List<List<@Nullable Object>> rows = reply.stream().skip(2).limit(rowsMax).toList();
-    return new SqlAnswer(columns, rows, reply.size() - 2 > rowsMax, false, List.of());
+    List<List<@Nullable Object>> rows = reply.stream().skip(2).limit(maxRows).toList();
+    return new SqlAnswer(columns, rows, reply.size() - 2 > maxRows, false, List.of());
   }
 
   /** Runs a COPY statement, and returns the number of rows written. */
@@ -138,7 +138,7 @@ final class EngineSession implements AutoCloseable {
       }
       reply = tag;
     } catch (IOException | UncheckedIOException e) {
-      throw lost();
+      throw connectionLost();
     } finally {
       process.endRequest();
       if (reply == null) {
@@ -167,8 +167,8 @@ final class EngineSession implements AutoCloseable {
     return new EngineException(reply == Reply.FAILED ? Kind.REJECTED : Kind.OTHER, message);
   }
 
-  /** Explains why the process no longer answers. */
-  private EngineException lost() {
+  /** Stops an unresponsive process and returns the cause. */
+  private EngineException connectionLost() {
     process.stop();
     Kind exceeded = process.exceededLimit();
     if (exceeded != null) {
@@ -190,7 +190,7 @@ final class EngineSession implements AutoCloseable {
     } catch (EngineException e) {
       process.stop();
     } finally {
-      pool.giveBack(process);
+      pool.release(process);
     }
   }
 }

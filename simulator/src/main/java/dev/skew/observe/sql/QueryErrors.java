@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Says what DuckDB has against a query in one sentence, with line and column before it. */
+/** Converts DuckDB errors to one-sentence messages, prefixed with line and column. */
 final class QueryErrors {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -24,9 +24,9 @@ final class QueryErrors {
   }
 
   /**
-   * What went wrong as a query ran.
+   * Converts an execution error.
    *
-   * @param prefixBytes how much stood before it when DuckDB got it
+   * @param prefixBytes the length of the text that was prepended to the query
    */
   SqlQueryException of(EngineException e, String query, int prefixBytes) {
     String text = String.valueOf(e.getMessage());
@@ -45,25 +45,26 @@ final class QueryErrors {
     } catch (JsonProcessingException plain) {
       return new SqlQueryException(firstLine(text));
     }
-    String place = place(error, query, prefixBytes);
-    return new SqlQueryException(place + words(error, error.path("exception_message").asText()));
+    String position = position(error, query, prefixBytes);
+    return new SqlQueryException(
+        position + describe(error, error.path("exception_message").asText()));
   }
 
-  /** What is wrong with a text that could not be parsed. */
-  SqlQueryException ofText(JsonNode error, String query) {
+  /** Converts a parse error. */
+  SqlQueryException ofParseError(JsonNode error, String query) {
     String message = error.path("error_message").asText();
     return new SqlQueryException(
         message.startsWith("Only SELECT")
             ? "only read-only statements are supported: SELECT, SHOW TABLES, DESCRIBE,"
                 + " SHOW REPLICA STATUS"
-            : place(error, query, 0) + firstLine(message));
+            : position(error, query, 0) + firstLine(message));
   }
 
-  private String words(JsonNode error, String message) {
+  private String describe(JsonNode error, String message) {
     return switch (error.path("exception_type").asText()) {
       case "INTERRUPT" -> timedOut();
       case "Permission" -> "file and network access is disabled";
-      default -> ofNames(error, message);
+      default -> describeUnknownName(error, message);
     };
   }
 
@@ -77,7 +78,7 @@ final class QueryErrors {
         + " MB; narrow the query";
   }
 
-  private String ofNames(JsonNode error, String message) {
+  private String describeUnknownName(JsonNode error, String message) {
     String name = error.path("name").asText();
     if (error.path("type").asText().equals("Table")) {
       return "unknown table " + name + "; expected one of " + String.join(", ", tables);
@@ -93,8 +94,8 @@ final class QueryErrors {
     return message.lines().findFirst().orElse("unknown DuckDB error");
   }
 
-  /** Line and column, counted from 1; empty where the error has no place. */
-  private static String place(JsonNode error, String query, int prefixBytes) {
+  /** Returns the line and column, from 1; empty if the error has no position. */
+  private static String position(JsonNode error, String query, int prefixBytes) {
     if (!error.has("position")) {
       return "";
     }

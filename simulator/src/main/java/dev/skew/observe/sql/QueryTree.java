@@ -8,21 +8,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** A query as DuckDB's parser understands it. */
+/** The syntax tree of a query, from DuckDB's parser. */
 final class QueryTree {
 
   private final JsonNode statement;
 
   /**
-   * @param statement one of those that {@code json_serialize_sql} gives
+   * @param statement one statement from the output of {@code json_serialize_sql}
    */
   QueryTree(JsonNode statement) {
     this.statement = statement;
   }
 
-  /**
-   * The names of the tables that it reads, in lower case; subqueries with a name are among them.
-   */
+  /** Returns the lowercase names of the tables that it reads, including named subqueries. */
   Set<String> tables() {
     Set<String> names = new TreeSet<>();
     find(node -> typeOf(node).equals("BASE_TABLE"))
@@ -35,12 +33,12 @@ final class QueryTree {
     return !find(node -> Set.of("TABLE_FUNCTION", "SHOW_REF").contains(typeOf(node))).isEmpty();
   }
 
-  /** Whether rows are written, changed or deleted on its way (INSERT_QUERY_NODE and its like). */
-  boolean changesAnything() {
+  /** Whether it inserts, updates or deletes rows (INSERT_QUERY_NODE and similar). */
+  boolean modifiesData() {
     return !find(node -> typeOf(node).endsWith("_QUERY_NODE")).isEmpty();
   }
 
-  /** Every part of it that selects from groups and leaves some of them away. */
+  /** Returns every SELECT with a HAVING clause. */
   List<JsonNode> selectsWithHaving() {
     return find(node -> node.path("having").isObject());
   }
@@ -49,16 +47,16 @@ final class QueryTree {
     return node.path("type").asText();
   }
 
-  private List<JsonNode> find(Predicate<JsonNode> which) {
+  private List<JsonNode> find(Predicate<JsonNode> predicate) {
     List<JsonNode> found = new ArrayList<>();
-    collect(statement, which, found);
+    collect(statement, predicate, found);
     return found;
   }
 
-  private static void collect(JsonNode node, Predicate<JsonNode> which, List<JsonNode> found) {
-    if (which.test(node)) {
+  private static void collect(JsonNode node, Predicate<JsonNode> predicate, List<JsonNode> found) {
+    if (predicate.test(node)) {
       found.add(node);
     }
-    node.forEach(child -> collect(child, which, found));
+    node.forEach(child -> collect(child, predicate, found));
   }
 }

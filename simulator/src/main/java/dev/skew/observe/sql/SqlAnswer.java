@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a question was answered with.
+ * The result of a query.
  *
  * @param rows a value for each column: a {@link Number}, a {@link Boolean}, a {@link String} or
  *     null
- * @param isCut whether there are more rows than an answer may have
- * @param isVertical whether it was asked for with a line for each value ({@code \G})
- * @param hints what whoever asked should know of the answer, a sentence each
+ * @param isCut whether the rows were truncated at the row limit
+ * @param isVertical whether vertical output was requested ({@code \G})
+ * @param hints warnings about the result, one sentence each
  */
 public record SqlAnswer(
     List<Column> columns,
@@ -25,24 +25,24 @@ public record SqlAnswer(
   }
 
   /**
-   * The rows that have a text in a column; all of them where there is no such column, or no text.
+   * Keeps the rows whose column equals the text; all rows if the column is missing or text is null.
    */
   public SqlAnswer onlyOf(String column, @Nullable String text) {
-    int place = columns.stream().map(Column::name).toList().indexOf(column);
-    return place < 0 || text == null
+    int index = columns.stream().map(Column::name).toList().indexOf(column);
+    return index < 0 || text == null
         ? this
         : new SqlAnswer(
             columns,
-            rows.stream().filter(row -> text.equals(row.get(place))).toList(),
+            rows.stream().filter(row -> text.equals(row.get(index))).toList(),
             isCut,
             isVertical,
             hints);
   }
 
   /**
-   * A column of the answer.
+   * A result column.
    *
-   * @param type as DuckDB names it
+   * @param type the DuckDB type name
    */
   public record Column(String name, String type) {}
 

@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of a sandbox at one instant, to be asked in SQL. Each query gets a fresh DuckDB
- * database in a child process, with a copy of the tables that it reads.
+ * A SQL view of a sandbox's tables at one time. Each query gets a fresh DuckDB database in a child
+ * process, with a copy of the tables that it reads.
  */
 public final class SqlDatabase {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** What an answer is cut with; it stands on a line of its own for the sake of comments. */
+  /** Wraps a query to limit its rows; the query gets its own lines because it may have comments. */
   private static final String PREFIX = "FROM (\n";
 
   private static final Pattern VERTICAL = Pattern.compile("\\\\G\\s*$");
@@ -44,8 +44,8 @@ public final class SqlDatabase {
   private Duration cpuTime = Duration.ZERO;
 
   /**
-   * @param nowNanos what its clock shows, in nanoseconds since the Unix epoch
-   * @param exportFile the one file that {@link #export} may write, if any
+   * @param nowNanos the current time, in nanoseconds since the Unix epoch
+   * @param exportFile the only file that {@link #export} may write, if any
    */
   public SqlDatabase(
       List<Table> tables, long nowNanos, SqlLimits limits, Optional<Path> exportFile) {
@@ -72,17 +72,17 @@ public final class SqlDatabase {
   }
 
   /**
-   * Answers a question: a query, or SHOW TABLES, DESCRIBE or a system's status statement.
+   * Runs a query, SHOW TABLES, DESCRIBE or a system's status statement.
    *
-   * @param values for each {@code ?} in it, in their order
-   * @throws SqlQueryException when it cannot be answered
+   * @param values one for each {@code ?} placeholder, in order
+   * @throws SqlQueryException if the statement fails
    */
-  public SqlAnswer ask(String question, List<String> values) throws SqlQueryException {
-    boolean isVertical = VERTICAL.matcher(question).find();
-    String statement = bare(question);
-    Optional<SqlAnswer> known = catalog.answer(statement);
-    if (known.isPresent()) {
-      return known.get().vertical(isVertical);
+  public SqlAnswer execute(String sql, List<String> values) throws SqlQueryException {
+    boolean isVertical = VERTICAL.matcher(sql).find();
+    String statement = stripTerminator(sql);
+    Optional<SqlAnswer> catalogResult = catalog.execute(statement);
+    if (catalogResult.isPresent()) {
+      return catalogResult.get().vertical(isVertical);
     }
     String query = TableSource.expand(statement);
     String limited = PREFIX + query + "\n) LIMIT " + (limits.rows() + 1L);
@@ -92,17 +92,17 @@ public final class SqlDatabase {
   }
 
   /**
-   * Writes the whole answer to the file that this database may write, as CSV where its name ends
-   * so, and else as Parquet.
+   * Writes the full result to the export file, as CSV if its name ends in {@code .csv} and
+   * otherwise as Parquet.
    *
-   * @return how many rows there are
-   * @throws SqlQueryException when the query cannot be answered, or the file not be written
+   * @return the number of rows
+   * @throws SqlQueryException if the query or the write fails
    */
-  public long export(String question, List<String> values) throws SqlQueryException {
+  public long export(String sql, List<String> values) throws SqlQueryException {
     if (exportFile == null) {
       throw new IllegalStateException("opened without a file to export to");
     }
-    String query = TableSource.expand(bare(question));
+    String query = TableSource.expand(stripTerminator(sql));
     boolean isCsv = exportFile.toString().endsWith(".csv");
     String target =
         "\n) TO "
@@ -125,9 +125,9 @@ public final class SqlDatabase {
         + CsvText.selectList(engine.query(from + " LIMIT 0", values, 0).columns());
   }
 
-  /** A question without its terminator. */
-  public static String bare(String question) {
-    String statement = VERTICAL.matcher(question.strip()).replaceFirst("");
+  /** Strips the terminator from a statement. */
+  public static String stripTerminator(String sql) {
+    String statement = VERTICAL.matcher(sql.strip()).replaceFirst("");
     return END.matcher(statement).replaceFirst("");
   }
 
@@ -141,10 +141,10 @@ public final class SqlDatabase {
     return cpuTime;
   }
 
-  /** What is done with a valid query once its tables are loaded. */
+  /** Executes a valid query once its tables are loaded. */
   @FunctionalInterface
   private interface Work<T> {
-    T on(EngineSession engine, List<String> hints) throws EngineException;
+    T run(EngineSession engine, List<String> hints) throws EngineException;
   }
 
   private <T> T run(String query, Work<T> work) throws SqlQueryException {
@@ -156,9 +156,9 @@ public final class SqlDatabase {
     try (engine) {
       engine.open(DuckDb.setup(tables, nowNanos, limits, exportFile));
       QueryTree tree = parse(engine, query);
-      List<String> hints = new ArrayList<>(new GroupCheck(query).hints(tree));
+      List<String> hints = new ArrayList<>(new HavingCheck(query).hints(tree));
       hints.addAll(load(engine, tree));
-      return work.on(engine, hints);
+      return work.run(engine, hints);
     } catch (EngineException e) {
       throw errors.of(e, query, engine.lastStatement().indexOf('\n') + 1);
     } finally {
@@ -188,7 +188,7 @@ public final class SqlDatabase {
     return hints;
   }
 
-  /** Parses a query, and refuses any other statement. */
+  /** Parses a query, and rejects any other statement. */
   private QueryTree parse(EngineSession engine, String query)
       throws EngineException, SqlQueryException {
     SqlAnswer json = engine.query("SELECT json_serialize_sql(?)", List.of(query), 1);
@@ -201,14 +201,14 @@ public final class SqlDatabase {
       throw new IllegalStateException("the DuckDB parser returned invalid JSON", e);
     }
     if (parsed.path("error").asBoolean()) {
-      throw errors.ofText(parsed, query);
+      throw errors.ofParseError(parsed, query);
     }
     if (parsed.path("statements").size() != 1) {
       throw new SqlQueryException(
           "expected exactly one statement, got " + parsed.path("statements").size());
     }
     QueryTree tree = new QueryTree(parsed.path("statements").path(0));
-    if (tree.changesAnything()) {
+    if (tree.modifiesData()) {
       throw new SqlQueryException("the database is read-only");
     }
     return tree;

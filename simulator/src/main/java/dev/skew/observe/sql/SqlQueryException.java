@@ -1,6 +1,6 @@
 package dev.skew.observe.sql;
 
-/** A question that has no answer; the message says where in it, what, and what would be right. */
+/** Thrown when a query fails; the message gives the position, the cause and a suggested fix. */
 public final class SqlQueryException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes a DuckDB result as the body of a reply. */
 final class SqlRows {
 
-  /** As DuckDB writes dates: a fraction only where there is one. */
+  /** DuckDB's timestamp format, which omits a zero fraction. */
   private static final DateTimeFormatter TIMESTAMP =
       new DateTimeFormatterBuilder()
           .appendPattern("yyyy-MM-dd HH:mm:ss")
@@ -34,7 +34,7 @@ final class SqlRows {
    *
    * @return false if they exceed the size of a reply
    */
-  static boolean write(ResultSet result, int rowsMax, DataOutputStream out)
+  static boolean write(ResultSet result, int maxRows, DataOutputStream out)
       throws SQLException, IOException {
     ResultSetMetaData header = result.getMetaData();
     List<String> names = new ArrayList<>();
@@ -45,7 +45,7 @@ final class SqlRows {
     }
     Wire.writeValues(out, names);
     Wire.writeValues(out, types);
-    for (long rows = 1; rows <= rowsMax && result.next(); rows++) {
+    for (long rows = 1; rows <= maxRows && result.next(); rows++) {
       List<@Nullable Object> row = new ArrayList<>();
       for (int i = 1; i <= names.size(); i++) {
         row.add(value(result, i));

@@ -56,7 +56,7 @@ final class Wire {
     END_OF_ROW
   }
 
-  /** A class of result values, which travel as text. */
+  /** A type of result value; values are sent as text. */
   private record Kind(Class<?> type, Function<String, Object> parser) {}
 
   private static final List<Kind> KINDS =

@@ -1,9 +1,8 @@
 /**
- * SQL over a sandbox's tables, answered by DuckDB in child processes.
+ * SQL over a sandbox's tables, executed by DuckDB in child processes.
  *
- * <p>{@link SqlDatabase} is the door. It reads {@link dev.skew.observe.table.Table tables} and
- * nothing else; how they were filled, and for whom an answer is written out, is not seen here. Time
- * in it is virtual, and nothing in a query can reach a file, a setting or another database.
+ * <p>{@link SqlDatabase} is the entry point, and reads only {@link dev.skew.observe.table.Table
+ * tables}. Queries see virtual time, and cannot access files, settings or other databases.
  *
  * <p>DuckDB's own limits miss some allocations, and some of its functions ignore interrupts. Only a
  * separate process can be limited and stopped whatever the query does; see {@link EngineProcess}.

@@ -7,7 +7,7 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
 
-/** Follows the requests of one kind of store's clients from their beginning to their end. */
+/** Tracks the client requests to one system, from invocation to completion. */
 final class ClientAgent implements HistoryObserver {
 
   private final String layer;
@@ -15,7 +15,7 @@ final class ClientAgent implements HistoryObserver {
   private final RequestLog requests;
   private final WriteLog writes;
   private final boolean hasOwnLog;
-  private final SequenceMap<Asked> pending = new SequenceMap<>();
+  private final SequenceMap<TrackedRequest> pending = new SequenceMap<>();
 
   /**
    * @param hasOwnLog whether the servers log writes themselves
@@ -32,33 +32,34 @@ final class ClientAgent implements HistoryObserver {
   @Override
   public void onInvoked(Invocation invocation) {
     long writtenNanos = clocks.nanosOn(invocation.client(), invocation.invokedNanos());
-    pending.put(invocation.id(), new Asked(invocation, layer, writtenNanos, 0));
+    pending.put(invocation.id(), new TrackedRequest(invocation, layer, writtenNanos, 0));
   }
 
   @Override
   public void onRetried(long atNanos, Invocation invocation, int retry) {
-    Asked asked = pending.get(invocation.id());
-    if (asked != null) {
-      pending.put(invocation.id(), new Asked(invocation, layer, asked.writtenNanos(), retry));
+    TrackedRequest request = pending.get(invocation.id());
+    if (request != null) {
+      pending.put(
+          invocation.id(), new TrackedRequest(invocation, layer, request.writtenNanos(), retry));
     }
   }
 
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
-    Asked asked = pending.remove(invocation.id());
-    if (asked != null) {
-      requests.onCompleted(asked, completion);
-      acknowledged(invocation, completion);
+    TrackedRequest request = pending.remove(invocation.id());
+    if (request != null) {
+      requests.onCompleted(request, completion);
+      logAcknowledgedWrites(invocation, completion);
     }
   }
 
-  /** The server did what its client never heard of. */
+  /** The server may have applied a write whose response reached the client too late. */
   @Override
   public void onLateAnswer(Invocation invocation, Completion completion) {
-    acknowledged(invocation, completion);
+    logAcknowledgedWrites(invocation, completion);
   }
 
-  private void acknowledged(Invocation invocation, Completion completion) {
+  private void logAcknowledgedWrites(Invocation invocation, Completion completion) {
     if (hasOwnLog || completion.outcome() != Outcome.OK) {
       return;
     }

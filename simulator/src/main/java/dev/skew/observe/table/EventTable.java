@@ -7,7 +7,7 @@ import dev.skew.observe.log.EventLog;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogRecord;
 
-/** The event log, line by line. */
+/** The event log as a table, with one row per line. */
 record EventTable(EventLog log) implements Table {
 
   private static final TableSchema SCHEMA =

@@ -7,7 +7,7 @@ import dev.skew.world.version.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Which version each node has run, and from when to when: a row for each node and version. */
+/** The period during which each node ran each version, with one row per node and version. */
 final class HeartbeatTable implements Table {
 
   private static final TableSchema SCHEMA =
@@ -21,16 +21,16 @@ final class HeartbeatTable implements Table {
           text("role", "role of the node"),
           text("region", "region of the node"));
 
-  private record Life(Machine machine, Version version) {}
+  private record NodeVersion(Machine machine, Version version) {}
 
   private record Span(long firstNanos, long lastNanos) {}
 
-  private final Map<Life, Span> spans = new LinkedHashMap<>();
+  private final Map<NodeVersion, Span> spans = new LinkedHashMap<>();
 
   void sample(Machine machine, long nowNanos) {
     if (machine.answers()) {
       spans.merge(
-          new Life(machine, machine.runningVersion()),
+          new NodeVersion(machine, machine.runningVersion()),
           new Span(nowNanos, nowNanos),
           (seen, now) -> new Span(seen.firstNanos(), now.lastNanos()));
     }
@@ -41,7 +41,7 @@ final class HeartbeatTable implements Table {
     return SCHEMA;
   }
 
-  /** There are no more rows than deploys. */
+  /** Nothing is dropped, because the number of deploys bounds the rows. */
   @Override
   public long dropped() {
     return 0;
@@ -50,13 +50,13 @@ final class HeartbeatTable implements Table {
   @Override
   public void writeTo(RowSink sink) {
     spans.forEach(
-        (life, span) ->
-            sink.text(life.version().toString())
-                .text(life.machine().id().name())
+        (key, span) ->
+            sink.text(key.version().toString())
+                .text(key.machine().id().name())
                 .time(span.firstNanos())
                 .time(span.lastNanos())
-                .text(life.machine().role())
-                .text(life.machine().region().name())
+                .text(key.machine().role())
+                .text(key.machine().region().name())
                 .endRow());
   }
 }

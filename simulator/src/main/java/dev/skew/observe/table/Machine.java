@@ -9,12 +9,12 @@ import dev.skew.world.version.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with a monitoring agent on it.
+ * A machine with a monitoring agent.
  *
- * @param role as {@code etcd}
- * @param version of its software as it was installed first
- * @param handle null where no server runs, as on clients
- * @param timeDaemon null where the clock is left alone
+ * @param role such as {@code etcd}
+ * @param version the initially installed software version
+ * @param handle null if no server runs, as on clients
+ * @param timeDaemon null if the clock is not synchronized
  */
 public record Machine(
     NodeId id,
@@ -24,17 +24,17 @@ public record Machine(
     @Nullable NodeHandle handle,
     @Nullable TimeDaemon timeDaemon) {
 
-  /** What runs on it, or nothing. */
+  /** Returns the server process, or null. */
   public @Nullable NodeProcess process() {
     return handle == null ? null : handle.process();
   }
 
-  /** Whether an agent that asks the server gets an answer. */
+  /** Whether the server is running and would respond to the agent. */
   public boolean answers() {
     return handle != null && handle.status().equals("running");
   }
 
-  /** The version of the running process, or else the one that was installed first. */
+  /** Returns the version of the running process, or else the initial one. */
   public Version runningVersion() {
     NodeProcess process = process();
     return process == null ? version : process.deployedVersion().orElse(version);

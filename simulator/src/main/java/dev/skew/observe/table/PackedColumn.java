@@ -46,7 +46,7 @@ final class PackedColumn {
     return new PackedColumn(values, size, "", NO_WORDS);
   }
 
-  /** Index 0 stands for null. */
+  /** Index 0 represents null. */
   static PackedColumn ofTexts(@Nullable String[] texts, int size) {
     Map<String, Integer> known = new HashMap<>(); // never iterated
     StringBuilder dictionary = new StringBuilder();

@@ -12,10 +12,12 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 
-/** Fills {@code requests} and {@code writes}: what clients and services were told. */
+/**
+ * Fills {@code requests} and {@code writes} with the outcomes that clients and services observed.
+ */
 public final class RequestLog {
 
-  private static final double MILLI = 1e-6;
+  private static final double MILLIS_PER_NANO = 1e-6;
 
   private static final TableSchema REQUESTS =
       TableSchema.of(
@@ -62,45 +64,45 @@ public final class RequestLog {
     return writes;
   }
 
-  /** A client knows how its request ended. */
-  void onCompleted(Asked asked, Completion completion) {
-    Invocation invocation = asked.invocation();
+  /** Records a completed client request. */
+  void onCompleted(TrackedRequest request, Completion completion) {
+    Invocation invocation = request.invocation();
     long endedNanos = clocks.rightNanos(completion.atNanos());
     boolean isWrite = invocation.operation().isWrite();
     requests
         .time(endedNanos)
         .text(status(completion))
-        .number(asked.retries())
-        .text(asked.layer())
+        .number(request.retries())
+        .text(request.layer())
         .text(invocation.client().name())
         .text(invocation.node().name())
         .text(isWrite ? "write" : "read")
         .text(invocation.operation().keys().get(0))
-        .real((completion.atNanos() - invocation.invokedNanos()) * MILLI)
+        .real((completion.atNanos() - invocation.invokedNanos()) * MILLIS_PER_NANO)
         .flag(invocation.critical())
         .text(completion.error().isEmpty() ? null : completion.error())
         .endRow();
     if (isWrite && completion.outcome() != Outcome.FAILED) {
-      write(asked, completion, endedNanos);
+      write(request, completion, endedNanos);
     }
   }
 
-  private void write(Asked asked, Completion completion, long endedNanos) {
-    Invocation invocation = asked.invocation();
+  private void write(TrackedRequest request, Completion completion, long endedNanos) {
+    Invocation invocation = request.invocation();
     for (WrittenValue written : WrittenValue.of(invocation.operation())) {
       WrittenValue.hashTo(writes.text(written.key()), written.hash());
       writes
           .text(invocation.node().name())
           .time(endedNanos)
-          .time(asked.writtenNanos())
+          .time(request.writtenNanos())
           .text(invocation.client().name())
-          .text(asked.layer())
+          .text(request.layer())
           .text(completion.outcome().label())
           .endRow();
     }
   }
 
-  /** A service knows how a try of a call ended. */
+  /** Records a completed attempt of a call between services. */
   public void onCallEnded(long atNanos, NodeId caller, String callee, int attempt, String outcome) {
     requests
         .time(clocks.rightNanos(atNanos))

@@ -2,13 +2,10 @@ package dev.skew.observe.table;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes rows in, value by value in the order of a table's columns. Each row is closed by {@link
- * #endRow}.
- */
+/** Receives rows value by value, in column order. {@link #endRow} completes each row. */
 public interface RowSink {
 
-  /** A text, or no value. */
+  /** Writes a text, or NULL. */
   RowSink text(@Nullable String value);
 
   RowSink number(long value);
@@ -18,13 +15,13 @@ public interface RowSink {
   RowSink flag(boolean value);
 
   /**
-   * A date.
+   * Writes a timestamp.
    *
    * @param epochNanos since the Unix epoch
    */
   RowSink time(long epochNanos);
 
-  /** No value, in a column of any type. */
+  /** Writes NULL to a column of any type. */
   RowSink none();
 
   void endRow();

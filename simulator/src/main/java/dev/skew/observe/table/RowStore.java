@@ -10,28 +10,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of the latest rows, column by column. Rows collect in a buffer, which is compressed into
- * an immutable block when it is full. Copies share the blocks.
+ * A columnar table of the most recent rows. Rows collect in a buffer, which is compressed into an
+ * immutable block when it is full. Copies share the blocks.
  */
 public final class RowStore implements Table, RowSink {
 
-  static final int ROWS_MAX = 500_000;
+  static final int MAX_ROWS = 500_000;
 
-  private static final int ROWS_MIN = 16;
+  private static final int INITIAL_ROWS = 16;
   private static final int BLOCK_ROWS = 2_048;
 
-  /** Stands for no value; as a real number it is the zero that is negative, which is never kept. */
-  private static final long NONE = Long.MIN_VALUE;
+  /** Represents NULL; as a double it is negative zero, which is never stored. */
+  private static final long NULL_VALUE = Long.MIN_VALUE;
 
   private final TableSchema schema;
   private final List<Column> columns;
-  private final int rowsMax;
+  private final int maxRows;
   private final long[][] values;
   private final List<@Nullable String[]> texts = new ArrayList<>();
   private final ArrayDeque<List<PackedColumn>> blocks = new ArrayDeque<>();
   private long blockBytes;
 
-  /** Rows that the table which this is a copy of had dropped already. */
+  /** Rows that the original table had already dropped when it was copied. */
   private long droppedBefore;
 
   private int capacity;
@@ -39,19 +39,19 @@ public final class RowStore implements Table, RowSink {
   private int column;
 
   public RowStore(TableSchema schema) {
-    this(schema, ROWS_MAX);
+    this(schema, MAX_ROWS);
   }
 
-  RowStore(TableSchema schema, int rowsMax) {
+  RowStore(TableSchema schema, int maxRows) {
     this.schema = schema;
     this.columns = schema.columns();
-    this.rowsMax = rowsMax;
+    this.maxRows = maxRows;
     this.values = new long[columns.size()][0];
     columns.forEach(each -> texts.add(new @Nullable String[0]));
-    grow(ROWS_MIN);
+    grow(INITIAL_ROWS);
   }
 
-  /** What a table holds now, for whoever asks it while the other is written to. */
+  /** Returns a snapshot that can be read while the table is written to. */
   static Table copyOf(Table table) {
     if (table instanceof RowStore store) {
       return store.copy();
@@ -63,8 +63,8 @@ public final class RowStore implements Table, RowSink {
   }
 
   private RowStore copy() {
-    RowStore copy = new RowStore(schema, rowsMax);
-    writeBuffer(0, place(written), copy);
+    RowStore copy = new RowStore(schema, maxRows);
+    writeBuffer(0, bufferIndex(written), copy);
     copy.blocks.addAll(blocks);
     copy.blockBytes = blockBytes;
     copy.written = written;
@@ -85,32 +85,33 @@ public final class RowStore implements Table, RowSink {
 
   @Override
   public RowSink text(@Nullable String value) {
-    @Nullable String[] present = texts.get(next(TableSchema.Type.TEXT));
-    present[place(written)] = value;
+    @Nullable String[] buffer = texts.get(next(TableSchema.Type.TEXT));
+    buffer[bufferIndex(written)] = value;
     return this;
   }
 
   @Override
   public RowSink number(long value) {
-    values[next(TableSchema.Type.NUMBER)][place(written)] = value;
+    values[next(TableSchema.Type.NUMBER)][bufferIndex(written)] = value;
     return this;
   }
 
   @Override
   public RowSink real(double value) {
-    values[next(TableSchema.Type.REAL)][place(written)] = Double.doubleToRawLongBits(value + 0.0);
+    values[next(TableSchema.Type.REAL)][bufferIndex(written)] =
+        Double.doubleToRawLongBits(value + 0.0);
     return this;
   }
 
   @Override
   public RowSink flag(boolean value) {
-    values[next(TableSchema.Type.FLAG)][place(written)] = value ? 1 : 0;
+    values[next(TableSchema.Type.FLAG)][bufferIndex(written)] = value ? 1 : 0;
     return this;
   }
 
   @Override
   public RowSink time(long epochNanos) {
-    values[next(TableSchema.Type.TIME)][place(written)] = epochNanos;
+    values[next(TableSchema.Type.TIME)][bufferIndex(written)] = epochNanos;
     return this;
   }
 
@@ -120,13 +121,13 @@ public final class RowStore implements Table, RowSink {
     if (type == TableSchema.Type.TEXT) {
       return text(null);
     }
-    values[next(type)][place(written)] = NONE;
+    values[next(type)][bufferIndex(written)] = NULL_VALUE;
     return this;
   }
 
   private int next(TableSchema.Type type) {
     Column expected = columns.get(column);
-    check(expected.type() == type, "%s is no %s", expected.name(), type);
+    check(expected.type() == type, "%s is not a %s", expected.name(), type);
     return column++;
   }
 
@@ -135,7 +136,7 @@ public final class RowStore implements Table, RowSink {
     check(column == columns.size(), "%s: a row of %d values", schema.name(), column);
     column = 0;
     written++;
-    if (place(written) == 0) {
+    if (bufferIndex(written) == 0) {
       seal();
     } else if (written == capacity) {
       grow(capacity * 2);
@@ -152,7 +153,7 @@ public final class RowStore implements Table, RowSink {
     }
     blocks.addLast(block);
     blockBytes += bytesOf(block);
-    if ((blocks.size() - 1L) * BLOCK_ROWS >= rowsMax) {
+    if ((blocks.size() - 1L) * BLOCK_ROWS >= maxRows) {
       blockBytes -= bytesOf(blocks.removeFirst());
     }
   }
@@ -162,7 +163,7 @@ public final class RowStore implements Table, RowSink {
   }
 
   /** The position of a row in the buffer. */
-  private static int place(long row) {
+  private static int bufferIndex(long row) {
     return (int) (row % BLOCK_ROWS);
   }
 
@@ -173,17 +174,17 @@ public final class RowStore implements Table, RowSink {
 
   @Override
   public long dropped() {
-    return droppedBefore + Math.max(0, written - rowsMax);
+    return droppedBefore + Math.max(0, written - maxRows);
   }
 
   @Override
   public void writeTo(RowSink sink) {
-    int expired = Math.max(0, blocks.size() * BLOCK_ROWS + place(written) - rowsMax);
+    int expired = Math.max(0, blocks.size() * BLOCK_ROWS + bufferIndex(written) - maxRows);
     for (List<PackedColumn> block : blocks) {
       unpack(block).writeBuffer(expired, BLOCK_ROWS, sink);
       expired = Math.max(0, expired - BLOCK_ROWS);
     }
-    writeBuffer(expired, place(written), sink);
+    writeBuffer(expired, bufferIndex(written), sink);
   }
 
   /** A store whose buffer holds the rows of a block. */
@@ -208,13 +209,13 @@ public final class RowStore implements Table, RowSink {
     }
   }
 
-  private void write(TableSchema.Type type, int at, int place, RowSink sink) {
+  private void write(TableSchema.Type type, int columnIndex, int row, RowSink sink) {
     if (type == TableSchema.Type.TEXT) {
-      sink.text(texts.get(at)[place]);
+      sink.text(texts.get(columnIndex)[row]);
       return;
     }
-    long value = values[at][place];
-    if (value == NONE) {
+    long value = values[columnIndex][row];
+    if (value == NULL_VALUE) {
       sink.none();
       return;
     }
@@ -223,7 +224,7 @@ public final class RowStore implements Table, RowSink {
       case REAL -> sink.real(Double.longBitsToDouble(value));
       case FLAG -> sink.flag(value != 0);
       case TIME -> sink.time(value);
-      case TEXT -> throw new AssertionError("texts are kept apart");
+      case TEXT -> throw new AssertionError("texts are stored separately");
     }
   }
 

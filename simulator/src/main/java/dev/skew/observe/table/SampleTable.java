@@ -13,7 +13,7 @@ import dev.skew.observe.telemetry.SeriesSource;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Every sample of a monitoring system, series after series. */
+/** All samples of a monitoring system as a table, ordered by series. */
 public record SampleTable(SeriesSource source) implements Table {
 
   private static final TableSchema SCHEMA =
@@ -30,7 +30,7 @@ public record SampleTable(SeriesSource source) implements Table {
     return SCHEMA;
   }
 
-  /** Whoever forgets samples does so before they come here. */
+  /** Retention is applied by the source, not by this table. */
   @Override
   public long dropped() {
     return 0;

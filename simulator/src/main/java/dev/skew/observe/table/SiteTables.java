@@ -14,7 +14,7 @@ import java.util.Optional;
 /** All tables of a sandbox, filled while it runs. */
 public final class SiteTables {
 
-  /** How often agents look at their machines. */
+  /** How often agents poll their machines. */
   public static final long SAMPLE_INTERVAL_NANOS = 10 * SimTime.SECOND;
 
   private final SiteClocks clocks;
@@ -61,7 +61,7 @@ public final class SiteTables {
     agents.forEach(agent -> agent.listenTo(trace));
   }
 
-  /** If a statement asks a system for its status, that system's tables with a fresh poll. */
+  /** If the statement is a system's status statement, returns its tables with a fresh poll. */
   public Optional<List<Table>> poll(String statement, long atNanos) {
     for (TableSource source : Plugins.of(TableSource.class)) {
       if (source.statusQuery(statement).isPresent()) {
@@ -73,12 +73,12 @@ public final class SiteTables {
     return Optional.empty();
   }
 
-  /** The log from which {@code events} is made. */
+  /** Returns the log behind the {@code events} table. */
   public EventLog events() {
     return events;
   }
 
-  /** All of them, in the order of their names. */
+  /** Returns all tables, sorted by name. */
   public List<Table> tables() {
     List<Table> all =
         new ArrayList<>(
@@ -93,22 +93,22 @@ public final class SiteTables {
     return all;
   }
 
-  /** The same as they are now; what happens later does not change them. */
+  /** Returns snapshots of all tables. */
   public List<Table> copies() {
     return tables().stream().map(RowStore::copyOf).toList();
   }
 
   /**
-   * Who follows the clients of a kind of store.
+   * Returns an observer that logs the client requests to one system.
    *
    * @param layer its name in the tables
-   * @param hasOwnLog whether its servers put their writes on record themselves
+   * @param hasOwnLog whether its servers log their writes themselves
    */
   public HistoryObserver clients(String layer, boolean hasOwnLog) {
     return new ClientAgent(layer, clocks, requests, writes, hasOwnLog);
   }
 
-  /** Has every agent look at its machine. */
+  /** Polls every machine with every agent. */
   public void sample(long atNanos) {
     long nowNanos = clocks.rightNanos(atNanos);
     for (Machine machine : machines) {

@@ -1,14 +1,14 @@
 package dev.skew.observe.table;
 
-/** Rows under a schema, wherever they are kept. */
+/** A schema and its rows. */
 public interface Table {
 
   TableSchema schema();
 
-  /** How many rows had to make room for later ones. */
+  /** Returns the number of rows dropped by retention. */
   long dropped();
 
-  /** Says every row that is there, in the order in which they came. */
+  /** Writes all retained rows in insertion order. */
   void writeTo(RowSink sink);
 
   /** Estimated heap of the rows, from counts. */

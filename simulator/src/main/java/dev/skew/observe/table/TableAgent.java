@@ -13,6 +13,6 @@ public interface TableAgent {
   /** Subscribes to the trace events that it records. */
   default void listenTo(Trace trace) {}
 
-  /** Polls a machine of any role, at a virtual time and the corresponding date. */
+  /** Polls a machine of any role, at a virtual time and the corresponding wall clock time. */
   default void sample(Machine machine, long atNanos, long nowNanos) {}
 }

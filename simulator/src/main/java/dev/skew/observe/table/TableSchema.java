@@ -3,9 +3,9 @@ package dev.skew.observe.table;
 import java.util.List;
 
 /**
- * What a table holds.
+ * The name and columns of a table.
  *
- * @param about a sentence for people
+ * @param about a one-sentence description
  */
 public record TableSchema(String name, String about, List<Column> columns) {
 
@@ -20,18 +20,18 @@ public record TableSchema(String name, String about, List<Column> columns) {
   /**
    * A column.
    *
-   * @param about what its values say, with their unit
+   * @param about a description of its values, with their unit
    */
   public record Column(String name, Type type, String about) {}
 
-  /** What values are. */
+  /** The type of a column. */
   public enum Type {
     TEXT,
-    /** Whole. */
+    /** An integer. */
     NUMBER,
     REAL,
     FLAG,
-    /** A date with its time, UTC, to the microsecond. */
+    /** A UTC timestamp with microsecond precision. */
     TIME
   }
 

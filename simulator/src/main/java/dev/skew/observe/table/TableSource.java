@@ -11,12 +11,12 @@ public interface TableSource extends Plugin {
     return new TableAgent() {};
   }
 
-  /** The query on its tables that a status statement stands for. */
+  /** Returns the SQL query that implements a status statement. */
   default Optional<String> statusQuery(String statement) {
     return Optional.empty();
   }
 
-  /** A statement as SQL. */
+  /** Translates a status statement to SQL; other statements are unchanged. */
   static String expand(String statement) {
     return Plugins.of(TableSource.class).stream()
         .flatMap(each -> each.statusQuery(statement).stream())

@@ -9,7 +9,7 @@ import dev.skew.observe.log.SiteClocks;
 import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Fills {@code write_log}: the audit log of the servers that took writes. */
+/** Fills {@code write_log}, the audit log of writes that servers accepted. */
 public final class WriteLog {
 
   private static final TableSchema SCHEMA =
@@ -36,7 +36,7 @@ public final class WriteLog {
     return rows;
   }
 
-  /** A server has logged a write itself, at a time on its own clock. */
+  /** Records a write that a server logged itself, at a time on its own clock. */
   public void onLogged(
       long atNanos,
       String layer,
@@ -54,7 +54,7 @@ public final class WriteLog {
         .endRow();
   }
 
-  /** A server of a kind that has no log of its own has acknowledged a write. */
+  /** Records a write acknowledged by a server that has no log of its own. */
   void onAcknowledged(long atNanos, String layer, NodeId node, WrittenValue written) {
     onLogged(atNanos, layer, node, clocks.nanosOn(node, atNanos), written, null);
   }

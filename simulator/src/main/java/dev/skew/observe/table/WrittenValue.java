@@ -5,9 +5,9 @@ import dev.skew.world.quorum.Hashing;
 import java.util.List;
 
 /**
- * What a write puts under a key.
+ * The key and value hash of a write.
  *
- * @param hash of the value, {@link #DELETED} for none
+ * @param hash of the value, or {@link #DELETED}
  */
 public record WrittenValue(String key, long hash) {
 

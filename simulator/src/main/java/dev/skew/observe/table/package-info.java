@@ -1,10 +1,9 @@
 /**
- * Tables that operators of such a site would keep: what servers logged of writes, what clients were
- * told, and what agents on the machines found each time they looked.
+ * Operational tables: writes that servers logged, outcomes that clients observed, and the results
+ * of polling machines.
  *
- * <p>{@link SiteTables} is the door: it is fed while a run goes on, and each {@link Table} can be
- * read row by row at any time. No query language is seen here, and nothing that only a checker
- * could know.
+ * <p>{@link SiteTables} is the entry point. It is filled during a run, and each {@link Table} can
+ * be read at any time. This package has no query language, and no state that only checkers can see.
  */
 @NullMarked
 package dev.skew.observe.table;

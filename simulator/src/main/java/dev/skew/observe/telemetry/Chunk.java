@@ -1,6 +1,6 @@
 package dev.skew.observe.telemetry;
 
-/** Samples in a row, as {@link ChunkWriter} wrote them. */
+/** A run of compressed samples, written by {@link ChunkWriter}. */
 final class Chunk {
 
   private final long firstMillis;
@@ -9,10 +9,10 @@ final class Chunk {
   private final int length;
 
   /**
-   * A chunk of its tokens, which are not copied.
+   * Wraps encoded tokens without copying them.
    *
-   * @param count how many samples there are; those that the tokens do not reach are as expected
-   * @param length how many of the bytes are tokens
+   * @param count the number of samples; those after the last token match the prediction
+   * @param length the number of bytes in use
    */
   Chunk(long firstMillis, int count, byte[] bytes, int length) {
     this.firstMillis = firstMillis;
@@ -29,29 +29,29 @@ final class Chunk {
     return count;
   }
 
-  /** Room that the tokens take, used or not. */
+  /** Returns the size of the token buffer, including unused bytes. */
   int allocatedBytes() {
     return bytes.length;
   }
 
-  /** Appends the samples of a closed span of time. */
+  /** Appends the samples in an inclusive time range. */
   void read(long fromMillis, long toMillis, Samples into) {
     new Reader(this, fromMillis, toMillis, into).read();
   }
 
-  /** Goes through the tokens once. */
+  /** Decodes the tokens in one pass. */
   private static final class Reader {
 
     private final Chunk chunk;
     private final long fromMillis;
     private final long toMillis;
     private final Samples into;
-    private final Forecast forecast = new Forecast();
+    private final DeltaPredictor predictor = new DeltaPredictor();
     private int position;
     private int scale;
     private long millis;
     private long intervalMillis;
-    private int left;
+    private int remaining;
 
     Reader(Chunk chunk, long fromMillis, long toMillis, Samples into) {
       this.chunk = chunk;
@@ -59,47 +59,47 @@ final class Chunk {
       this.toMillis = toMillis;
       this.into = into;
       this.millis = chunk.firstMillis;
-      this.left = chunk.count;
+      this.remaining = chunk.count;
     }
 
     void read() {
-      while (position < chunk.length && left > 0) {
+      while (position < chunk.length && remaining > 0) {
         long token = varint();
-        if ((token & 1) == Token.STEP) {
-          forecast.surprise(Token.signed(token >>> 1));
-          take();
-        } else if ((token & 3) == Token.RUN) {
-          takeAsExpected((int) (token >>> 2));
-        } else if ((token & 7) == Token.INTERVAL) {
-          long change = Token.signed(token >>> 3);
+        if ((token & 1) == ChunkToken.STEP) {
+          predictor.advance(ChunkToken.zigZagDecode(token >>> 1));
+          emit();
+        } else if ((token & 3) == ChunkToken.RUN) {
+          emitPredicted((int) (token >>> 2));
+        } else if ((token & 7) == ChunkToken.INTERVAL) {
+          long change = ChunkToken.zigZagDecode(token >>> 3);
           intervalMillis += change;
           millis += change;
         } else {
           scale = (int) (token >>> 3);
-          forecast.restart(Token.signed(varint()));
-          take();
+          predictor.restart(ChunkToken.zigZagDecode(varint()));
+          emit();
         }
       }
-      takeAsExpected(left);
+      emitPredicted(remaining);
     }
 
-    private void takeAsExpected(int count) {
-      for (int i = 0; i < count && left > 0; i++) {
-        forecast.surprise(0);
-        take();
+    private void emitPredicted(int count) {
+      for (int i = 0; i < count && remaining > 0; i++) {
+        predictor.advance(0);
+        emit();
       }
     }
 
-    private void take() {
+    private void emit() {
       if (millis > toMillis) {
-        left = 0;
+        remaining = 0;
         return;
       }
       if (millis >= fromMillis) {
-        into.add(millis, Decimal.value(forecast.last(), scale));
+        into.add(millis, DecimalCodec.decode(predictor.last(), scale));
       }
       millis += intervalMillis;
-      left--;
+      remaining--;
     }
 
     private long varint() {

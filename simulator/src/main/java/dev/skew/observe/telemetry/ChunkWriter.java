@@ -3,21 +3,21 @@ package dev.skew.observe.telemetry;
 import java.util.Arrays;
 
 /**
- * Writes the samples of a series as tokens while they come. A sample that is in time and as
- * expected costs nothing, so a scraped constant takes a few bytes an hour.
+ * Encodes the samples of a series as tokens. A sample with the predicted time and value takes no
+ * space, so a scraped constant takes a few bytes per hour.
  */
 final class ChunkWriter {
 
-  /** An hour of scrapes; few enough to be read for one value. */
-  static final int SAMPLES_MAX = 240;
+  /** An hour of scrapes; small enough to decode for a single value. */
+  static final int MAX_SAMPLES = 240;
 
   private static final byte[] NONE = {};
 
-  private final Forecast forecast = new Forecast();
+  private final DeltaPredictor predictor = new DeltaPredictor();
   private byte[] bytes = NONE;
   private int length;
   private int count;
-  private int asExpected;
+  private int runLength;
   private int scale;
   private long firstMillis;
   private long lastMillis;
@@ -28,7 +28,7 @@ final class ChunkWriter {
   }
 
   boolean isFull() {
-    return count == SAMPLES_MAX;
+    return count == MAX_SAMPLES;
   }
 
   long lastMillis() {
@@ -52,54 +52,58 @@ final class ChunkWriter {
     long change = atMillis - lastMillis - intervalMillis;
     if (change != 0) {
       endRun();
-      write(Token.unsigned(change) << 3 | Token.INTERVAL);
+      write(ChunkToken.zigZagEncode(change) << 3 | ChunkToken.INTERVAL);
       intervalMillis += change;
     }
   }
 
   private void put(double value) {
-    long image = Decimal.image(value, scale);
-    long error = forecast.errorOf(image);
-    if (!Decimal.isImage(image, value, scale) || !Token.fitsStep(error) || leavesBits()) {
+    long encoded = DecimalCodec.encode(value, scale);
+    long error = predictor.errorOf(encoded);
+    if (!DecimalCodec.isLossless(encoded, value, scale)
+        || !ChunkToken.fitsStep(error)
+        || shouldLeaveRawBits()) {
       restart(value);
       return;
     }
     if (error == 0) {
-      asExpected++;
+      runLength++;
     } else {
       endRun();
-      write(Token.unsigned(error) << 1 | Token.STEP);
+      write(ChunkToken.zigZagEncode(error) << 1 | ChunkToken.STEP);
     }
-    forecast.surprise(error);
+    predictor.advance(error);
   }
 
-  /** Bits are a last resort, and one NaN is no reason to stay with them. */
-  private boolean leavesBits() {
-    return scale == Decimal.BITS && Double.isNaN(Double.longBitsToDouble(forecast.last()));
+  /** Raw bits are a last resort, so a single NaN does not keep the series in that encoding. */
+  private boolean shouldLeaveRawBits() {
+    return scale == DecimalCodec.RAW_BITS
+        && Double.isNaN(Double.longBitsToDouble(predictor.last()));
   }
 
   private void restart(double value) {
     endRun();
-    if (scale == Decimal.BITS || !Decimal.isImage(Decimal.image(value, scale), value, scale)) {
-      scale = Decimal.scaleOf(value);
+    if (scale == DecimalCodec.RAW_BITS
+        || !DecimalCodec.isLossless(DecimalCodec.encode(value, scale), value, scale)) {
+      scale = DecimalCodec.scaleOf(value);
     }
-    long image = Decimal.image(value, scale);
-    write((long) scale << 3 | Token.RESTART);
-    write(Token.unsigned(image));
-    forecast.restart(image);
+    long encoded = DecimalCodec.encode(value, scale);
+    write((long) scale << 3 | ChunkToken.RESTART);
+    write(ChunkToken.zigZagEncode(encoded));
+    predictor.restart(encoded);
   }
 
   private void endRun() {
-    if (asExpected > 0) {
-      write((long) asExpected << 2 | Token.RUN);
-      asExpected = 0;
+    if (runLength > 0) {
+      write((long) runLength << 2 | ChunkToken.RUN);
+      runLength = 0;
     }
   }
 
   private void write(long number) {
-    int end = length + Token.bytesOf(number);
+    int end = length + ChunkToken.bytesOf(number);
     if (end > bytes.length) {
-      // Half as much again, in the whole eights that an array takes anyway.
+      // Grows by half, rounded up to the 8-byte alignment of arrays.
       bytes = Arrays.copyOf(bytes, (end + end / 2 + 7) & ~7);
     }
     long rest = number;
@@ -110,17 +114,17 @@ final class ChunkWriter {
     bytes[length++] = (byte) rest;
   }
 
-  /** What was written so far, which later samples do not change. */
+  /** Returns the samples written so far; later samples do not change the result. */
   Chunk chunk() {
     return new Chunk(firstMillis, count, bytes, length);
   }
 
-  /** What was written, in no more room than it needs; the next sample begins a new chunk. */
+  /** Returns the chunk trimmed to size; the next sample begins a new chunk. */
   Chunk seal() {
     Chunk sealed = new Chunk(firstMillis, count, Arrays.copyOf(bytes, length), length);
     length = 0;
     count = 0;
-    asExpected = 0;
+    runLength = 0;
     return sealed;
   }
 }

@@ -1,16 +1,15 @@
 package dev.skew.observe.telemetry;
 
 /**
- * What one process answers when it is scraped. Nothing is kept for it between scrapes: it reads the
- * process's own counters at that moment, and knows no more than the process does.
+ * Provides the metrics of one process. It keeps no state between scrapes, and reads only the
+ * process's own counters.
  */
 @FunctionalInterface
 public interface Exporter {
 
   /**
-   * Says the present value of every series that there is, family by family, in the same order each
-   * time. Metrics and labels are best made once and handed over again: a series is found faster by
-   * the same objects.
+   * Writes the current value of every series, grouped by family and in a stable order. Reusing
+   * {@link Metric} and {@link Labels} instances speeds up series lookup.
    */
   void collect(MetricSink sink);
 }

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/** Numbers as Go's {@code strconv} writes them, which is how Prometheus and its exporters do. */
+/** Formats numbers as Go's {@code strconv} does for Prometheus and its exporters. */
 public final class FloatText {
 
   /** Integers below this have no exponent in either form. */
@@ -12,17 +12,17 @@ public final class FloatText {
 
   private FloatText() {}
 
-  /** As an exporter writes a value: {@code 0.25}, {@code 1e+06}, {@code +Inf}. */
+  /** Formats an exporter's sample value: {@code 0.25}, {@code 1e+06}, {@code +Inf}. */
   public static String general(double value) {
     return write(value, -4, 6);
   }
 
-  /** As an answer to a query has it: {@code 1000000}, {@code 1e-07}, {@code +Inf}. */
+  /** Formats a value in a query result: {@code 1000000}, {@code 1e-07}, {@code +Inf}. */
   public static String plain(double value) {
     return write(value, -6, 21);
   }
 
-  /** As the value of an alert has it: {@code 7e+00}, {@code 1.25e-03}, {@code +Inf}. */
+  /** Formats the value of an alert: {@code 7e+00}, {@code 1.25e-03}, {@code +Inf}. */
   public static String exponential(double value) {
     if (Double.isNaN(value) || Double.isInfinite(value)) {
       return general(value);
@@ -33,12 +33,12 @@ public final class FloatText {
   }
 
   /**
-   * With an exponent where there would be many zeros.
+   * Uses scientific notation outside a range of exponents.
    *
-   * @param exponentMin the first exponent that needs none
-   * @param exponentMax the first exponent above it that is written
+   * @param minExponent the start of the plain range, inclusive
+   * @param maxExponent the end of the plain range, exclusive
    */
-  private static String write(double value, int exponentMin, int exponentMax) {
+  private static String write(double value, int minExponent, int maxExponent) {
     if (value == (long) value && value != 0 && Math.abs(value) < PLAIN_BELOW) {
       return Long.toString((long) value);
     }
@@ -53,22 +53,22 @@ public final class FloatText {
     }
     BigDecimal digits = digits(value);
     int exponent = exponent(digits);
-    return exponent < exponentMin || exponent >= exponentMax
+    return exponent < minExponent || exponent >= maxExponent
         ? scientific(digits, exponent)
         : digits.toPlainString();
   }
 
-  /** As OpenMetrics and Prometheus 3 write the bound of a bucket: {@code 1.0}, {@code 1e+06}. */
+  /** Formats a bucket bound as OpenMetrics and Prometheus 3 do: {@code 1.0}, {@code 1e+06}. */
   public static String bound(double value) {
     String text = general(value);
     boolean isInteger = text.chars().allMatch(c -> c == '-' || (c >= '0' && c <= '9'));
     return isInteger ? text + ".0" : text;
   }
 
-  /** The fewest digits that say a finite number and no other. */
+  /** Returns the shortest decimal that round-trips a finite number. */
   public static BigDecimal digits(double value) {
-    // Double.toString has a digit too many now and then before JDK 19; fifteen digits are always
-    // told apart, and seventeen tell all.
+    // Before JDK 19, Double.toString sometimes has an extra digit. Fifteen digits always survive
+    // conversion to a double, and seventeen identify any double.
     BigDecimal exact = new BigDecimal(value);
     for (int digits = 15; digits < 17; digits++) {
       BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
@@ -84,7 +84,7 @@ public final class FloatText {
     return digits.precision() - digits.scale() - 1;
   }
 
-  /** One digit, a point, the others, and an exponent of two digits or more. */
+  /** Formats in scientific notation, with an exponent of at least two digits. */
   public static String scientific(BigDecimal digits, int exponent) {
     return "%s%s%02d"
         .formatted(

@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a label's value must be. Regular expressions are RE2's, which no input makes slow, and must
- * match the whole value. A label that is absent has the empty value.
+ * A condition on a label's value. Regular expressions use RE2, which runs in linear time, and must
+ * match the whole value. An absent label has the empty value.
  */
 public final class LabelMatcher {
 
@@ -41,17 +41,16 @@ public final class LabelMatcher {
   }
 
   /**
-   * A matcher whose regular expression, if it has one, lets {@code .} match a newline as well, as
-   * Prometheus 3 does.
+   * Creates a matcher in which {@code .} also matches a newline, as in Prometheus 3.
    *
-   * @throws IllegalArgumentException when the regular expression is none, with the reason
+   * @throws IllegalArgumentException if the regular expression is invalid
    */
   public static LabelMatcher of(Kind kind, String name, String value) {
     return of(kind, name, value, true);
   }
 
   /**
-   * The same, where the caller says what {@code .} matches.
+   * Creates a matcher.
    *
    * @param dotAll whether {@code .} matches a newline, as it does since Prometheus 3.0
    */
@@ -81,8 +80,8 @@ public final class LabelMatcher {
     return switch (kind) {
       case EQUAL -> value.equals(actual);
       case NOT_EQUAL -> !value.equals(actual);
-      case MATCH -> found(actual);
-      case NO_MATCH -> !found(actual);
+      case MATCH -> regexMatches(actual);
+      case NO_MATCH -> !regexMatches(actual);
     };
   }
 
@@ -90,11 +89,10 @@ public final class LabelMatcher {
     return matches(labels.get(name));
   }
 
-  private boolean found(String actual) {
+  private boolean regexMatches(String actual) {
     return pattern != null && pattern.matcher(actual).find();
   }
 
-  /** Same label, same comparison, same value. */
   @Override
   public boolean equals(Object other) {
     return other instanceof LabelMatcher that
@@ -108,7 +106,7 @@ public final class LabelMatcher {
     return Objects.hash(kind, name, value);
   }
 
-  /** As PromQL writes it: {@code job=~"etcd|store"}. */
+  /** Formats as PromQL: {@code job=~"etcd|store"}. */
   @Override
   public String toString() {
     return Labels.printedName(name) + kind.operator() + Labels.quoted(value);

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * The labels of a series, in the order of their names. A label whose value is empty is the same as
- * none, as in Prometheus ({@code model/labels}).
+ * The labels of a series, sorted by name. As in Prometheus ({@code model/labels}), a label with an
+ * empty value is the same as an absent one.
  */
 public final class Labels implements Comparable<Labels> {
 
@@ -20,7 +20,7 @@ public final class Labels implements Comparable<Labels> {
 
   public static final Labels EMPTY = new Labels(new String[0]);
 
-  /** Name, value, name, value. */
+  /** Alternating names and values. */
   private final String[] pairs;
 
   private final int hash;
@@ -31,9 +31,9 @@ public final class Labels implements Comparable<Labels> {
   }
 
   /**
-   * Labels of names and values in turn, in any order.
+   * Creates labels from alternating names and values, in any order.
    *
-   * @throws IllegalArgumentException for a name without a value, or one that is given twice
+   * @throws IllegalArgumentException for a name without a value, or a duplicate name
    */
   public static Labels of(String... namesAndValues) {
     if (namesAndValues.length % 2 != 0) {
@@ -49,7 +49,7 @@ public final class Labels implements Comparable<Labels> {
     return of(sorted);
   }
 
-  /** Labels of a map from names to values. */
+  /** Creates labels from a map of names to values. */
   public static Labels of(Map<String, String> values) {
     List<String> pairs = new ArrayList<>(2 * values.size());
     new TreeMap<>(values)
@@ -71,7 +71,7 @@ public final class Labels implements Comparable<Labels> {
     return pairs.length == 0;
   }
 
-  /** The value of a label, empty where there is none of this name. */
+  /** Returns the value of a label, or an empty string if it is absent. */
   public String get(String name) {
     for (int i = 0; i < pairs.length; i += 2) {
       if (pairs[i].equals(name)) {
@@ -85,12 +85,12 @@ public final class Labels implements Comparable<Labels> {
     return !get(name).isEmpty();
   }
 
-  /** The metric's name, empty where it has none. */
+  /** Returns the metric name, or an empty string. */
   public String metric() {
     return get(NAME);
   }
 
-  /** Names and values, in the order of the names. */
+  /** Visits the labels in name order. */
   public void forEach(BiConsumer<String, String> action) {
     for (int i = 0; i < pairs.length; i += 2) {
       action.accept(pairs[i], pairs[i + 1]);
@@ -109,7 +109,7 @@ public final class Labels implements Comparable<Labels> {
     return map;
   }
 
-  /** With one label set, or removed where the value is empty. */
+  /** Returns a copy with one label set, or removed if the value is empty. */
   public Labels with(String name, String value) {
     if (get(name).equals(value)) {
       return this;
@@ -119,19 +119,19 @@ public final class Labels implements Comparable<Labels> {
   }
 
   private Labels adding(String name, String value) {
-    int place = 0;
-    while (place < pairs.length && pairs[place].compareTo(name) < 0) {
-      place += 2;
+    int index = 0;
+    while (index < pairs.length && pairs[index].compareTo(name) < 0) {
+      index += 2;
     }
-    String[] more = new String[pairs.length + 2];
-    System.arraycopy(pairs, 0, more, 0, place);
-    more[place] = name;
-    more[place + 1] = value;
-    System.arraycopy(pairs, place, more, place + 2, pairs.length - place);
-    return new Labels(more);
+    String[] extended = new String[pairs.length + 2];
+    System.arraycopy(pairs, 0, extended, 0, index);
+    extended[index] = name;
+    extended[index + 1] = value;
+    System.arraycopy(pairs, index, extended, index + 2, pairs.length - index);
+    return new Labels(extended);
   }
 
-  /** Without the metric's name. */
+  /** Returns a copy without the metric name. */
   public Labels withoutName() {
     return has(NAME) ? without(Set.of(NAME)) : this;
   }
@@ -140,29 +140,27 @@ public final class Labels implements Comparable<Labels> {
     return filtered(names, false);
   }
 
-  /** Only the labels that are named. */
+  /** Returns a copy with only the named labels. */
   public Labels keeping(Collection<String> names) {
     return filtered(names, true);
   }
 
   private Labels filtered(Collection<String> names, boolean kept) {
-    String[] left = new String[pairs.length];
+    String[] remaining = new String[pairs.length];
     int length = 0;
     for (int i = 0; i < pairs.length; i += 2) {
       if (names.contains(pairs[i]) == kept) {
-        left[length++] = pairs[i];
-        left[length++] = pairs[i + 1];
+        remaining[length++] = pairs[i];
+        remaining[length++] = pairs[i + 1];
       }
     }
     if (length == pairs.length) {
       return this;
     }
-    return length == 0 ? EMPTY : new Labels(Arrays.copyOf(left, length));
+    return length == 0 ? EMPTY : new Labels(Arrays.copyOf(remaining, length));
   }
 
-  /**
-   * By the first label in which they differ: its name, then its value; a shorter one comes first.
-   */
+  /** Compares lexicographically, by name and then value of each label. */
   @Override
   public int compareTo(Labels other) {
     int common = Math.min(pairs.length, other.pairs.length);
@@ -188,7 +186,7 @@ public final class Labels implements Comparable<Labels> {
     return hash;
   }
 
-  /** As PromQL writes a series: {@code up{job="etcd"}}. */
+  /** Formats as a PromQL series: {@code up{job="etcd"}}. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

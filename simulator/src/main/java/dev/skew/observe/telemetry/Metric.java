@@ -1,15 +1,15 @@
 package dev.skew.observe.telemetry;
 
 /**
- * A family of series as an exporter declares it.
+ * A metric family, as an exporter declares it.
  *
- * @param name the name of its samples; a histogram's end in {@code _bucket}, {@code _sum} and
+ * @param name the name of its samples; those of a histogram add {@code _bucket}, {@code _sum} and
  *     {@code _count}
- * @param help one line for people
+ * @param help a one-line description
  */
 public record Metric(String name, Type type, String help) {
 
-  /** What the values mean, in the words of the exposition format. */
+  /** The metric type, as in the exposition format. */
   public enum Type {
     COUNTER,
     GAUGE,

@@ -2,7 +2,7 @@ package dev.skew.observe.telemetry;
 
 import java.util.List;
 
-/** Takes in what an exporter says: a scrape, a page of text, a test. */
+/** Receives an exporter's samples, for a scrape, a text page or a test. */
 public interface MetricSink {
 
   /** Whether anything reads one of these gauges or counters. If not, an exporter may skip them. */
@@ -18,10 +18,10 @@ public interface MetricSink {
   void sample(Metric metric, Labels labels, double value);
 
   /**
-   * A histogram with the bounds that its exporter chose.
+   * Writes a histogram.
    *
-   * @param upperBounds of the buckets, rising, without the last one, which has none
-   * @param counts observations in each bucket alone, not summed up; one more than the bounds
+   * @param upperBounds the ascending bucket bounds, excluding {@code +Inf}
+   * @param counts the non-cumulative count of each bucket; one more than the bounds
    * @param sum of all observations, in the metric's unit
    */
   void histogram(Metric metric, Labels labels, double[] upperBounds, long[] counts, double sum);

@@ -2,11 +2,11 @@ package dev.skew.observe.telemetry;
 
 import java.util.Arrays;
 
-/** Samples of one series in the order of time, in two columns. */
+/** The samples of one series in time order, stored as two columns. */
 public final class Samples {
 
   /**
-   * What ends a series at once, instead of after the lookback: a NaN of its own ({@code
+   * The stale marker, a special NaN that ends a series without waiting for the lookback ({@code
    * model/value.StaleNaN}).
    */
   public static final double STALE = Double.longBitsToDouble(0x7ff0000000000002L);
@@ -24,12 +24,12 @@ public final class Samples {
     values = new double[Math.max(1, capacity)];
   }
 
-  /** Whether a value is a stale marker, which no other NaN is. */
+  /** Whether a value is the stale marker rather than an ordinary NaN. */
   public static boolean isStale(double value) {
     return Double.doubleToRawLongBits(value) == 0x7ff0000000000002L;
   }
 
-  /** Appends a sample, which is later than all others. */
+  /** Appends a sample, which must be later than all others. */
   public void add(long atMillis, double value) {
     if (size == millis.length) {
       millis = Arrays.copyOf(millis, 2 * size);
@@ -56,14 +56,14 @@ public final class Samples {
     return values[index];
   }
 
-  /** Empties it, and keeps its room. */
+  /** Removes all samples, keeping the capacity. */
   public void clear() {
     size = 0;
   }
 
-  /** How many samples are not later than an instant. */
+  /** Returns the number of samples at or before a time. */
   public int countUpTo(long atMillis) {
-    int place = Arrays.binarySearch(millis, 0, size, atMillis);
-    return place >= 0 ? place + 1 : -place - 1;
+    int index = Arrays.binarySearch(millis, 0, size, atMillis);
+    return index >= 0 ? index + 1 : -index - 1;
   }
 }

@@ -1,23 +1,23 @@
 package dev.skew.observe.telemetry;
 
 /**
- * What became of the request for a target's metrics.
+ * The outcome of a scrape request.
  *
  * @param afterNanos how long the scraper waited for it
  */
 public record ScrapeAnswer(Kind kind, long afterNanos) {
 
-  /** What came back. */
+  /** The type of outcome. */
   public enum Kind {
-    /** The metrics, if they came within the timeout. */
+    /** The target responded with its metrics, which count only within the timeout. */
     PAGE,
-    /** A refusal: the machine is there, the process is not. */
+    /** Connection refused: the machine is up, but the process is not. */
     REFUSAL,
-    /** Nothing. */
+    /** No response. */
     SILENCE
   }
 
-  /** No answer, however long one waits. */
+  /** The target never responds. */
   public static final ScrapeAnswer SILENCE = new ScrapeAnswer(Kind.SILENCE, Long.MAX_VALUE);
 
   /** A page from an exporter that waits for its server until just before the scrape times out. */
@@ -41,7 +41,7 @@ public record ScrapeAnswer(Kind kind, long afterNanos) {
     return new ScrapeAnswer(Kind.REFUSAL, afterNanos);
   }
 
-  /** The answer to a request that announces its timeout, as those of Prometheus do. */
+  /** Returns the outcome of a request that announces its timeout, as Prometheus does. */
   public ScrapeAnswer withTimeout(long timeoutNanos) {
     return equals(BEFORE_TIMEOUT) ? page(Math.max(0, timeoutNanos - TIMEOUT_OFFSET_NANOS)) : this;
   }

@@ -3,18 +3,18 @@ package dev.skew.observe.telemetry;
 import dev.skew.kernel.SimTime;
 
 /**
- * How a scraper goes about it.
+ * The settings of a scraper.
  *
- * @param intervalNanos between two scrapes of a target
- * @param timeoutNanos how long a target may take to answer
- * @param offsetSeed sets servers apart that scrape the same targets, as {@code offset_seed} does
- * @param normalizesBounds whether bounds of buckets read {@code 1.0}, as since Prometheus 3, where
- *     exporters say {@code 1}
+ * @param intervalNanos the scrape interval
+ * @param timeoutNanos the scrape timeout
+ * @param offsetSeed varies the scrape offsets between servers, as {@code offset_seed} does
+ * @param normalizesBounds whether a bucket bound of {@code 1} is stored as {@code 1.0}, as since
+ *     Prometheus 3
  */
 public record ScrapeSettings(
     long intervalNanos, long timeoutNanos, long offsetSeed, boolean normalizesBounds) {
 
-  /** Every 15 s, as the configuration that Prometheus comes with has it. */
+  /** Every 15 s, as in the example configuration of Prometheus. */
   public static final ScrapeSettings DEFAULT =
       new ScrapeSettings(15 * SimTime.SECOND, 10 * SimTime.SECOND, 0, true);
 
@@ -30,7 +30,7 @@ public record ScrapeSettings(
     }
   }
 
-  /** The same, with targets spread over the interval in another way. */
+  /** Returns a copy with different scrape offsets. */
   public ScrapeSettings withOffsetSeed(long seed) {
     return new ScrapeSettings(intervalNanos, timeoutNanos, seed, normalizesBounds);
   }

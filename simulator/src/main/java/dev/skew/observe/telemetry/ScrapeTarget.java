@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 /**
  * A process that is scraped.
  *
- * @param labels {@code job}, {@code instance}, and whatever else is known of where it runs; every
- *     series of the target gets them
- * @param exporter what it says, when it can be asked
- * @param request asks for the metrics at this moment
+ * @param labels {@code job}, {@code instance} and other target labels, which are added to every
+ *     series
+ * @param exporter provides its metrics if it is reachable
+ * @param request determines the outcome of a scrape request at the current time
  * @param config empty to use the settings of the scraper
  */
 public record ScrapeTarget(

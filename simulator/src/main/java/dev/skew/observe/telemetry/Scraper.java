@@ -11,9 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scrapes targets into a store in virtual time, as Prometheus does it ({@code scrape/scrape.go}).
- * It is driven from outside and puts nothing into the queue of events: a run that is watched has
- * the same history as one that is not.
+ * Scrapes targets into a store in virtual time, as Prometheus does ({@code scrape/scrape.go}). The
+ * caller drives it and it schedules no events, so monitoring does not change a run.
  */
 public final class Scraper {
 
@@ -28,9 +27,9 @@ public final class Scraper {
   private @Nullable Predicate<String> isRead;
 
   /**
-   * A scraper without targets.
+   * Creates a scraper without targets.
    *
-   * @param startMillis the date of virtual time zero, since the epoch
+   * @param startMillis the time at virtual time zero, since the epoch
    */
   public Scraper(TimeSeriesStore store, ScrapeSettings settings, long startMillis) {
     this.store = store;
@@ -43,29 +42,29 @@ public final class Scraper {
    * exists. Call it before any target is added.
    */
   public void restrictTo(Predicate<String> demand) {
-    // These count the samples of whole pages.
+    // These metrics count all samples of a scrape.
     if (Stream.of(
             "scrape_samples_scraped",
             "scrape_samples_post_metric_relabeling",
             "scrape_series_added")
         .noneMatch(demand)) {
-      Map<String, Boolean> answers = new HashMap<>();
-      isRead = name -> answers.computeIfAbsent(name, demand::test);
+      Map<String, Boolean> cache = new HashMap<>();
+      isRead = name -> cache.computeIfAbsent(name, demand::test);
     }
   }
 
   /**
-   * Scrapes a target from now on, each interval at an offset of its own.
+   * Starts scraping a target, at its own offset within the interval.
    *
-   * @throws IllegalArgumentException when there is one with the same labels
+   * @throws IllegalArgumentException if a target with the same labels exists
    */
   public void add(ScrapeTarget target, long nowNanos) {
-    TargetLoop known = loops.get(target.identity());
-    if (known != null) {
-      if (!known.isLeaving()) {
+    TargetLoop existing = loops.get(target.identity());
+    if (existing != null) {
+      if (!existing.isRemoved()) {
         throw new IllegalArgumentException("target " + target.labels() + " already exists");
       }
-      known.stay(target);
+      existing.replaceTarget(target);
       return;
     }
     TargetLoop loop = new TargetLoop(target, store, settings, added++, isRead);
@@ -75,33 +74,33 @@ public final class Scraper {
   }
 
   /**
-   * Forgets a target. Its series end when it would have been scraped next.
+   * Removes a target. Its series are marked stale at its next scrape time.
    *
-   * @throws IllegalArgumentException when there is none of these labels
+   * @throws IllegalArgumentException if no target has these labels
    */
   public void remove(Labels target) {
     TargetLoop loop = loops.get(target);
-    if (loop == null || loop.isLeaving()) {
+    if (loop == null || loop.isRemoved()) {
       throw new IllegalArgumentException("unknown target " + target);
     }
-    loop.leave();
+    loop.markRemoved();
   }
 
-  /** When the next scrape is due, or {@link Long#MAX_VALUE} when there is no target. */
+  /** Returns when the next scrape is due, or {@link Long#MAX_VALUE} if there are no targets. */
   public long nextScrapeNanos() {
     TargetLoop next = due.peek();
     return next == null ? Long.MAX_VALUE : next.dueNanos();
   }
 
   /**
-   * Makes the scrapes that are due, in the order in which they are. Exporters are asked now, so now
-   * should be when {@link #nextScrapeNanos} said.
+   * Runs the due scrapes in order. Exporters read current state, so call it at the time that {@link
+   * #nextScrapeNanos} returned.
    */
   public void scrape(long nowNanos) {
     while (nextScrapeNanos() <= nowNanos) {
       TargetLoop loop = due.remove();
       long atMillis = startMillis + loop.dueNanos() / SimTime.MILLISECOND;
-      if (loop.isLeaving()) {
+      if (loop.isRemoved()) {
         loop.end(atMillis);
         loops.remove(loop.config().identity());
       } else {
@@ -112,10 +111,10 @@ public final class Scraper {
     }
   }
 
-  /** Every target that is scraped, in the order of the labels. */
+  /** Returns the status of every target, sorted by labels. */
   public List<TargetStatus> targets() {
     return loops.values().stream()
-        .filter(loop -> !loop.isLeaving())
+        .filter(loop -> !loop.isRemoved())
         .sorted(Comparator.comparingLong(TargetLoop::sequence))
         .map(TargetLoop::status)
         .sorted(Comparator.comparing(TargetStatus::labels))
@@ -125,11 +124,11 @@ public final class Scraper {
   /** The series as they would be stored if the target exposed them, without dropped ones. */
   public List<Labels> storedAs(ScrapeTarget target, List<Labels> exposed) {
     TargetConfig config = target.configOr(settings);
-    SeriesNames names =
-        new SeriesNames(target.labels(), settings.normalizesBounds(), config.honorLabels());
+    SeriesLabeler names =
+        new SeriesLabeler(target.labels(), settings.normalizesBounds(), config.honorLabels());
     try {
       return exposed.stream()
-          .map(series -> names.named(series.metric(), series))
+          .map(series -> names.seriesLabels(series.metric(), series))
           .map(config::relabel)
           .filter(series -> !series.isEmpty())
           .toList();
@@ -155,7 +154,7 @@ public final class Scraper {
         .toList();
   }
 
-  /** Scrapes keep to the same parts of an interval of the calendar, whenever the server began. */
+  /** Scrape offsets are aligned to the epoch, regardless of when the server started. */
   private long firstAfter(long nowNanos, TargetConfig target) {
     long intervalMillis = target.intervalNanos() / SimTime.MILLISECOND;
     long offset = Math.floorMod(hash(target.identity()) ^ settings.offsetSeed(), intervalMillis);
@@ -164,7 +163,7 @@ public final class Scraper {
     return (nowMillis - startMillis + wait) * SimTime.MILLISECOND;
   }
 
-  /** FNV-1a over names and values: spreads names that differ in one letter. */
+  /** FNV-1a over names and values, which spreads similar labels. */
   private static long hash(Labels labels) {
     long hash = 0xcbf29ce484222325L;
     String text = labels.toString();

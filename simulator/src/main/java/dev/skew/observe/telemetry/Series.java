@@ -6,10 +6,10 @@ public interface Series {
   Labels labels();
 
   /**
-   * Appends the samples of a closed span of time, in its order.
+   * Appends the samples in a time range, in time order.
    *
-   * @param fromMillis since the epoch, included
-   * @param toMillis since the epoch, included
+   * @param fromMillis since the epoch, inclusive
+   * @param toMillis since the epoch, inclusive
    */
   void read(long fromMillis, long toMillis, Samples into);
 }

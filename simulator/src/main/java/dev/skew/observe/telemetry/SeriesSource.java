@@ -2,15 +2,15 @@ package dev.skew.observe.telemetry;
 
 import java.util.List;
 
-/** Where queries read series: a store, a recording, a file. */
+/** A source of series for queries, such as a store, a recording or a file. */
 public interface SeriesSource {
 
   /**
-   * Series that match all of the matchers and may have samples in a closed span of time, in the
-   * order of their labels.
+   * Returns the series that satisfy all matchers and may have samples in a time range, sorted by
+   * labels.
    *
-   * @param fromMillis since the epoch, included
-   * @param toMillis since the epoch, included
+   * @param fromMillis since the epoch, inclusive
+   * @param toMillis since the epoch, inclusive
    */
   List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis);
 }

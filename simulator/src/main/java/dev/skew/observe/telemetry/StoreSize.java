@@ -1,18 +1,17 @@
 package dev.skew.observe.telemetry;
 
 /**
- * What a store holds. Labels and the index over them are not counted.
+ * The size of a store, excluding labels and their index.
  *
- * @param sampleBytes of all chunks: their objects, and the room of their tokens, used or not
- * @param seriesBytes of what there is once for each series, however long it is: the series itself,
- *     and the state of its writer
+ * @param sampleBytes the heap of all chunks, including unused buffer space
+ * @param seriesBytes the fixed overhead of all series and their writers
  */
 public record StoreSize(int series, long samples, long sampleBytes, long seriesBytes) {
 
-  /** Adds up chunk by chunk. */
-  static final class Count {
+  /** Accumulates the size chunk by chunk. */
+  static final class Accumulator {
 
-    // A 64-bit JVM with short references: a header of 12 bytes, 16 for an array, all in eights.
+    // A 64-bit JVM with compressed oops: 12-byte headers, 16 for arrays, 8-byte alignment.
     private static final int ARRAY_BYTES = 16;
     private static final int CHUNK_BYTES = 32 + 4;
     private static final int SERIES_BYTES = 24 + 64 + 40;
@@ -23,17 +22,17 @@ public record StoreSize(int series, long samples, long sampleBytes, long seriesB
 
     void add(Chunk full) {
       samples += full.count();
-      sampleBytes += CHUNK_BYTES + ARRAY_BYTES + inEights(full.allocatedBytes());
+      sampleBytes += CHUNK_BYTES + ARRAY_BYTES + aligned(full.allocatedBytes());
     }
 
-    /** The last chunk of a series, which has no object of its own yet. */
+    /** Adds the open chunk of a series, which has no object of its own yet. */
     void addOpen(Chunk open) {
       series++;
       samples += open.count();
-      sampleBytes += ARRAY_BYTES + inEights(open.allocatedBytes());
+      sampleBytes += ARRAY_BYTES + aligned(open.allocatedBytes());
     }
 
-    private static long inEights(int bytes) {
+    private static long aligned(int bytes) {
       return (bytes + 7L) / 8 * 8;
     }
 

@@ -76,7 +76,7 @@ final class StoredSeries implements Series {
     open.chunk().read(fromMillis, toMillis, into);
   }
 
-  /** The full chunk in which a time lies, or the first one behind it. */
+  /** Returns the index of the last full chunk that starts at or before a time, or 0. */
   private int indexAt(long atMillis) {
     int low = 0;
     int high = full.size();
@@ -91,17 +91,17 @@ final class StoredSeries implements Series {
     return Math.max(0, low - 1);
   }
 
-  /** Forgets the chunks that lie wholly before a time. */
-  void forgetBefore(long atMillis) {
+  /** Drops the chunks that end before a time. */
+  void truncateBefore(long atMillis) {
     int past = indexAt(atMillis);
     if (past > 0) {
       full.subList(0, past).clear();
     }
   }
 
-  /** Adds what this series holds to the bill. */
-  void count(StoreSize.Count count) {
-    full.forEach(count::add);
-    count.addOpen(open.chunk());
+  /** Adds the size of this series to the total. */
+  void addSizeTo(StoreSize.Accumulator size) {
+    full.forEach(size::add);
+    size.addOpen(open.chunk());
   }
 }

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scrapes one target again and again. What an exporter says is looked for where it stood the last
- * time, so that a sample costs no look at its labels.
+ * The scrape loop of one target. Each sample is first looked up at its position in the previous
+ * scrape, which avoids hashing its labels.
  */
 final class TargetLoop implements MetricSink {
 
@@ -21,21 +21,21 @@ final class TargetLoop implements MetricSink {
 
   private ScrapeTarget target;
   private final TimeSeriesStore store;
-  private final SeriesNames names;
+  private final SeriesLabeler labeler;
   private final TargetConfig config;
   private final ScrapeReport report;
   private final long sequence;
   private long dueNanos;
-  private boolean isLeaving;
+  private boolean isRemoved;
 
-  private List<Scraped> last = new ArrayList<>();
-  private List<Scraped> current = new ArrayList<>();
+  private List<ScrapeCacheEntry> last = new ArrayList<>();
+  private List<ScrapeCacheEntry> current = new ArrayList<>();
 
-  /** Where things stood the last time; made when one is not where it was. */
-  private final Map<Scraped.Key, Integer> places = new HashMap<>();
+  /** The positions in the previous scrape; built only when a sample is out of order. */
+  private final Map<ScrapeCacheEntry.Key, Integer> positions = new HashMap<>();
 
   private int next;
-  private boolean hasEnded;
+  private boolean isStale;
   private long atMillis;
   private int samples;
   private int samplesKept;
@@ -52,7 +52,7 @@ final class TargetLoop implements MetricSink {
   /** Which metrics are read; null for all. */
   private final @Nullable Predicate<String> isRead;
 
-  private final List<Scraped> begun = new ArrayList<>();
+  private final List<ScrapeCacheEntry> created = new ArrayList<>();
 
   private final Set<String> droppedMetrics = new TreeSet<>();
 
@@ -67,8 +67,8 @@ final class TargetLoop implements MetricSink {
     this.store = store;
     this.config = target.configOr(settings);
     this.sequence = sequence;
-    this.names =
-        new SeriesNames(target.labels(), settings.normalizesBounds(), config.honorLabels());
+    this.labeler =
+        new SeriesLabeler(target.labels(), settings.normalizesBounds(), config.honorLabels());
     this.report = new ScrapeReport(target.labels(), store);
   }
 
@@ -85,14 +85,14 @@ final class TargetLoop implements MetricSink {
     return sequence;
   }
 
-  void leave() {
-    isLeaving = true;
+  void markRemoved() {
+    isRemoved = true;
   }
 
-  /** Goes on with a target of the same labels that came before this one had ended. */
-  void stay(ScrapeTarget successor) {
+  /** Cancels a pending removal when a target with the same labels is added. */
+  void replaceTarget(ScrapeTarget successor) {
     target = successor;
-    isLeaving = false;
+    isRemoved = false;
   }
 
   TargetConfig config() {
@@ -108,46 +108,46 @@ final class TargetLoop implements MetricSink {
     return new TargetStatus(target.labels(), lastScrape, config);
   }
 
-  boolean isLeaving() {
-    return isLeaving;
+  boolean isRemoved() {
+    return isRemoved;
   }
 
-  /** Asks the target, and writes down what it says and how that went. */
+  /** Scrapes the target, and stores its samples and the scrape's report. */
   void scrape(long nowMillis) {
     atMillis = nowMillis;
     samples = 0;
     samplesKept = 0;
     seriesAdded = 0;
-    ScrapeAnswer answer = target.request().get();
-    boolean isInTime = answer.afterNanos() <= config.timeoutNanos();
-    boolean isUp = answer.kind() == Kind.PAGE && isInTime && collect();
+    ScrapeAnswer response = target.request().get();
+    boolean isInTime = response.afterNanos() <= config.timeoutNanos();
+    boolean isUp = response.kind() == Kind.PAGE && isInTime && collect();
     if (!isUp) {
-      endSeries();
+      markAllStale();
     }
-    long waitedNanos = Math.min(answer.afterNanos(), config.timeoutNanos());
-    Kind outcome = answer.kind() == Kind.PAGE && !isUp ? Kind.REFUSAL : answer.kind();
+    long waitedNanos = Math.min(response.afterNanos(), config.timeoutNanos());
+    Kind outcome = response.kind() == Kind.PAGE && !isUp ? Kind.REFUSAL : response.kind();
     lastScrape = new TargetStatus.Scrape(atMillis, waitedNanos, isInTime ? outcome : Kind.SILENCE);
     report.write(
         atMillis, isUp, (double) waitedNanos / SimTime.SECOND, samples, samplesKept, seriesAdded);
   }
 
-  /** Ends every series of the target, those about it as well. */
+  /** Marks every series of the target as stale, including those of the report. */
   void end(long nowMillis) {
     atMillis = nowMillis;
-    endSeries();
+    markAllStale();
     report.end(atMillis);
   }
 
   /** Returns whether all series were valid and have been stored. */
   private boolean collect() {
-    if (hasEnded) {
-      last.forEach(each -> each.renew(store));
+    if (isStale) {
+      last.forEach(each -> each.refresh(store));
     }
     next = 0;
-    places.clear();
+    positions.clear();
     current.clear();
     pending.clear();
-    begun.clear();
+    created.clear();
     isInvalid = false;
     target.exporter().collect(this);
     if (isInvalid) {
@@ -155,30 +155,30 @@ final class TargetLoop implements MetricSink {
     }
     pending.forEach(each -> store.offer(each.series(), atMillis, each.value()));
     if (isRead != null) {
-      begun.forEach(each -> each.dropUnread(isRead));
+      created.forEach(each -> each.dropUnread(isRead));
     }
-    if (!hasEnded) {
-      endVanished();
+    if (!isStale) {
+      markVanishedStale();
     }
-    hasEnded = false;
-    List<Scraped> old = last;
+    isStale = false;
+    List<ScrapeCacheEntry> old = last;
     last = current;
     current = old;
     return true;
   }
 
-  private void endVanished() {
-    if (places.isEmpty() && current.size() == last.size()) {
+  private void markVanishedStale() {
+    if (positions.isEmpty() && current.size() == last.size()) {
       return;
     }
     last.forEach(each -> each.add(store, atMillis, Samples.STALE));
   }
 
-  /** A failed scrape ends what the last good one began, once. */
-  private void endSeries() {
-    if (!hasEnded) {
+  /** Marks the series of the last successful scrape as stale, once. */
+  private void markAllStale() {
+    if (!isStale) {
       last.forEach(each -> each.add(store, atMillis, Samples.STALE));
-      hasEnded = true;
+      isStale = true;
     }
   }
 
@@ -198,14 +198,14 @@ final class TargetLoop implements MetricSink {
   @Override
   public void histogram(
       Metric metric, Labels labels, double[] upperBounds, long[] counts, double sum) {
-    Scraped scraped = find(metric, labels, upperBounds);
+    ScrapeCacheEntry entry = find(metric, labels, upperBounds);
     long total = 0;
     for (int i = 0; i < counts.length; i++) {
       total += counts[i];
-      put(scraped.series(i), (double) total);
+      put(entry.series(i), (double) total);
     }
-    put(scraped.series(counts.length), sum);
-    put(scraped.series(counts.length + 1), (double) total);
+    put(entry.series(counts.length), sum);
+    put(entry.series(counts.length + 1), (double) total);
   }
 
   private void put(@Nullable StoredSeries series, double value) {
@@ -221,10 +221,10 @@ final class TargetLoop implements MetricSink {
     }
   }
 
-  private Scraped find(Metric metric, Labels labels, double[] bounds) {
-    Scraped found = next < last.size() ? last.get(next) : null;
-    if (found == null || !found.is(metric, labels, bounds)) {
-      found = findElsewhere(metric, labels, bounds);
+  private ScrapeCacheEntry find(Metric metric, Labels labels, double[] bounds) {
+    ScrapeCacheEntry found = next < last.size() ? last.get(next) : null;
+    if (found == null || !found.matches(metric, labels, bounds)) {
+      found = findByKey(metric, labels, bounds);
     } else {
       next++;
     }
@@ -232,25 +232,25 @@ final class TargetLoop implements MetricSink {
     return found;
   }
 
-  private Scraped findElsewhere(Metric metric, Labels labels, double[] bounds) {
-    if (places.isEmpty()) {
+  private ScrapeCacheEntry findByKey(Metric metric, Labels labels, double[] bounds) {
+    if (positions.isEmpty()) {
       for (int i = 0; i < last.size(); i++) {
-        places.put(last.get(i).key(), i);
+        positions.put(last.get(i).key(), i);
       }
     }
-    Integer place = places.get(new Scraped.Key(metric.name(), labels));
-    if (place != null && last.get(place).is(metric, labels, bounds)) {
-      next = place + 1;
-      return last.get(place);
+    Integer position = positions.get(new ScrapeCacheEntry.Key(metric.name(), labels));
+    if (position != null && last.get(position).matches(metric, labels, bounds)) {
+      next = position + 1;
+      return last.get(position);
     }
-    return begin(metric, labels, bounds);
+    return createEntry(metric, labels, bounds);
   }
 
-  private Scraped begin(Metric metric, Labels labels, double[] bounds) {
+  private ScrapeCacheEntry createEntry(Metric metric, Labels labels, double[] bounds) {
     List<Labels> all =
         metric.type() == Metric.Type.HISTOGRAM
-            ? names.ofHistogram(metric, labels, bounds)
-            : List.of(names.ofSample(metric, labels));
+            ? labeler.ofHistogram(metric, labels, bounds)
+            : List.of(labeler.ofSample(metric, labels));
     store.declare(metric);
     @Nullable StoredSeries[] series = new StoredSeries[all.size()];
     for (int i = 0; i < series.length; i++) {
@@ -263,9 +263,9 @@ final class TargetLoop implements MetricSink {
         seriesAdded++;
       }
     }
-    Scraped scraped = new Scraped(metric, labels, bounds, series);
-    begun.add(scraped);
-    return scraped;
+    ScrapeCacheEntry entry = new ScrapeCacheEntry(metric, labels, bounds, series);
+    created.add(entry);
+    return entry;
   }
 
   private Labels relabel(Labels labels) {

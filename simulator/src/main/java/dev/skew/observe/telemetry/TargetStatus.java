@@ -3,17 +3,17 @@ package dev.skew.observe.telemetry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A target as it stands after its last scrape.
+ * The state of a target after its last scrape.
  *
  * @param lastScrape null before the first
  */
 public record TargetStatus(Labels labels, @Nullable Scrape lastScrape, TargetConfig config) {
 
   /**
-   * A scrape that has ended.
+   * A completed scrape.
    *
-   * @param tookNanos until the answer, or until the timeout
-   * @param answer what had come by then
+   * @param tookNanos until the response or the timeout
+   * @param answer the outcome
    */
   public record Scrape(long atMillis, long tookNanos, ScrapeAnswer.Kind answer) {}
 }

@@ -9,15 +9,15 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Series in memory, compressed, for one writer. Samples older than the retention are forgotten, and
- * series with them that have no others.
+ * A compressed in-memory time series store for a single writer. Samples older than the retention
+ * are dropped, as are series that have no others.
  */
 public final class TimeSeriesStore implements SeriesSource {
 
   /** A retention longer than any history. */
   public static final long KEEP_ALL_MILLIS = Long.MAX_VALUE / 2;
 
-  /** How often old samples are looked for, in parts of the retention. */
+  /** How often expired samples are removed per retention period. */
   private static final int SWEEPS_PER_RETENTION = 10;
 
   /** A series with its index entry, its open chunk and its entry in a scrape loop or rule. */
@@ -31,9 +31,9 @@ public final class TimeSeriesStore implements SeriesSource {
   private long allocatedBytes;
 
   /**
-   * An empty store.
+   * Creates an empty store.
    *
-   * @param retentionMillis how much older than the newest sample a sample may be
+   * @param retentionMillis the maximum age of a sample, relative to the newest
    */
   public TimeSeriesStore(long retentionMillis) {
     if (retentionMillis <= 0) {
@@ -43,12 +43,12 @@ public final class TimeSeriesStore implements SeriesSource {
     this.retentionMillis = retentionMillis;
   }
 
-  /** Remembers what a family of series means. */
+  /** Registers the metadata of a metric family. */
   public void declare(Metric metric) {
     metrics.put(metric.name(), metric);
   }
 
-  /** What was declared, in the order of the names. */
+  /** Returns the declared metrics, sorted by name. */
   public Collection<Metric> metrics() {
     return List.copyOf(metrics.values());
   }
@@ -63,7 +63,7 @@ public final class TimeSeriesStore implements SeriesSource {
     add(series(labels), atMillis, value);
   }
 
-  /** Adds a sample, unless its series has one that is as late: of two the first one stays. */
+  /** Adds a sample, unless its series already has one at or after that time. */
   public void offer(Labels labels, long atMillis, double value) {
     offer(series(labels), atMillis, value);
   }
@@ -86,8 +86,8 @@ public final class TimeSeriesStore implements SeriesSource {
   }
 
   /**
-   * The series of these labels, new if need be. Who keeps it must add to it at least once in a
-   * retention, or look it up again.
+   * Returns the series with these labels, creating it if needed. A caller that caches it must add
+   * to it at least once per retention period, or look it up again.
    */
   StoredSeries series(Labels labels) {
     return byName
@@ -104,7 +104,7 @@ public final class TimeSeriesStore implements SeriesSource {
     long oldestMillis = newestMillis - retentionMillis;
     for (Map<Labels, StoredSeries> family : byName.values()) {
       family.values().removeIf(each -> each.endsBefore(oldestMillis));
-      family.values().forEach(each -> each.forgetBefore(oldestMillis));
+      family.values().forEach(each -> each.truncateBefore(oldestMillis));
     }
     byName.values().removeIf(Map::isEmpty);
     nextSweepMillis = newestMillis + retentionMillis / SWEEPS_PER_RETENTION;
@@ -120,12 +120,12 @@ public final class TimeSeriesStore implements SeriesSource {
         }
       }
     }
-    // Families do not follow each other: a label in capitals comes before the metric's name.
+    // Family order is not label order, because uppercase label names sort before __name__.
     selected.sort(Comparator.comparing(Series::labels));
     return selected;
   }
 
-  /** Those whose name is asked for, or all. */
+  /** Returns the family that an equality matcher names, or all families. */
   private Collection<Map<Labels, StoredSeries>> families(List<LabelMatcher> matchers) {
     for (LabelMatcher each : matchers) {
       if (each.name().equals(Labels.NAME) && each.kind() == LabelMatcher.Kind.EQUAL) {
@@ -145,12 +145,12 @@ public final class TimeSeriesStore implements SeriesSource {
     return true;
   }
 
-  /** When the newest sample was taken, since the epoch; nothing where there is none. */
+  /** Returns the timestamp of the newest sample, or empty if there is none. */
   public OptionalLong newestMillis() {
     return byName.isEmpty() ? OptionalLong.empty() : OptionalLong.of(newestMillis);
   }
 
-  /** When the oldest sample that is kept was taken, since the epoch. */
+  /** Returns the timestamp of the oldest retained sample. */
   public OptionalLong oldestMillis() {
     return byName.values().stream()
         .flatMap(family -> family.values().stream())
@@ -159,10 +159,10 @@ public final class TimeSeriesStore implements SeriesSource {
         .min();
   }
 
-  /** How much is kept, and what it takes. */
+  /** Returns the number of series and samples, and their heap size. */
   public StoreSize size() {
-    StoreSize.Count count = new StoreSize.Count();
-    byName.values().forEach(family -> family.values().forEach(each -> each.count(count)));
+    StoreSize.Accumulator count = new StoreSize.Accumulator();
+    byName.values().forEach(family -> family.values().forEach(each -> each.addSizeTo(count)));
     return count.total();
   }
 

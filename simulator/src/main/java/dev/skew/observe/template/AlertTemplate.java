@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The text of a label or an annotation of an alerting rule. As in Prometheus, {@code $labels},
- * {@code $value}, {@code $externalLabels} and {@code $externalURL} stand beside the fields of the
- * dot.
+ * The template of a label or annotation of an alerting rule. As in Prometheus, it can use {@code
+ * $labels}, {@code $value}, {@code $externalLabels} and {@code $externalURL} in addition to the
+ * fields of the dot.
  */
 public final class AlertTemplate {
 
-  /** What Prometheus puts before every text; messages count from its beginning. */
+  /** The prefix that Prometheus adds to every template; error positions include it. */
   private static final String VARIABLES =
       "{{$labels := .Labels}}{{$externalLabels := .ExternalLabels}}"
           + "{{$externalURL := .ExternalURL}}{{$value := .Value}}";
@@ -32,10 +32,10 @@ public final class AlertTemplate {
   }
 
   /**
-   * Reads a template.
+   * Parses a template.
    *
    * @param alert the name of its alert, for messages
-   * @throws TemplateException with the first mistake and its place in the text
+   * @throws TemplateException with the first error and its offset
    */
   public static AlertTemplate parse(String alert, String text) {
     try {
@@ -51,7 +51,7 @@ public final class AlertTemplate {
     return parse(alert, text.contains("{{") ? "{{ " + Quotes.quote(text) + " }}" : text);
   }
 
-  /** As it was written. */
+  /** Returns the source text. */
   public String text() {
     return text;
   }
@@ -63,17 +63,17 @@ public final class AlertTemplate {
     return texts;
   }
 
-  /** Whether it says the same of every alert. */
+  /** Whether it has no actions, and so expands to the same text for every alert. */
   public boolean isConstant() {
     return !text.contains("{{");
   }
 
-  /** Whether its text depends on series that only its expansion can name. */
+  /** Whether it may call the {@code query} function. */
   public boolean asksForSeries() {
     return !isConstant() && QUERY.matcher(text).find();
   }
 
-  /** The text for one alert; what fails is said in it, and fails nothing else. */
+  /** Expands the template for one alert; on failure, the result is the error message. */
   public String expand(TemplateFacts facts, TemplateQuery query) {
     if (isConstant()) {
       return text;
@@ -88,11 +88,17 @@ public final class AlertTemplate {
 
   private String failure(Failure e) {
     String name = "__alert_" + alert;
-    String before = (VARIABLES + text).substring(0, e.place().offset());
+    String before = (VARIABLES + text).substring(0, e.location().offset());
     int lineStart = before.lastIndexOf('\n') + 1;
     long line = before.chars().filter(c -> c == '\n').count() + 1;
     return "<error expanding template: error executing template %s: template: %s:%d:%d: executing \"%s\" at <%s>: %s>"
         .formatted(
-            name, name, line, before.length() - lineStart, name, e.place().words(), e.getMessage());
+            name,
+            name,
+            line,
+            before.length() - lineStart,
+            name,
+            e.location().text(),
+            e.getMessage());
   }
 }

@@ -4,11 +4,11 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.Node.Branch;
 import dev.skew.observe.template.Node.Command;
 import dev.skew.observe.template.Node.Invoke;
-import dev.skew.observe.template.Node.Leave;
+import dev.skew.observe.template.Node.Location;
+import dev.skew.observe.template.Node.LoopControl;
 import dev.skew.observe.template.Node.Operand;
 import dev.skew.observe.template.Node.Output;
 import dev.skew.observe.template.Node.Pipeline;
-import dev.skew.observe.template.Node.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** One expansion of a template ({@code text/template/exec.go}). */
 final class Execution {
 
-  private static final int DEPTH_MAX = 300;
+  private static final int MAX_DEPTH = 300;
 
   private final Map<String, List<Node>> definitions;
   private final Functions.Context context;
@@ -41,56 +41,56 @@ final class Execution {
     this.context = context;
   }
 
-  /** The text, for a dot that is the alert's facts. */
+  /** Expands the nodes with the alert's data as the dot. */
   String expand(List<Node> nodes, TemplateFacts facts) {
     variables.add(new Variable("$", facts));
     walk(nodes, facts);
     return out.toString();
   }
 
-  /** Writes nodes in turn, up to a {@code break} or {@code continue}, which it gives back. */
-  private @Nullable Leave walk(List<Node> nodes, Object dot) {
+  /** Executes nodes in order, and returns any {@code break} or {@code continue} that stops it. */
+  private @Nullable LoopControl walk(List<Node> nodes, Object dot) {
     for (Node node : nodes) {
-      Leave leave = null;
+      LoopControl control = null;
       if (node instanceof Node.Text text) {
         out.append(text.text());
       } else if (node instanceof Output output) {
         Object value = value(output.pipeline(), dot);
         if (output.pipeline().variables().isEmpty()) {
-          out.append(value == Nothing.NIL ? "<no value>" : GoFormat.print(value));
+          out.append(value == GoNil.NIL ? "<no value>" : GoFormat.print(value));
         }
       } else if (node instanceof Branch branch) {
-        int outside = variables.size();
-        leave = branch(branch, dot);
-        forget(outside);
+        int mark = variables.size();
+        control = branch(branch, dot);
+        popVariables(mark);
       } else if (node instanceof Invoke invoke) {
         invoke(invoke, dot);
       } else {
-        leave = (Leave) node;
+        control = (LoopControl) node;
       }
-      if (leave != null) {
-        return leave;
+      if (control != null) {
+        return control;
       }
     }
     return null;
   }
 
-  private void forget(int outside) {
-    variables.subList(outside, variables.size()).clear();
+  private void popVariables(int mark) {
+    variables.subList(mark, variables.size()).clear();
   }
 
-  private @Nullable Leave branch(Branch branch, Object dot) {
+  private @Nullable LoopControl branch(Branch branch, Object dot) {
     if (branch.kind() == Branch.Kind.RANGE) {
       return range(branch, dot);
     }
     Object value = value(branch.pipeline(), dot);
-    if (!Comparing.isTrue(value)) {
+    if (!GoComparisons.isTrue(value)) {
       return walk(branch.otherwise(), dot);
     }
     return walk(branch.body(), branch.kind() == Branch.Kind.WITH ? value : dot);
   }
 
-  private @Nullable Leave range(Branch branch, Object dot) {
+  private @Nullable LoopControl range(Branch branch, Object dot) {
     Pipeline pipeline = branch.pipeline();
     List<Object> keys = new ArrayList<>();
     List<Object> elements = new ArrayList<>();
@@ -98,7 +98,7 @@ final class Execution {
     if (elements.isEmpty()) {
       return walk(branch.otherwise(), dot);
     }
-    int outside = variables.size();
+    int mark = variables.size();
     for (int i = 0; i < elements.size(); i++) {
       List<String> names = pipeline.variables();
       if (!names.isEmpty()) {
@@ -107,9 +107,9 @@ final class Execution {
       if (names.size() == 2) {
         assign(pipeline, names.get(0), keys.get(i));
       }
-      Leave leave = walk(branch.body(), elements.get(i));
-      forget(outside);
-      if (leave == Leave.BREAK) {
+      LoopControl control = walk(branch.body(), elements.get(i));
+      popVariables(mark);
+      if (control == LoopControl.BREAK) {
         break;
       }
     }
@@ -132,30 +132,31 @@ final class Execution {
         keys.add((long) into.size());
         into.add(each);
       }
-    } else if (value != Nothing.NIL) {
+    } else if (value != GoNil.NIL) {
       throw new Failure(
-          pipeline.commands().get(0).place(), "range can't iterate over " + GoFormat.print(value));
+          pipeline.commands().get(0).location(),
+          "range can't iterate over " + GoFormat.print(value));
     }
   }
 
   private void invoke(Invoke invoke, Object dot) {
     List<Node> nodes = definitions.get(invoke.name());
     if (nodes == null) {
-      throw new Failure(invoke.place(), "template \"" + invoke.name() + "\" not defined");
+      throw new Failure(invoke.location(), "template \"" + invoke.name() + "\" not defined");
     }
-    if (++depth > DEPTH_MAX) {
-      throw new Failure(invoke.place(), "exceeded maximum template depth (" + DEPTH_MAX + ")");
+    if (++depth > MAX_DEPTH) {
+      throw new Failure(invoke.location(), "exceeded maximum template depth (" + MAX_DEPTH + ")");
     }
     Pipeline pipeline = invoke.pipeline();
-    Object inner = pipeline == null ? Nothing.NIL : value(pipeline, dot);
-    List<Variable> outside = variables;
+    Object inner = pipeline == null ? GoNil.NIL : value(pipeline, dot);
+    List<Variable> outerVariables = variables;
     variables = new ArrayList<>(List.of(new Variable("$", inner)));
     walk(nodes, inner);
-    variables = outside;
+    variables = outerVariables;
     depth--;
   }
 
-  /** The value of a pipeline, which its variables take as well. */
+  /** Evaluates a pipeline and assigns the result to its variables. */
   private Object value(Pipeline pipeline, Object dot) {
     Object value = commands(pipeline, dot);
     for (String name : pipeline.variables()) {
@@ -178,7 +179,7 @@ final class Execution {
         return variables.get(i);
       }
     }
-    throw new AssertionError("the parser lets no unknown variable pass: " + name);
+    throw new AssertionError("the parser accepted an undefined variable: " + name);
   }
 
   private Object commands(Pipeline pipeline, Object dot) {
@@ -192,24 +193,24 @@ final class Execution {
   /**
    * Evaluates one command.
    *
-   * @param last the value of the one before it, which is one more argument
+   * @param last the result of the previous command, passed as the final argument
    */
   private Object command(Command command, Object dot, @Nullable Object last) {
     Operand first = command.operands().get(0);
     if (first instanceof Operand.Function function) {
       return call(function, command, dot, last);
     }
-    Place place = first.place();
+    Location location = first.location();
     boolean hasArguments = command.operands().size() > 1 || last != null;
-    if (first instanceof Operand.Constant constant && constant.value() == Nothing.NIL) {
-      throw new Failure(place, "nil is not a command");
+    if (first instanceof Operand.Constant constant && constant.value() == GoNil.NIL) {
+      throw new Failure(location, "nil is not a command");
     }
     if (hasArguments && first instanceof Operand.Fields fields) {
       String name = fields.names().get(fields.names().size() - 1);
-      throw new Failure(place, name + " has arguments but cannot be invoked as function");
+      throw new Failure(location, name + " has arguments but cannot be invoked as function");
     }
     if (hasArguments) {
-      throw new Failure(place, "can't give argument to non-function " + place.words());
+      throw new Failure(location, "can't give argument to non-function " + location.text());
     }
     return operand(first, dot);
   }
@@ -225,22 +226,22 @@ final class Execution {
       return value(nested.pipeline(), dot);
     }
     if (operand instanceof Operand.Function function) {
-      Command alone = new Command(List.of(function), function.place());
-      return call(function, alone, dot, null);
+      Command withoutArguments = new Command(List.of(function), function.location());
+      return call(function, withoutArguments, dot, null);
     }
     if (operand instanceof Operand.Fields fields) {
-      Object value = operand(fields.of(), dot);
+      Object value = operand(fields.receiver(), dot);
       for (String name : fields.names()) {
-        value = field(value, name, fields.place());
+        value = field(value, name, fields.location());
       }
       return value;
     }
     return dot;
   }
 
-  private static Object field(Object value, String name, Place place) {
-    if (value == Nothing.NIL) {
-      throw new Failure(place, "nil data; no entry for key \"" + name + "\"");
+  private static Object field(Object value, String name, Location location) {
+    if (value == GoNil.NIL) {
+      throw new Failure(location, "nil data; no entry for key \"" + name + "\"");
     }
     Object field = null;
     if (value instanceof Labels labels) {
@@ -254,7 +255,7 @@ final class Execution {
     }
     if (field == null) {
       throw new Failure(
-          place, "can't evaluate field %s in type %s".formatted(name, GoFormat.typeOf(value)));
+          location, "can't evaluate field %s in type %s".formatted(name, GoFormat.typeOf(value)));
     }
     return field;
   }
@@ -284,18 +285,19 @@ final class Execution {
     if (isAnd || function.name().equals("or")) {
       return shortCircuit(isAnd, command, dot, last);
     }
-    Function body = Functions.of(function.name());
+    TemplateFunction body = Functions.of(function.name());
     int given = operands.size() + (last == null ? 0 : 1);
-    body.requireCount(given, function.place());
+    body.requireCount(given, function.location());
     List<Object> arguments = new ArrayList<>(given);
     for (Operand each : operands) {
       Object value = operand(each, dot);
-      arguments.add(body.requireType(arguments.size(), value, each.place()));
+      arguments.add(body.requireType(arguments.size(), value, each.location()));
     }
     if (last != null) {
-      // Go blames what it looked at last.
-      Place blamed = operands.isEmpty() ? function.place() : operands.get(given - 2).place();
-      arguments.add(body.requireType(arguments.size(), last, blamed));
+      // Go reports the error at the last operand that it evaluated.
+      Location errorLocation =
+          operands.isEmpty() ? function.location() : operands.get(given - 2).location();
+      arguments.add(body.requireType(arguments.size(), last, errorLocation));
     }
     try {
       return body.apply(arguments, context);
@@ -303,42 +305,42 @@ final class Execution {
       throw e;
     } catch (RuntimeException e) {
       throw new Failure(
-          command.place(), "error calling %s: %s".formatted(function.name(), e.getMessage()));
+          command.location(), "error calling %s: %s".formatted(function.name(), e.getMessage()));
     }
   }
 
-  /** Looks at no more arguments than it needs, as Go does since 1.18. */
+  /** Evaluates only as many arguments as needed, as Go does since 1.18. */
   private Object shortCircuit(boolean isAnd, Command command, Object dot, @Nullable Object last) {
     List<Operand> operands = command.operands();
-    Object value = Nothing.NIL;
+    Object value = GoNil.NIL;
     for (int i = 1; i < operands.size(); i++) {
       value = operand(operands.get(i), dot);
-      if (Comparing.isTrue(value) != isAnd) {
+      if (GoComparisons.isTrue(value) != isAnd) {
         return value;
       }
     }
     if (last == null && operands.size() == 1) {
       String name = isAnd ? "and" : "or";
       throw new Failure(
-          command.place(), "wrong number of args for %s: want at least 1 got 0".formatted(name));
+          command.location(), "wrong number of args for %s: want at least 1 got 0".formatted(name));
     }
     return last == null ? value : last;
   }
 
-  /** Ends an expansion. */
+  /** Aborts an expansion. */
   static final class Failure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Place place;
+    private final transient Location location;
 
-    Failure(Place place, String reason) {
+    Failure(Location location, String reason) {
       super(reason, null, false, false);
-      this.place = place;
+      this.location = location;
     }
 
-    Place place() {
-      return place;
+    Location location() {
+      return location;
     }
   }
 }

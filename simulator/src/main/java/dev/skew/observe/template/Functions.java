@@ -1,14 +1,14 @@
 package dev.skew.observe.template;
 
-import static dev.skew.observe.template.Function.Type.ANY;
-import static dev.skew.observe.template.Function.Type.SAMPLE;
-import static dev.skew.observe.template.Function.Type.STRING;
-import static dev.skew.observe.template.Function.Type.VECTOR;
+import static dev.skew.observe.template.TemplateFunction.Type.ANY;
+import static dev.skew.observe.template.TemplateFunction.Type.SAMPLE;
+import static dev.skew.observe.template.TemplateFunction.Type.STRING;
+import static dev.skew.observe.template.TemplateFunction.Type.VECTOR;
 
 import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.template.Function.Body;
+import dev.skew.observe.template.TemplateFunction.Body;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,15 +21,15 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The functions of templates: Go's own ({@code text/template/funcs.go}), and those of Prometheus
- * ({@code template/template.go}).
+ * The template functions of Go ({@code text/template/funcs.go}) and Prometheus ({@code
+ * template/template.go}).
  */
 final class Functions {
 
-  private static final Map<String, Function> ALL = new HashMap<>();
+  private static final Map<String, TemplateFunction> ALL = new HashMap<>();
 
   /**
-   * What functions may ask.
+   * The data available to functions.
    *
    * @param facts of the alert
    */
@@ -50,25 +50,27 @@ final class Functions {
     return ALL.containsKey(name);
   }
 
-  static Function of(String name) {
+  static TemplateFunction of(String name) {
     return Objects.requireNonNull(ALL.get(name), name);
   }
 
-  private static void add(String name, Body body, Function.Type... parameters) {
-    ALL.put(name, new Function(name, List.of(parameters), false, body));
+  private static void add(String name, Body body, TemplateFunction.Type... parameters) {
+    ALL.put(name, new TemplateFunction(name, List.of(parameters), false, body));
   }
 
-  private static void addVariadic(String name, Body body, Function.Type... parameters) {
-    ALL.put(name, new Function(name, List.of(parameters), true, body));
+  private static void addVariadic(String name, Body body, TemplateFunction.Type... parameters) {
+    ALL.put(name, new TemplateFunction(name, List.of(parameters), true, body));
   }
 
-  /** {@code and} and {@code or} are listed for their names: they need no value of all arguments. */
+  /**
+   * {@code and} and {@code or} are registered only by name; {@link Execution} short-circuits them.
+   */
   private static void addComparisons() {
     addVariadic("and", (values, context) -> values.get(0), ANY);
     addVariadic("or", (values, context) -> values.get(0), ANY);
-    add("not", (values, context) -> !Comparing.isTrue(values.get(0)), ANY);
-    addVariadic("eq", (values, context) -> Comparing.isEqualToAny(values), ANY, ANY);
-    add("ne", (values, context) -> !Comparing.isEqualToAny(values), ANY, ANY);
+    add("not", (values, context) -> !GoComparisons.isTrue(values.get(0)), ANY);
+    addVariadic("eq", (values, context) -> GoComparisons.isEqualToAny(values), ANY, ANY);
+    add("ne", (values, context) -> !GoComparisons.isEqualToAny(values), ANY, ANY);
     add("lt", (values, context) -> isLess(values, 0, 1), ANY, ANY);
     add("gt", (values, context) -> isLess(values, 1, 0), ANY, ANY);
     add("le", (values, context) -> isLess(values, 0, 1) || isEqual(values), ANY, ANY);
@@ -76,15 +78,15 @@ final class Functions {
   }
 
   private static boolean isLess(List<Object> values, int one, int other) {
-    return Comparing.isLess(values.get(one), values.get(other));
+    return GoComparisons.isLess(values.get(one), values.get(other));
   }
 
   private static boolean isEqual(List<Object> values) {
-    return Comparing.isEqualToAny(values);
+    return GoComparisons.isEqualToAny(values);
   }
 
   private static void addCollections() {
-    add("len", (values, context) -> Comparing.length(values.get(0)), ANY);
+    add("len", (values, context) -> GoComparisons.length(values.get(0)), ANY);
     addVariadic("index", (values, context) -> index(values), ANY, ANY);
     addVariadic("slice", (values, context) -> slice(values), ANY, ANY);
     addVariadic("args", (values, context) -> arguments(values), ANY);
@@ -104,11 +106,11 @@ final class Functions {
         value = labels.get(name);
       } else if (value instanceof Arguments arguments && key instanceof String name) {
         value = arguments.get(name);
-      } else if (value instanceof List<?> list && key instanceof Long place) {
-        value = list.get(Math.toIntExact(inside(place, list.size())));
-      } else if (value instanceof String text && key instanceof Long place) {
+      } else if (value instanceof List<?> list && key instanceof Long position) {
+        value = list.get(Math.toIntExact(checkIndex(position, list.size())));
+      } else if (value instanceof String text && key instanceof Long position) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        value = (long) (bytes[Math.toIntExact(inside(place, bytes.length))] & 0xff);
+        value = (long) (bytes[Math.toIntExact(checkIndex(position, bytes.length))] & 0xff);
       } else {
         throw new IllegalArgumentException(
             "cannot index %s with type %s".formatted(GoFormat.typeOf(value), GoFormat.typeOf(key)));
@@ -119,7 +121,7 @@ final class Functions {
 
   private static Object slice(List<Object> values) {
     Object value = values.get(0);
-    long length = Comparing.length(value);
+    long length = GoComparisons.length(value);
     int from = bound(values, 1, 0, length);
     int to = bound(values, 2, length, length);
     if (from > to) {
@@ -135,20 +137,20 @@ final class Functions {
     throw new IllegalArgumentException("can't slice item of type " + GoFormat.typeOf(value));
   }
 
-  private static int bound(List<Object> values, int place, long otherwise, long length) {
-    Object bound = place < values.size() ? values.get(place) : otherwise;
+  private static int bound(List<Object> values, int position, long defaultValue, long length) {
+    Object bound = position < values.size() ? values.get(position) : defaultValue;
     if (!(bound instanceof Long number)) {
       throw new IllegalArgumentException(
           "cannot index slice/array with type " + GoFormat.typeOf(bound));
     }
-    return Math.toIntExact(inside(number, length + 1));
+    return Math.toIntExact(checkIndex(number, length + 1));
   }
 
-  private static long inside(long place, long size) {
-    if (place < 0 || place >= size) {
-      throw new IllegalArgumentException("index out of range: " + place);
+  private static long checkIndex(long position, long size) {
+    if (position < 0 || position >= size) {
+      throw new IllegalArgumentException("index out of range: " + position);
     }
-    return place;
+    return position;
   }
 
   private static Arguments arguments(List<Object> values) {
@@ -206,40 +208,42 @@ final class Functions {
   }
 
   private static void addTexts() {
-    add("title", (values, context) -> Texts.title(text(values, 0)), STRING);
+    add("title", (values, context) -> StringFunctions.title(text(values, 0)), STRING);
     add("toUpper", (values, context) -> text(values, 0).toUpperCase(Locale.ROOT), STRING);
     add("toLower", (values, context) -> text(values, 0).toLowerCase(Locale.ROOT), STRING);
     add(
         "match",
-        (values, context) -> Texts.matches(text(values, 0), text(values, 1)),
+        (values, context) -> StringFunctions.matches(text(values, 0), text(values, 1)),
         STRING,
         STRING);
     add(
         "reReplaceAll",
-        (values, context) -> Texts.replaceAll(text(values, 0), text(values, 1), text(values, 2)),
+        (values, context) ->
+            StringFunctions.replaceAll(text(values, 0), text(values, 1), text(values, 2)),
         STRING,
         STRING,
         STRING);
-    add("stripPort", (values, context) -> Texts.withoutPort(text(values, 0)), STRING);
-    add("stripDomain", (values, context) -> Texts.withoutDomain(text(values, 0)), STRING);
-    add("graphLink", (values, context) -> Texts.link(text(values, 0), 0), STRING);
-    add("tableLink", (values, context) -> Texts.link(text(values, 0), 1), STRING);
+    add("stripPort", (values, context) -> StringFunctions.withoutPort(text(values, 0)), STRING);
+    add("stripDomain", (values, context) -> StringFunctions.withoutDomain(text(values, 0)), STRING);
+    add("graphLink", (values, context) -> StringFunctions.link(text(values, 0), 0), STRING);
+    add("tableLink", (values, context) -> StringFunctions.link(text(values, 0), 1), STRING);
     add("externalURL", (values, context) -> context.facts().server().url());
-    add("pathPrefix", (values, context) -> Texts.path(context.facts().server().url()));
+    add("pathPrefix", (values, context) -> StringFunctions.path(context.facts().server().url()));
     add("safeHtml", (values, context) -> text(values, 0), STRING);
-    addVariadic("html", (values, context) -> Texts.html(GoFormat.print(values)), ANY);
-    addVariadic("js", (values, context) -> Texts.script(GoFormat.print(values)), ANY);
-    addVariadic("urlquery", (values, context) -> Texts.urlQuery(GoFormat.print(values)), ANY);
-    add("urlQueryEscape", (values, context) -> Texts.urlQuery(text(values, 0)), STRING);
+    addVariadic("html", (values, context) -> StringFunctions.html(GoFormat.print(values)), ANY);
+    addVariadic("js", (values, context) -> StringFunctions.javaScript(GoFormat.print(values)), ANY);
+    addVariadic(
+        "urlquery", (values, context) -> StringFunctions.urlQuery(GoFormat.print(values)), ANY);
+    add("urlQueryEscape", (values, context) -> StringFunctions.urlQuery(text(values, 0)), STRING);
   }
 
   /** The additions of vmalert ({@code app/vmalert/templates}). */
   private static void addVmalert() {
-    add("queryEscape", (values, context) -> Texts.urlQuery(text(values, 0)), STRING);
-    add("pathEscape", (values, context) -> Texts.urlPath(text(values, 0)), STRING);
-    add("htmlEscape", (values, context) -> Texts.html(text(values, 0)), STRING);
+    add("queryEscape", (values, context) -> StringFunctions.urlQuery(text(values, 0)), STRING);
+    add("pathEscape", (values, context) -> StringFunctions.urlPath(text(values, 0)), STRING);
+    add("htmlEscape", (values, context) -> StringFunctions.html(text(values, 0)), STRING);
     add("jsonEscape", (values, context) -> YamlText.json(text(values, 0)), STRING);
-    add("quotesEscape", (values, context) -> Texts.jsonContent(text(values, 0)), STRING);
+    add("quotesEscape", (values, context) -> StringFunctions.jsonContent(text(values, 0)), STRING);
     add(
         "crlfEscape",
         (values, context) -> text(values, 0).replace("\n", "\\n").replace("\r", "\\r"),
@@ -254,16 +258,16 @@ final class Functions {
     return Humanize.number(values.get(0));
   }
 
-  private static String text(List<Object> values, int place) {
-    return (String) values.get(place);
+  private static String text(List<Object> values, int position) {
+    return (String) values.get(position);
   }
 
-  private static TemplateSample sample(List<Object> values, int place) {
-    return (TemplateSample) values.get(place);
+  private static TemplateSample sample(List<Object> values, int position) {
+    return (TemplateSample) values.get(position);
   }
 
-  @SuppressWarnings("unchecked") // the only lists that templates know
-  private static List<TemplateSample> vector(List<Object> values, int place) {
-    return (List<TemplateSample>) values.get(place);
+  @SuppressWarnings("unchecked") // the only list type in templates
+  private static List<TemplateSample> vector(List<Object> values, int position) {
+    return (List<TemplateSample>) values.get(position);
   }
 }

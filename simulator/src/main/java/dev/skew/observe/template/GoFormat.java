@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Values as Go's {@code fmt} writes them when it is left to choose. */
+/** Formats values in the default formats of Go's {@code fmt}. */
 final class GoFormat {
 
   private static final DateTimeFormatter TIME =
@@ -22,7 +22,7 @@ final class GoFormat {
 
   private GoFormat() {}
 
-  /** What {@code %v} writes. */
+  /** Formats a value as {@code %v} does. */
   static String print(Object value) {
     if (value instanceof Double number) {
       return number(number, 'g', -1);
@@ -55,7 +55,7 @@ final class GoFormat {
     if (value instanceof Duration duration) {
       return duration(duration);
     }
-    return value == Nothing.NIL ? "<nil>" : value.toString();
+    return value == GoNil.NIL ? "<nil>" : value.toString();
   }
 
   private static String map(Map<String, ?> values) {
@@ -64,12 +64,12 @@ final class GoFormat {
         .collect(Collectors.joining(" ", "map[", "]"));
   }
 
-  /** {@code .128}, or nothing. */
+  /** Returns a fraction such as {@code .128}, or an empty string. */
   private static String fraction(int nanos) {
     return nanos == 0 ? "" : "." + "%09d".formatted(nanos).replaceAll("0+$", "");
   }
 
-  /** {@code 1h1m1s}, or the largest unit below a second. */
+  /** Formats as {@code 1h1m1s}, or in the largest unit that fits if below one second. */
   private static String duration(Duration duration) {
     if (duration.isNegative()) {
       return "-" + duration(duration.negated());
@@ -90,7 +90,7 @@ final class GoFormat {
         + "s";
   }
 
-  /** The name of a value's type, in messages. */
+  /** Returns the Go type name of a value, for messages. */
   static String typeOf(Object value) {
     if (value instanceof String) {
       return "string";
@@ -126,11 +126,12 @@ final class GoFormat {
   }
 
   /**
-   * A number as {@code strconv.FormatFloat} writes it.
+   * Formats a number as {@code strconv.FormatFloat} does.
    *
-   * @param style {@code f} without an exponent, {@code e} with one, {@code g} as its size asks for
-   * @param precision digits behind the point, or of the whole number for {@code g}; -1 for as many
-   *     as say this number and no other
+   * @param style {@code f} without an exponent, {@code e} with one, {@code g} depending on
+   *     magnitude
+   * @param precision decimals, or significant digits for {@code g}; -1 for the fewest that
+   *     round-trip
    */
   static String number(double value, char style, int precision) {
     if (Double.isNaN(value) || Double.isInfinite(value)) {
@@ -167,7 +168,7 @@ final class GoFormat {
     return "%se%s%02d".formatted(mantissa, exponent < 0 ? "-" : "+", Math.abs(exponent));
   }
 
-  /** With an exponent below -4, and from the precision on, which counts as 6 when it is free. */
+  /** Uses an exponent if that is below -4 or at least the precision, which defaults to 6. */
   private static String general(BigDecimal size, int precision) {
     int digits = precision == 0 ? 1 : precision;
     BigDecimal rounded =
@@ -182,13 +183,13 @@ final class GoFormat {
     return size.signum() == 0 ? 0 : size.precision() - size.scale() - 1;
   }
 
-  /** {@code print}: a space stands between two values unless one of them is a text. */
+  /** As Go's {@code print}: adds a space between two values if neither is a string. */
   static String print(List<Object> values) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < values.size(); i++) {
-      boolean areApart =
+      boolean needsSpace =
           i > 0 && !(values.get(i) instanceof String) && !(values.get(i - 1) instanceof String);
-      text.append(areApart ? " " : "").append(print(values.get(i)));
+      text.append(needsSpace ? " " : "").append(print(values.get(i)));
     }
     return text.toString();
   }

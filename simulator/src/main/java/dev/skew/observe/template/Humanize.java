@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Numbers for people ({@code template/template.go} of Prometheus): four digits and a unit. */
+/**
+ * The {@code humanize} functions of Prometheus ({@code template/template.go}): four digits and a
+ * unit.
+ */
 final class Humanize {
 
   private static final List<String> LARGE = List.of("k", "M", "G", "T", "P", "E", "Z", "Y");
@@ -16,7 +19,7 @@ final class Humanize {
 
   private Humanize() {}
 
-  /** A number, or a text or a span of time that says one. */
+  /** Converts a number, numeric string or duration to a double. */
   static double number(Object value) {
     if (value instanceof Double number) {
       return number;
@@ -37,55 +40,58 @@ final class Humanize {
     throw new IllegalArgumentException("can't convert " + GoFormat.typeOf(value) + " to float");
   }
 
-  private static String four(double value) {
+  private static String fourDigits(double value) {
     return GoFormat.number(value, 'g', 4);
   }
 
   static String decimal(double value) {
     if (value == 0 || !Double.isFinite(value)) {
-      return four(value);
+      return fourDigits(value);
     }
     return Math.abs(value) >= 1 ? large(value, 1000, LARGE) : small(value);
   }
 
   static String binary(double value) {
     return Math.abs(value) <= 1 || !Double.isFinite(value)
-        ? four(value)
+        ? fourDigits(value)
         : large(value, 1024, BINARY);
   }
 
   private static String large(double value, int base, List<String> prefixes) {
-    double left = value;
+    double scaled = value;
     String prefix = "";
-    for (int i = 0; i < prefixes.size() && Math.abs(left) >= base; i++) {
+    for (int i = 0; i < prefixes.size() && Math.abs(scaled) >= base; i++) {
       prefix = prefixes.get(i);
-      left /= base;
+      scaled /= base;
     }
-    return four(left) + prefix;
+    return fourDigits(scaled) + prefix;
   }
 
   private static String small(double value) {
-    double left = value;
+    double scaled = value;
     String prefix = "";
-    for (int i = 0; i < SMALL.size() && Math.abs(left) < 1; i++) {
+    for (int i = 0; i < SMALL.size() && Math.abs(scaled) < 1; i++) {
       prefix = SMALL.get(i);
-      left *= 1000;
+      scaled *= 1000;
     }
-    return four(left) + prefix;
+    return fourDigits(scaled) + prefix;
   }
 
-  /** Seconds as days to seconds; below a minute with a fraction. */
+  /**
+   * Formats seconds as days, hours, minutes and seconds; only values below a minute keep a
+   * fraction.
+   */
   static String duration(double seconds) {
     if (!Double.isFinite(seconds)) {
-      return four(seconds);
+      return fourDigits(seconds);
     }
     if (Math.abs(seconds) < 1) {
-      return (seconds == 0 ? four(seconds) : small(seconds)) + "s";
+      return (seconds == 0 ? fourDigits(seconds) : small(seconds)) + "s";
     }
     String sign = seconds < 0 ? "-" : "";
     long whole = (long) Math.abs(seconds);
     if (whole < 60) {
-      return sign + four(Math.abs(seconds)) + "s";
+      return sign + fourDigits(Math.abs(seconds)) + "s";
     }
     long days = whole / 86_400;
     long hours = whole / 3600 % 24;
@@ -95,14 +101,14 @@ final class Humanize {
   }
 
   static String percentage(double ratio) {
-    return four(ratio * 100) + "%";
+    return fourDigits(ratio * 100) + "%";
   }
 
   static String timestamp(double seconds) {
-    return Double.isFinite(seconds) ? GoFormat.print(time(seconds)) : four(seconds);
+    return Double.isFinite(seconds) ? GoFormat.print(time(seconds)) : fourDigits(seconds);
   }
 
-  /** An instant from seconds since the epoch, to the millisecond. */
+  /** Converts seconds since the epoch to an {@link Instant}, with millisecond precision. */
   static Instant time(double seconds) {
     if (!Double.isFinite(seconds) || Math.abs(seconds) > 1e12) {
       throw new IllegalArgumentException(

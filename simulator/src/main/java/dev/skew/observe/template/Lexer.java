@@ -1,18 +1,18 @@
 package dev.skew.observe.template;
 
-import dev.skew.observe.template.Token.Kind;
+import dev.skew.observe.template.TemplateToken.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Cuts a template into texts and the pieces of its actions ({@code text/template/parse}). */
+/** Splits a template into text and action tokens ({@code text/template/parse}). */
 final class Lexer {
 
   private static final String OPEN = "{{";
   private static final String CLOSE = "}}";
 
-  private static final Pattern PIECE =
+  private static final Pattern TOKEN =
       Pattern.compile(
           "(?<field>\\.[\\p{L}_][\\p{L}\\p{Nd}_]*)"
               + "|(?<variable>\\$[\\p{L}\\p{Nd}_]*)"
@@ -23,35 +23,35 @@ final class Lexer {
               + "|(?<sign>:=|[|(),.=])");
 
   private final String text;
-  private final List<Token> tokens = new ArrayList<>();
-  private int place;
+  private final List<TemplateToken> tokens = new ArrayList<>();
+  private int position;
   private boolean trimsNext;
 
   private Lexer(String text) {
     this.text = text;
   }
 
-  static List<Token> tokens(String text) {
+  static List<TemplateToken> tokens(String text) {
     return new Lexer(text).read();
   }
 
-  private List<Token> read() {
-    while (place < text.length()) {
-      int open = text.indexOf(OPEN, place);
+  private List<TemplateToken> read() {
+    while (position < text.length()) {
+      int open = text.indexOf(OPEN, position);
       int end = open < 0 ? text.length() : open;
       boolean trims = open >= 0 && isTrimMarker(open + 2);
       addText(end, trims);
-      place = end;
+      position = end;
       if (open >= 0) {
-        place += trims ? 3 : 2;
+        position += trims ? 3 : 2;
         action(open);
       }
     }
-    tokens.add(new Token(Kind.END, "", text.length(), true));
+    tokens.add(new TemplateToken(Kind.END, "", text.length(), true));
     return tokens;
   }
 
-  /** A dash is a marker only beside white space; {@code {{-3}}} is a number. */
+  /** A dash is a trim marker only next to whitespace; {@code {{-3}}} is a number. */
   private boolean isTrimMarker(int at) {
     return text.startsWith("-", at)
         && at + 1 < text.length()
@@ -59,11 +59,11 @@ final class Lexer {
   }
 
   private void addText(int end, boolean trimsEnd) {
-    String words = text.substring(place, end);
-    words = trimsNext ? words.stripLeading() : words;
-    words = trimsEnd ? words.stripTrailing() : words;
-    if (!words.isEmpty()) {
-      tokens.add(new Token(Kind.TEXT, words, place, false));
+    String content = text.substring(position, end);
+    content = trimsNext ? content.stripLeading() : content;
+    content = trimsEnd ? content.stripTrailing() : content;
+    if (!content.isEmpty()) {
+      tokens.add(new TemplateToken(Kind.TEXT, content, position, false));
     }
   }
 
@@ -71,63 +71,63 @@ final class Lexer {
     if (comment(open)) {
       return;
     }
-    tokens.add(new Token(Kind.OPEN, OPEN, open, false));
+    tokens.add(new TemplateToken(Kind.OPEN, OPEN, open, false));
     while (true) {
-      int before = place;
+      int before = position;
       skipSpace();
-      if (place == text.length()) {
+      if (position == text.length()) {
         throw new TemplateException(open, "unclosed action");
       }
-      boolean isApart = place > before;
-      trimsNext = isApart && text.startsWith("-" + CLOSE, place);
-      if (trimsNext || text.startsWith(CLOSE, place)) {
-        tokens.add(new Token(Kind.CLOSE, CLOSE, place, isApart));
-        place += trimsNext ? 3 : 2;
+      boolean followsSpace = position > before;
+      trimsNext = followsSpace && text.startsWith("-" + CLOSE, position);
+      if (trimsNext || text.startsWith(CLOSE, position)) {
+        tokens.add(new TemplateToken(Kind.CLOSE, CLOSE, position, followsSpace));
+        position += trimsNext ? 3 : 2;
         return;
       }
-      piece(isApart);
+      readToken(followsSpace);
     }
   }
 
   private void skipSpace() {
-    while (place < text.length() && Character.isWhitespace(text.charAt(place))) {
-      place++;
+    while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
+      position++;
     }
   }
 
   private boolean comment(int open) {
-    int start = place;
+    int start = position;
     skipSpace();
-    if (!text.startsWith("/*", place)) {
-      place = start;
+    if (!text.startsWith("/*", position)) {
+      position = start;
       return false;
     }
-    int end = text.indexOf("*/", place);
+    int end = text.indexOf("*/", position);
     if (end < 0) {
       throw new TemplateException(open, "unclosed comment");
     }
-    place = end + 2;
-    trimsNext = text.startsWith(" -" + CLOSE, place);
-    place += trimsNext ? 2 : 0;
-    if (!text.startsWith(CLOSE, place)) {
+    position = end + 2;
+    trimsNext = text.startsWith(" -" + CLOSE, position);
+    position += trimsNext ? 2 : 0;
+    if (!text.startsWith(CLOSE, position)) {
       throw new TemplateException(open, "comment ends before closing delimiter");
     }
-    place += 2;
+    position += 2;
     return true;
   }
 
-  private void piece(boolean isApart) {
-    Matcher matcher = PIECE.matcher(text).region(place, text.length());
+  private void readToken(boolean followsSpace) {
+    Matcher matcher = TOKEN.matcher(text).region(position, text.length());
     if (!matcher.lookingAt()) {
-      char c = text.charAt(place);
+      char c = text.charAt(position);
       throw new TemplateException(
-          place,
+          position,
           c == '"' || c == '`' || c == '\''
               ? "unterminated quoted string"
               : "unexpected %s in action".formatted(Character.getName(c)));
     }
-    tokens.add(new Token(kind(matcher), matcher.group(), place, isApart));
-    place = matcher.end();
+    tokens.add(new TemplateToken(kind(matcher), matcher.group(), position, followsSpace));
+    position = matcher.end();
   }
 
   private static Kind kind(Matcher matcher) {
@@ -144,6 +144,6 @@ final class Lexer {
         return kind;
       }
     }
-    throw new AssertionError("a piece of no kind: " + matcher.group());
+    throw new AssertionError("unknown token kind: " + matcher.group());
   }
 }

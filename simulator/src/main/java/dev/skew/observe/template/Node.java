@@ -3,12 +3,12 @@ package dev.skew.observe.template;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A part of a template that writes something, or decides what is written. */
+/** A node of a template's syntax tree. */
 sealed interface Node {
 
   record Text(String text) implements Node {}
 
-  /** An action whose value is written, unless it is given to a variable. */
+  /** An action whose value is written, unless it is assigned to a variable. */
   record Output(Pipeline pipeline) implements Node {}
 
   /** {@code if}, {@code with} and {@code range}. */
@@ -23,53 +23,53 @@ sealed interface Node {
   }
 
   /**
-   * {@code template}.
+   * A {@code template} action.
    *
-   * @param pipeline its dot, or nothing
+   * @param pipeline its dot, or null
    */
-  record Invoke(String name, @Nullable Pipeline pipeline, Place place) implements Node {}
+  record Invoke(String name, @Nullable Pipeline pipeline, Location location) implements Node {}
 
   /** {@code break} and {@code continue}. */
-  enum Leave implements Node {
+  enum LoopControl implements Node {
     BREAK,
     CONTINUE
   }
 
   /**
-   * Where something stands, and its words, for messages.
+   * A source position and the text there, for error messages.
    *
-   * @param offset in characters from the beginning
+   * @param offset in characters from the start
    */
-  record Place(int offset, String words) {}
+  record Location(int offset, String text) {}
 
   /**
-   * Commands, each of which takes the value of the one before as its last argument.
+   * A sequence of commands, each of which receives the previous result as its last argument.
    *
-   * @param variables that take the value; two of a {@code range}
+   * @param variables those assigned the result; a {@code range} can have two
    * @param isDeclaration whether the variables are new
    */
   record Pipeline(
-      List<String> variables, boolean isDeclaration, List<Command> commands, Place place) {}
+      List<String> variables, boolean isDeclaration, List<Command> commands, Location location) {}
 
-  /** A value by itself, or a function and its arguments. */
-  record Command(List<Operand> operands, Place place) {}
+  /** A single operand, or a function and its arguments. */
+  record Command(List<Operand> operands, Location location) {}
 
-  /** Something that has a value. */
+  /** An expression in a command. */
   sealed interface Operand {
 
-    Place place();
+    Location location();
 
-    record Dot(Place place) implements Operand {}
+    record Dot(Location location) implements Operand {}
 
-    record Constant(Object value, Place place) implements Operand {}
+    record Constant(Object value, Location location) implements Operand {}
 
-    record Variable(String name, Place place) implements Operand {}
+    record Variable(String name, Location location) implements Operand {}
 
-    record Function(String name, Place place) implements Operand {}
+    record Function(String name, Location location) implements Operand {}
 
-    record Nested(Pipeline pipeline, Place place) implements Operand {}
+    record Nested(Pipeline pipeline, Location location) implements Operand {}
 
-    /** {@code .Labels.job}, and the same behind a variable or parentheses. */
-    record Fields(Operand of, List<String> names, Place place) implements Operand {}
+    /** A field chain such as {@code .Labels.job}, on the dot, a variable or a nested pipeline. */
+    record Fields(Operand receiver, List<String> names, Location location) implements Operand {}
   }
 }

@@ -4,12 +4,12 @@ import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.template.Node.Branch;
 import dev.skew.observe.template.Node.Command;
 import dev.skew.observe.template.Node.Invoke;
-import dev.skew.observe.template.Node.Leave;
+import dev.skew.observe.template.Node.Location;
+import dev.skew.observe.template.Node.LoopControl;
 import dev.skew.observe.template.Node.Operand;
 import dev.skew.observe.template.Node.Output;
 import dev.skew.observe.template.Node.Pipeline;
-import dev.skew.observe.template.Node.Place;
-import dev.skew.observe.template.Token.Kind;
+import dev.skew.observe.template.TemplateToken.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads a template by recursive descent ({@code text/template/parse}). */
+/** A recursive descent parser for templates ({@code text/template/parse}). */
 final class Parser {
 
-  private static final int DEPTH_MAX = 200;
+  private static final int MAX_DEPTH = 200;
   private static final Set<String> ENDS = Set.of("end", "else");
 
   private final String text;
-  private final List<Token> tokens;
+  private final List<TemplateToken> tokens;
   private final Map<String, List<Node>> definitions = new HashMap<>();
   private final Deque<String> variables = new ArrayDeque<>(List.of("$"));
   private int next;
@@ -38,9 +38,9 @@ final class Parser {
   }
 
   /**
-   * A template that was read.
+   * A parsed template.
    *
-   * @param definitions what {@code define} has named
+   * @param definitions the templates named by {@code define}
    */
   record Parsed(List<Node> nodes, Map<String, List<Node>> definitions) {}
 
@@ -53,29 +53,32 @@ final class Parser {
     return new Parsed(nodes, parser.definitions);
   }
 
-  private Token peek() {
+  private TemplateToken peek() {
     return tokens.get(next);
   }
 
-  private Token take() {
+  private TemplateToken take() {
     return tokens.get(next++);
   }
 
   private TemplateException unexpected(String context) {
-    Token token = peek();
-    String words = token.kind() == Kind.END ? "EOF" : Quotes.quote(token.text());
-    return new TemplateException(token.offset(), "unexpected " + words + " in " + context);
+    TemplateToken token = peek();
+    String found = token.kind() == Kind.END ? "EOF" : Quotes.quote(token.text());
+    return new TemplateException(token.offset(), "unexpected " + found + " in " + context);
   }
 
-  /** Up to an {@code end} or {@code else}, which are left there, or the end of the text. */
+  /**
+   * Parses nodes up to the end of the text, or an {@code end} or {@code else}, which is not
+   * consumed.
+   */
   private List<Node> nodes() {
-    if (++depth > DEPTH_MAX) {
+    if (++depth > MAX_DEPTH) {
       throw new TemplateException(
-          peek().offset(), "template nesting exceeds " + DEPTH_MAX + " levels");
+          peek().offset(), "template nesting exceeds " + MAX_DEPTH + " levels");
     }
     List<Node> nodes = new ArrayList<>();
     while (peek().kind() != Kind.END && !isEnd()) {
-      Token token = take();
+      TemplateToken token = take();
       if (token.kind() == Kind.TEXT) {
         nodes.add(new Node.Text(token.text()));
       } else if (peek().is(Kind.WORD, "define")) {
@@ -96,19 +99,19 @@ final class Parser {
 
   private void define() {
     take();
-    Token name = take();
+    TemplateToken name = take();
     if (name.kind() != Kind.STRING || depth > 1) {
       next--;
       throw unexpected("define clause");
     }
     close("define clause");
-    Deque<String> outside = new ArrayDeque<>(variables);
+    Deque<String> outerVariables = new ArrayDeque<>(variables);
     variables.clear();
     variables.push("$");
     definitions.put(string(name), nodes());
     end("define clause");
     variables.clear();
-    variables.addAll(outside);
+    variables.addAll(outerVariables);
   }
 
   private Node action() {
@@ -118,8 +121,8 @@ final class Parser {
       case "with" -> branch(Branch.Kind.WITH);
       case "range" -> branch(Branch.Kind.RANGE);
       case "template" -> invoke();
-      case "break" -> leave(Leave.BREAK);
-      case "continue" -> leave(Leave.CONTINUE);
+      case "break" -> loopControl(LoopControl.BREAK);
+      case "continue" -> loopControl(LoopControl.CONTINUE);
       default -> output();
     };
   }
@@ -130,31 +133,31 @@ final class Parser {
     return new Output(pipeline);
   }
 
-  private Node leave(Leave how) {
-    Token word = take();
+  private Node loopControl(LoopControl control) {
+    TemplateToken word = take();
     if (loops == 0) {
       throw new TemplateException(word.offset(), "{{" + word.text() + "}} outside {{range}}");
     }
     close(word.text());
-    return how;
+    return control;
   }
 
   private Node invoke() {
     take();
-    Token name = take();
+    TemplateToken name = take();
     if (name.kind() != Kind.STRING) {
       next--;
       throw unexpected("template clause");
     }
     Pipeline pipeline = peek().kind() == Kind.CLOSE ? null : pipeline("template clause");
-    String words = "{{template " + name.text() + "}}";
+    String source = "{{template " + name.text() + "}}";
     close("template clause");
-    return new Invoke(string(name), pipeline, new Place(name.offset(), words));
+    return new Invoke(string(name), pipeline, new Location(name.offset(), source));
   }
 
   private Branch branch(Branch.Kind kind) {
     String context = take().text();
-    int outside = variables.size();
+    int mark = variables.size();
     Pipeline pipeline = pipeline(context);
     close(context);
     loops += kind == Branch.Kind.RANGE ? 1 : 0;
@@ -165,21 +168,21 @@ final class Parser {
       take();
       take();
       if (kind == Branch.Kind.IF && peek().is(Kind.WORD, "if")) {
-        // The one end closes both.
+        // A single end closes both branches.
         otherwise = List.of(branch(kind));
-        forget(outside);
+        popVariables(mark);
         return new Branch(kind, pipeline, body, otherwise);
       }
       close("else");
       otherwise = nodes();
     }
     end(context);
-    forget(outside);
+    popVariables(mark);
     return new Branch(kind, pipeline, body, otherwise);
   }
 
-  private void forget(int outside) {
-    while (variables.size() > outside) {
+  private void popVariables(int mark) {
+    while (variables.size() > mark) {
       variables.pop();
     }
   }
@@ -201,7 +204,7 @@ final class Parser {
   }
 
   private Pipeline pipeline(String context) {
-    Token first = peek();
+    TemplateToken first = peek();
     List<String> targets = new ArrayList<>();
     boolean isDeclaration = targets(targets, context);
     List<Command> commands = new ArrayList<>();
@@ -212,18 +215,18 @@ final class Parser {
       Operand operand = each.operands().get(0);
       if (operand instanceof Operand.Constant || operand instanceof Operand.Dot) {
         throw new TemplateException(
-            operand.place().offset(), "non executable command in pipeline stage 2");
+            operand.location().offset(), "non executable command in pipeline stage 2");
       }
     }
     if (isDeclaration) {
       targets.forEach(variables::push);
     }
-    return new Pipeline(targets, isDeclaration, commands, place(first));
+    return new Pipeline(targets, isDeclaration, commands, location(first));
   }
 
-  /** Reads {@code $x :=}, {@code $x =} or {@code $i, $x :=}, where one of them stands. */
+  /** Reads {@code $x :=}, {@code $x =} or {@code $i, $x :=} if present; true for a declaration. */
   private boolean targets(List<String> targets, String context) {
-    Token sign = tokens.get(Math.min(next + 1, tokens.size() - 1));
+    TemplateToken sign = tokens.get(Math.min(next + 1, tokens.size() - 1));
     boolean isPair = sign.is(Kind.SIGN, ",") && context.equals("range");
     if (peek().kind() != Kind.VARIABLE
         || !(isPair || sign.is(Kind.SIGN, ":=") || sign.is(Kind.SIGN, "="))) {
@@ -246,18 +249,18 @@ final class Parser {
   }
 
   private boolean takeIf(String sign) {
-    boolean is = peek().is(Kind.SIGN, sign);
-    next += is ? 1 : 0;
-    return is;
+    boolean matches = peek().is(Kind.SIGN, sign);
+    next += matches ? 1 : 0;
+    return matches;
   }
 
   private Command command(String context) {
-    Token first = peek();
+    TemplateToken first = peek();
     List<Operand> operands = new ArrayList<>();
     while (peek().kind() != Kind.CLOSE
         && !peek().is(Kind.SIGN, "|")
         && !peek().is(Kind.SIGN, ")")) {
-      if (!operands.isEmpty() && !peek().isApart()) {
+      if (!operands.isEmpty() && !peek().followsSpace()) {
         throw unexpected("operand");
       }
       operands.add(operand(context));
@@ -265,14 +268,14 @@ final class Parser {
     if (operands.isEmpty()) {
       throw new TemplateException(first.offset(), "missing value for " + context);
     }
-    return new Command(operands, place(first));
+    return new Command(operands, location(first));
   }
 
   private Operand operand(String context) {
     Operand operand = term(context);
-    Token first = peek();
+    TemplateToken first = peek();
     List<String> fields = new ArrayList<>();
-    while (peek().kind() == Kind.FIELD && !peek().isApart()) {
+    while (peek().kind() == Kind.FIELD && !peek().followsSpace()) {
       fields.add(take().text().substring(1));
     }
     if (fields.isEmpty()) {
@@ -280,32 +283,33 @@ final class Parser {
     }
     if (operand instanceof Operand.Constant || operand instanceof Operand.Dot) {
       throw new TemplateException(
-          first.offset(), "unexpected . after term " + Quotes.quote(operand.place().words()));
+          first.offset(), "unexpected . after term " + Quotes.quote(operand.location().text()));
     }
-    Place place = new Place(first.offset(), words(operand.place().offset()));
-    return new Operand.Fields(operand, fields, place);
+    Location location = new Location(first.offset(), sourceFrom(operand.location().offset()));
+    return new Operand.Fields(operand, fields, location);
   }
 
   private Operand term(String context) {
-    Token token = take();
-    Place place = place(token);
+    TemplateToken token = take();
+    Location location = location(token);
     return switch (token.kind()) {
       case FIELD ->
-          new Operand.Fields(new Operand.Dot(place), List.of(token.text().substring(1)), place);
+          new Operand.Fields(
+              new Operand.Dot(location), List.of(token.text().substring(1)), location);
       case VARIABLE -> {
         requireVariable(token.text(), token);
-        yield new Operand.Variable(token.text(), place);
+        yield new Operand.Variable(token.text(), location);
       }
-      case STRING -> new Operand.Constant(string(token), place);
-      case NUMBER, CHARACTER -> new Operand.Constant(Constants.number(token), place);
-      case WORD -> word(token, place);
-      default -> sign(token, place, context);
+      case STRING -> new Operand.Constant(string(token), location);
+      case NUMBER, CHARACTER -> new Operand.Constant(GoLiterals.number(token), location);
+      case WORD -> word(token, location);
+      default -> sign(token, location, context);
     };
   }
 
-  private Operand sign(Token token, Place place, String context) {
+  private Operand sign(TemplateToken token, Location location, String context) {
     if (token.is(Kind.SIGN, ".")) {
-      return new Operand.Dot(place);
+      return new Operand.Dot(location);
     }
     if (token.is(Kind.SIGN, "(")) {
       return nested(token);
@@ -314,54 +318,54 @@ final class Parser {
     throw unexpected(context);
   }
 
-  private Operand nested(Token open) {
-    if (++depth > DEPTH_MAX) {
+  private Operand nested(TemplateToken open) {
+    if (++depth > MAX_DEPTH) {
       throw new TemplateException(
-          open.offset(), "template nesting exceeds " + DEPTH_MAX + " levels");
+          open.offset(), "template nesting exceeds " + MAX_DEPTH + " levels");
     }
     Pipeline pipeline = pipeline("parenthesized pipeline");
     if (!takeIf(")")) {
       throw unexpected("parenthesized pipeline");
     }
     depth--;
-    return new Operand.Nested(pipeline, place(open));
+    return new Operand.Nested(pipeline, location(open));
   }
 
-  private static Operand word(Token token, Place place) {
+  private static Operand word(TemplateToken token, Location location) {
     return switch (token.text()) {
-      case "true", "false" -> new Operand.Constant(Boolean.valueOf(token.text()), place);
-      case "nil" -> new Operand.Constant(Nothing.NIL, place);
+      case "true", "false" -> new Operand.Constant(Boolean.valueOf(token.text()), location);
+      case "nil" -> new Operand.Constant(GoNil.NIL, location);
       default -> {
         if (!Functions.isKnown(token.text())) {
           throw new TemplateException(
               token.offset(), "function " + Quotes.quote(token.text()) + " not defined");
         }
-        yield new Operand.Function(token.text(), place);
+        yield new Operand.Function(token.text(), location);
       }
     };
   }
 
-  private void requireVariable(String name, Token where) {
+  private void requireVariable(String name, TemplateToken where) {
     if (!variables.contains(name)) {
       throw new TemplateException(where.offset(), "undefined variable " + Quotes.quote(name));
     }
   }
 
-  private static String string(Token token) {
+  private static String string(TemplateToken token) {
     try {
-      return Constants.string(token.text());
+      return GoLiterals.string(token.text());
     } catch (IllegalArgumentException e) {
       throw new TemplateException(token.offset(), "invalid syntax in " + token.text());
     }
   }
 
-  /** From a token to the last one taken. */
-  private Place place(Token first) {
-    return new Place(first.offset(), words(first.offset()));
+  /** Returns the location from a token to the last consumed one. */
+  private Location location(TemplateToken first) {
+    return new Location(first.offset(), sourceFrom(first.offset()));
   }
 
-  private String words(int from) {
-    Token last = tokens.get(next - 1);
+  private String sourceFrom(int from) {
+    TemplateToken last = tokens.get(next - 1);
     return text.substring(from, Math.max(from, last.offset() + last.text().length()));
   }
 }

@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Go's {@code fmt.Sprintf}; what does not fit is said in the text, as Go says it. */
+/** Go's {@code fmt.Sprintf}, which reports mismatched arguments inside the output. */
 final class Printf {
 
-  private static final int WIDTH_MAX = 1000;
+  private static final int MAX_WIDTH = 1000;
 
   private static final Pattern DIRECTIVE =
       Pattern.compile(
@@ -24,10 +24,10 @@ final class Printf {
     StringBuilder text = new StringBuilder();
     Matcher directive = DIRECTIVE.matcher(format);
     int next = 0;
-    int place = 0;
+    int position = 0;
     while (directive.find()) {
-      text.append(format, place, directive.start());
-      place = directive.end();
+      text.append(format, position, directive.start());
+      position = directive.end();
       String verb = directive.group("verb");
       if (verb == null) {
         text.append("%!(NOVERB)");
@@ -36,10 +36,10 @@ final class Printf {
       } else if (next == arguments.size()) {
         text.append("%!").append(verb).append("(MISSING)");
       } else {
-        text.append(one(directive, verb.charAt(0), arguments.get(next++)));
+        text.append(formatDirective(directive, verb.charAt(0), arguments.get(next++)));
       }
     }
-    text.append(format, place, format.length());
+    text.append(format, position, format.length());
     if (next < arguments.size()) {
       text.append("%!(EXTRA ");
       for (int i = next; i < arguments.size(); i++) {
@@ -51,14 +51,14 @@ final class Printf {
   }
 
   private static String typed(Object value) {
-    return value == Nothing.NIL ? "<nil>" : GoFormat.typeOf(value) + "=" + GoFormat.print(value);
+    return value == GoNil.NIL ? "<nil>" : GoFormat.typeOf(value) + "=" + GoFormat.print(value);
   }
 
-  private static String one(Matcher directive, char verb, Object value) {
+  private static String formatDirective(Matcher directive, char verb, Object value) {
     String precision = directive.group("precision");
     int digits = precision == null ? -1 : precision.isEmpty() ? 0 : Integer.parseInt(precision);
-    String words = words(verb, digits, value);
-    if (words == null) {
+    String formatted = formatValue(verb, digits, value);
+    if (formatted == null) {
       return "%!" + verb + "(" + typed(value) + ")";
     }
     String flags = directive.group("flags");
@@ -66,32 +66,32 @@ final class Printf {
     if (isNumber
         && verb != 'c'
         && verb != 'q'
-        && !words.startsWith("-")
-        && !words.startsWith("+")) {
-      words = (flags.contains("+") ? "+" : flags.contains(" ") ? " " : "") + words;
+        && !formatted.startsWith("-")
+        && !formatted.startsWith("+")) {
+      formatted = (flags.contains("+") ? "+" : flags.contains(" ") ? " " : "") + formatted;
     }
     String width = directive.group("width");
-    return padded(words, flags, width.isEmpty() ? 0 : Integer.parseInt(width), isNumber);
+    return padded(formatted, flags, width.isEmpty() ? 0 : Integer.parseInt(width), isNumber);
   }
 
-  private static String padded(String words, String flags, int width, boolean isNumber) {
-    int missing = Math.min(width, WIDTH_MAX) - words.codePointCount(0, words.length());
+  private static String padded(String formatted, String flags, int width, boolean isNumber) {
+    int missing = Math.min(width, MAX_WIDTH) - formatted.codePointCount(0, formatted.length());
     if (missing <= 0) {
-      return words;
+      return formatted;
     }
     if (flags.contains("-")) {
-      return words + " ".repeat(missing);
+      return formatted + " ".repeat(missing);
     }
-    if (!flags.contains("0") || words.endsWith("Inf") || words.endsWith("NaN")) {
-      return " ".repeat(missing) + words;
+    if (!flags.contains("0") || formatted.endsWith("Inf") || formatted.endsWith("NaN")) {
+      return " ".repeat(missing) + formatted;
     }
-    boolean isSigned = isNumber && "+- ".indexOf(words.charAt(0)) >= 0;
+    boolean isSigned = isNumber && "+- ".indexOf(formatted.charAt(0)) >= 0;
     int digits = isSigned ? 1 : 0;
-    return words.substring(0, digits) + "0".repeat(missing) + words.substring(digits);
+    return formatted.substring(0, digits) + "0".repeat(missing) + formatted.substring(digits);
   }
 
-  /** The value as its verb wants it, or nothing where the two do not fit. */
-  private static @Nullable String words(char verb, int precision, Object value) {
+  /** Formats a value for a verb, or returns null if the verb does not apply to its type. */
+  private static @Nullable String formatValue(char verb, int precision, Object value) {
     if (verb == 'v') {
       return value instanceof Double number
           ? GoFormat.number(number, 'g', precision)
@@ -101,7 +101,7 @@ final class Printf {
       return GoFormat.typeOf(value);
     }
     if (value instanceof Double number) {
-      return fraction(verb, precision, number);
+      return floatingPoint(verb, precision, number);
     }
     if (value instanceof Long number) {
       return integer(verb, number);
@@ -112,10 +112,10 @@ final class Printf {
     if (value instanceof Boolean) {
       return verb == 't' ? value.toString() : null;
     }
-    return verb == 's' && value != Nothing.NIL ? GoFormat.print(value) : null;
+    return verb == 's' && value != GoNil.NIL ? GoFormat.print(value) : null;
   }
 
-  private static @Nullable String fraction(char verb, int precision, double value) {
+  private static @Nullable String floatingPoint(char verb, int precision, double value) {
     return switch (verb) {
       case 'f', 'F' -> GoFormat.number(value, 'f', precision < 0 ? 6 : precision);
       case 'e' -> GoFormat.number(value, 'e', precision < 0 ? 6 : precision);
@@ -134,19 +134,19 @@ final class Printf {
       case 'X' -> Long.toString(value, 16).toUpperCase(Locale.ROOT);
       case 'o' -> Long.toString(value, 8);
       case 'b' -> Long.toString(value, 2);
-      case 'c' -> Character.toString(point(value));
-      case 'q' -> "'" + Character.toString(point(value)) + "'";
+      case 'c' -> Character.toString(codePoint(value));
+      case 'q' -> "'" + Character.toString(codePoint(value)) + "'";
       default -> null;
     };
   }
 
-  private static int point(long value) {
+  private static int codePoint(long value) {
     return value >= 0 && value <= Character.MAX_CODE_POINT ? (int) value : 0xfffd;
   }
 
   private static @Nullable String text(char verb, int precision, String value) {
-    boolean isCut = precision >= 0 && precision < value.codePointCount(0, value.length());
-    String text = isCut ? value.substring(0, value.offsetByCodePoints(0, precision)) : value;
+    boolean isTruncated = precision >= 0 && precision < value.codePointCount(0, value.length());
+    String text = isTruncated ? value.substring(0, value.offsetByCodePoints(0, precision)) : value;
     return switch (verb) {
       case 's' -> text;
       case 'q' -> Quotes.quote(text);

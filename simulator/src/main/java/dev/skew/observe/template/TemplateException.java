@@ -1,6 +1,6 @@
 package dev.skew.observe.template;
 
-/** A text that is no template. */
+/** A syntax error in a template. */
 public final class TemplateException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ public final class TemplateException extends RuntimeException {
     this.offset = offset;
   }
 
-  /** Where, in characters from the beginning of the text. */
+  /** Returns the position in characters from the start of the text. */
   public int offset() {
     return offset;
   }

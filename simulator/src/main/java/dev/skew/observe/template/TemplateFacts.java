@@ -3,20 +3,19 @@ package dev.skew.observe.template;
 import dev.skew.observe.telemetry.Labels;
 
 /**
- * What a template can say about an alert.
+ * The data about an alert that a template can use.
  *
- * @param labels of the series that the expression yielded, with its name and without the labels
- *     that the rule adds
+ * @param labels of the expression's series, with its name and without the labels that the rule adds
  * @param value of that series
- * @param atMillis of the evaluation, since the epoch
- * @param server whose templates these are
+ * @param atMillis the evaluation time, since the epoch
+ * @param server the server that evaluates the rule
  */
 public record TemplateFacts(Labels labels, double value, long atMillis, Server server) {
 
   /**
-   * What all templates of a server share.
+   * The server settings that templates can use.
    *
-   * @param url where the server says that it is found; may be empty
+   * @param url the external URL; may be empty
    */
   public record Server(Labels externalLabels, String url) {
 

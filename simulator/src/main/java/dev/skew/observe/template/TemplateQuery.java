@@ -2,14 +2,14 @@ package dev.skew.observe.template;
 
 import java.util.List;
 
-/** Answers the {@code query} function of templates, at the time of the evaluation. */
+/** Implements the {@code query} function of templates, at the evaluation time. */
 @FunctionalInterface
 public interface TemplateQuery {
 
   /**
-   * What an expression yields, in its order; a number is one sample without labels.
+   * Runs an instant query; a scalar becomes one sample without labels.
    *
-   * @throws RuntimeException where there is no answer; its message becomes part of the text
+   * @throws RuntimeException if the query fails; its message becomes part of the expanded text
    */
   List<TemplateSample> run(String expression);
 }

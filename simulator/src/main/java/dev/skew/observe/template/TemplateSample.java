@@ -2,5 +2,5 @@ package dev.skew.observe.template;
 
 import dev.skew.observe.telemetry.Labels;
 
-/** One series of an answer, as templates see it: {@code .Labels} and {@code .Value}. */
+/** One series of a query result, with the template fields {@code .Labels} and {@code .Value}. */
 public record TemplateSample(Labels labels, double value) {}

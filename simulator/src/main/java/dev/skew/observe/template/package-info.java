@@ -1,10 +1,10 @@
 /**
- * The templates of labels and annotations: the part of Go's {@code text/template} that alerting
- * rules use, with the functions that Prometheus adds to it.
+ * Label and annotation templates: the subset of Go's {@code text/template} that alerting rules use,
+ * with the functions that Prometheus adds.
  *
- * <p>{@link AlertTemplate} is the door. Where a template fails, the reason stands in the text, in
- * the words of Prometheus 2.42. Knows nothing of rules, and asks for series by {@link
- * TemplateQuery} alone.
+ * <p>{@link AlertTemplate} is the entry point. A failed template expands to the error message of
+ * Prometheus 2.42. This package does not depend on rules, and reads series only through {@link
+ * TemplateQuery}.
  */
 @NullMarked
 package dev.skew.observe.template;

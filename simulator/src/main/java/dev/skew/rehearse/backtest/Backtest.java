@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** When alert rules, and alternatives to them, would have fired on a history. */
+/** Determines when alert rules, and alternatives to them, would have fired on a history. */
 public final class Backtest {
   private final History history;
   private final HistoryReplay replay;

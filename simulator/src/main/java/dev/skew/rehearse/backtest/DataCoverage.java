@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Finds when the history has the data that a rule needs, following recording rules and alerts. */
 final class DataCoverage {
-  /** A recording rule's stored output is used if its inputs cover less than this part of it. */
+  /** A recording rule's stored output is used if its inputs cover less than this fraction of it. */
   private static final double MIN_INPUT_RATIO = 0.9;
 
   /**

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.backtest;
 
-/** History cannot be loaded or evaluated. The message gives the cause and the remedy. */
+/** History cannot be loaded or evaluated. The message gives the cause and a suggested fix. */
 public class HistoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides when a rule counts as tested, so that missing data is never taken for silence. */
+/** Decides when a rule counts as tested, so that missing data is not mistaken for a quiet rule. */
 record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay) {
-  /** A rule with data for a smaller part of the range is only partly tested. */
+  /** A rule with data for a smaller fraction of the range is only partly tested. */
   private static final double MIN_TESTED_RATIO = 0.9;
 
   RuleResult assess(Rule.Alerting rule) {
@@ -36,9 +36,9 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     TimeRanges tested = usable.intersect(history.range());
     List<Firing> firings = log.firings();
     if (firings.isEmpty() && !tested.isEmpty()) {
-      Optional<String> obstacle = obstacle(rule, inputs, usable);
-      if (obstacle.isPresent()) {
-        reasons.add(obstacle.get());
+      Optional<String> reason = whyCannotFire(rule, inputs, usable);
+      if (reason.isPresent()) {
+        reasons.add(reason.get());
         tested = TimeRanges.NONE;
       }
     }
@@ -57,7 +57,7 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
   }
 
   /** Why the rule could not have fired, whatever the values of its series. */
-  private Optional<String> obstacle(
+  private Optional<String> whyCannotFire(
       Rule.Alerting rule, DataCoverage.Inputs inputs, TimeRanges usable) {
     long interval = replay.group(rule).intervalMillis();
     if (usable.shift(rule.forMillis(), 0).intersect(history.range()).isEmpty()) {

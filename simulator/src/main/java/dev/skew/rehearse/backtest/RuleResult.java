@@ -5,7 +5,7 @@ import dev.skew.observe.alert.RuleGroup;
 import java.util.List;
 
 /**
- * What an alerting rule did on the history.
+ * The backtest result of an alerting rule.
  *
  * @param firings ordered by start, then by labels
  * @param pending when any alert of the rule was pending; empty for an alternative
@@ -39,7 +39,7 @@ public record RuleResult(
     return reasons.isEmpty() ? Status.DID_NOT_FIRE : Status.PARTLY_TESTED;
   }
 
-  /** Whether the history says anything about the rule's false positives. */
+  /** Whether the history has any tested time in which to count false positives. */
   public boolean isEvidence() {
     return !evidence.isEmpty();
   }

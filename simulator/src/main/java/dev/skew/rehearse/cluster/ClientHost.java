@@ -17,13 +17,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An address at which clients run. Several workloads may share it: request ids carry the place of
- * their client, as ports do.
+ * An address at which clients run. Several workloads may share it, because each request ID includes
+ * its client's index, like a port number.
  */
 public final class ClientHost implements Endpoint {
 
-  private static final int PLACE_BITS = 10;
-  private static final long PLACE_MASK = (1 << PLACE_BITS) - 1;
+  private static final int INDEX_BITS = 10;
+  private static final long INDEX_MASK = (1 << INDEX_BITS) - 1;
 
   private final NodeId self;
   private final VirtualNetwork network;
@@ -36,7 +36,7 @@ public final class ClientHost implements Endpoint {
     this.network = network;
   }
 
-  /** The way out to a system for the client that {@link #bind}s next. */
+  /** Creates the port to a system for the next client to {@link #bind}. */
   public ClientPort port(ClientProtocol protocol) {
     if (!protocols.contains(protocol)) {
       protocols.add(protocol);
@@ -45,13 +45,13 @@ public final class ClientHost implements Endpoint {
     return new Port(protocol, clients.size());
   }
 
-  /** A client's own mailbox, once it is bound. */
-  public EventTarget client(int place) {
-    return clients.get(place);
+  /** Returns the event target of a bound client. */
+  public EventTarget client(int index) {
+    return clients.get(index);
   }
 
-  /** The place of the client that {@link #bind}s next. */
-  public int nextPlace() {
+  /** Returns the index of the next client to {@link #bind}. */
+  public int nextIndex() {
     return clients.size();
   }
 
@@ -74,10 +74,10 @@ public final class ClientHost implements Endpoint {
       deliver(protocol.refusal(message));
     }
     if (message instanceof ClientRequest request
-        && failingOver.get((int) (request.id() & PLACE_MASK))) {
+        && failingOver.get((int) (request.id() & INDEX_MASK))) {
       clients
-          .get((int) (request.id() & PLACE_MASK))
-          .onEvent(new ClientActor.Unsent(request.id() >> PLACE_BITS));
+          .get((int) (request.id() & INDEX_MASK))
+          .onEvent(new ClientActor.Unsent(request.id() >> INDEX_BITS));
     }
   }
 
@@ -89,7 +89,7 @@ public final class ClientHost implements Endpoint {
     }
     if (channel == Channel.CLIENT_REQUEST) {
       failingOver.stream()
-          .forEach(place -> clients.get(place).onEvent(new ClientActor.Closed(peer)));
+          .forEach(index -> clients.get(index).onEvent(new ClientActor.Closed(peer)));
     }
   }
 
@@ -98,20 +98,20 @@ public final class ClientHost implements Endpoint {
       return false;
     }
     clients
-        .get((int) (response.id() & PLACE_MASK))
-        .onEvent(new ClientActor.Deliver(response.id() >> PLACE_BITS, response));
+        .get((int) (response.id() & INDEX_MASK))
+        .onEvent(new ClientActor.Deliver(response.id() >> INDEX_BITS, response));
     return true;
   }
 
-  /** A client's own way out; its place becomes part of its requests' ids. */
+  /** A client's outbound port, which adds the client's index to its request IDs. */
   private final class Port implements ClientPort {
 
     private final ClientProtocol protocol;
-    private final int place;
+    private final int index;
 
-    Port(ClientProtocol protocol, int place) {
+    Port(ClientProtocol protocol, int index) {
       this.protocol = protocol;
-      this.place = place;
+      this.index = index;
     }
 
     @Override
@@ -120,16 +120,16 @@ public final class ClientHost implements Endpoint {
           self,
           to,
           protocol.channel(),
-          protocol.request(numbered(request.id()), request, invocation));
+          protocol.request(wireId(request.id()), request, invocation));
     }
 
     @Override
     public void cancel(NodeId to, long requestId) {
-      network.send(self, to, protocol.channel(), protocol.cancel(numbered(requestId)));
+      network.send(self, to, protocol.channel(), protocol.cancel(wireId(requestId)));
     }
 
-    private long numbered(long requestId) {
-      return requestId << PLACE_BITS | place;
+    private long wireId(long requestId) {
+      return requestId << INDEX_BITS | index;
     }
   }
 }

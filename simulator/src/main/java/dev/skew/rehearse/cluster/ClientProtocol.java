@@ -8,7 +8,7 @@ import dev.skew.world.network.WireMessage;
 import dev.skew.world.workload.Invocation;
 import org.jspecify.annotations.Nullable;
 
-/** How clients talk to a system. The defaults send key-value requests. */
+/** The protocol between clients and a system. The defaults send key-value requests. */
 public interface ClientProtocol {
 
   ClientProtocol KEY_VALUE = new ClientProtocol() {};
@@ -31,12 +31,14 @@ public interface ClientProtocol {
     return message instanceof ClientResponse response ? response : null;
   }
 
-  /** The response to a message that found no connection; null if the driver hides that. */
+  /**
+   * The response to a message that could not be delivered; null if the driver hides the failure.
+   */
   default @Nullable ClientResponse refusal(WireMessage undelivered) {
     return null;
   }
 
-  /** Whether its clients are told of closed connections and unsent requests, to fail over. */
+  /** Whether its clients are notified of closed connections and unsent requests, to fail over. */
   default boolean failsOver() {
     return false;
   }

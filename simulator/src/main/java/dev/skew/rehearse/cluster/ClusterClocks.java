@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The clocks of all addresses, their time daemons, and the true time they are measured against. */
+/** The clocks of all nodes, their NTP daemons, and the reference time. */
 public final class ClusterClocks {
 
   private static final class Entry {
@@ -45,8 +45,11 @@ public final class ClusterClocks {
     }
   }
 
-  /** Puts on record when a node's clock is set, and tells of the rest whoever wants to know. */
-  private record Notices(Trace trace, NodeId node, Entry entry) implements TimeDaemon.Listener {
+  /**
+   * Traces clock steps and daemon log lines, and forwards synchronization to the node's listener.
+   */
+  private record TracingListener(Trace trace, NodeId node, Entry entry)
+      implements TimeDaemon.Listener {
 
     @Override
     public void onSynchronized(long nowNanos, long errorBoundNanos) {
@@ -85,15 +88,15 @@ public final class ClusterClocks {
         new WallTime(Math.addExact(start.getEpochSecond() * SimTime.SECOND, start.getNano()));
   }
 
-  /** Makes the next node's clock; nodes come in the order of their index. */
+  /** Creates a node's clock; nodes must be added in index order. */
   public void add(NodeId node, ClockSettings.Clock settings, Seed seed) {
     NodeClock clock =
         new NodeClock(wallTime, profile(settings), seed.fork("clock", node.name()).random());
-    List<TimeSources.Source> own =
+    List<TimeSources.Source> nodeServers =
         settings.ntp().servers().stream()
             .map(each -> sources.declare(each.name(), each.stratum(), each.error().toNanos()))
             .toList();
-    Entry entry = new Entry(clock, settings, new NodeSources(sources, clock, own));
+    Entry entry = new Entry(clock, settings, new NodeSources(sources, clock, nodeServers));
     entries.add(entry);
     if (settings.ntp().enabled()) {
       entry.daemon =
@@ -102,11 +105,11 @@ public final class ClusterClocks {
               clock,
               setup(entry),
               seed.fork("ntp", node.name()).random(),
-              new Notices(trace, node, entry));
+              new TracingListener(trace, node, entry));
     }
   }
 
-  /** Starts every time daemon. */
+  /** Starts every NTP daemon. */
   public void start() {
     for (Entry entry : entries) {
       if (entry.daemon != null) {
@@ -119,32 +122,32 @@ public final class ClusterClocks {
     return entries.get(node.index()).clock;
   }
 
-  /** What a right clock shows. */
+  /** The reference time. */
   public WallTime wallTime() {
     return wallTime;
   }
 
-  /** Who keeps a node's clock right, null where nobody does. */
+  /** A node's NTP daemon, or null if it has none. */
   public @Nullable TimeDaemon daemonOf(NodeId node) {
     return entries.get(node.index()).daemon;
   }
 
-  /** Whom to tell when a node's clock has been set right. */
+  /** Sets the listener that is called when a node's clock has been synchronized. */
   public void onSynchronized(NodeId node, TimeDaemon.Listener listener) {
     entries.get(node.index()).listener = listener;
   }
 
   /**
-   * Sets the drift that faults add to a clock's own; together they stay within what a clock can.
+   * Sets the injected drift, which is added to the clock's own; the sum is clamped to the maximum.
    */
   public void addDrift(NodeId node, long ppb) {
     Entry entry = entries.get(node.index());
-    long most = ClockProfile.ppbOfPpm(TimeFault.Drift.MAX_PPM);
+    long maxPpb = ClockProfile.ppbOfPpm(TimeFault.Drift.MAX_PPM);
     long sum = ClockProfile.ppbOfPpm(entry.settings.driftPpm()) + ppb;
-    entry.clock.setDrift(queue.nowNanos(), Math.max(-most, Math.min(most, sum)));
+    entry.clock.setDrift(queue.nowNanos(), Math.max(-maxPpb, Math.min(maxPpb, sum)));
   }
 
-  /** Turns a node's daemon on or off, and sets how wrong all servers appear to the node. */
+  /** Enables or disables a node's daemon, and sets the error added to all its time sources. */
   public void ntp(NodeId node, boolean isEnabled, long addedErrorNanos) {
     Entry entry = entries.get(node.index());
     entry.sources.setAddedError(addedErrorNanos);
@@ -208,14 +211,16 @@ public final class ClusterClocks {
         .onSynchronized(queue.nowNanos(), TimeDaemon.QUERY_ERROR_NANOS);
   }
 
-  /** The heap that the daemons hold. */
+  /** The estimated heap usage of the daemons. */
   public long estimatedBytes() {
     return entries.stream()
         .mapToLong(each -> each.daemon == null ? 0 : each.daemon.program().estimatedBytes())
         .sum();
   }
 
-  /** A leap second is inserted now, into true time once and into the node's clock as it does it. */
+  /**
+   * Inserts a leap second now: once into the reference time, and into the node's clock as given.
+   */
   public void leap(NodeId node, LeapHandling handling) {
     long nowNanos = queue.nowNanos();
     long leapNanos =

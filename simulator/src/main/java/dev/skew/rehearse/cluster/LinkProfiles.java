@@ -16,7 +16,7 @@ import dev.skew.world.network.Reordering;
 import dev.skew.world.network.VirtualNetwork;
 import java.time.Duration;
 
-/** A scenario's words for links and latencies, as the network takes them. */
+/** Converts a scenario's link and latency settings to network profiles. */
 public final class LinkProfiles {
 
   private LinkProfiles() {}
@@ -35,10 +35,13 @@ public final class LinkProfiles {
   }
 
   public static LinkProfile profile(Link link) {
-    double lost = link.loss().probability();
-    Loss loss = lost == 0 ? Loss.of(0) : new Loss.Independent(lost, link.loss().correlation());
-    if (lost > 0 && link.loss().burst() > 1) {
-      loss = bursts(lost, link.loss().burst());
+    double lossProbability = link.loss().probability();
+    Loss loss =
+        lossProbability == 0
+            ? Loss.of(0)
+            : new Loss.Independent(lossProbability, link.loss().correlation());
+    if (lossProbability > 0 && link.loss().burst() > 1) {
+      loss = burstLoss(lossProbability, link.loss().burst());
     }
     return new LinkProfile(
         latency(link.latency()),
@@ -54,12 +57,12 @@ public final class LinkProfiles {
   }
 
   /**
-   * Gilbert's model with everything lost in the bad state.
+   * Gilbert's model, with total loss in the bad state.
    *
-   * @param ratio lost in the long run
-   * @param burst mean number lost in a row
+   * @param ratio the long-run loss ratio
+   * @param burst the mean number of consecutive losses
    */
-  public static Loss bursts(double ratio, double burst) {
+  public static Loss burstLoss(double ratio, double burst) {
     double toGood = 1 / burst;
     double toBad = ratio >= 1 ? 1 : Math.min(1, toGood * ratio / (1 - ratio));
     return new Loss.GilbertElliott(toBad, ratio >= 1 ? 0 : toGood, 1, 0);
@@ -75,7 +78,7 @@ public final class LinkProfiles {
     };
   }
 
-  /** A network in which every link has the standard profile. */
+  /** A network in which every link has the default profile. */
   public static VirtualNetwork network(
       LinkSettings links, EventQueue queue, Trace trace, Seed seed) {
     VirtualNetwork network = new VirtualNetwork(queue, trace, seed, profile(links.standard()));

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the processors and disks of one run from the {@code nodes} section of its scenario. */
+/** Creates the CPUs and disks of one run from the {@code nodes} section of its scenario. */
 public final class MachineProfiles {
 
   private final NodeSettings settings;
@@ -23,34 +23,34 @@ public final class MachineProfiles {
   /** Machines share the sample table of a distribution that they inherit. Never iterated. */
   private final IdentityHashMap<Distribution, Latency> latencies = new IdentityHashMap<>();
 
-  private @Nullable HostProcessors sharedProcessors;
+  private @Nullable HostProcessors sharedCpus;
   private @Nullable DiskDevice sharedDisk;
   private @Nullable Latency gateway;
 
   public MachineProfiles(NodeSettings settings, Seed seed) {
     this.settings = settings;
     this.seed = seed;
-    settings.sharedHost().ifPresent(this::share);
+    settings.sharedHost().ifPresent(this::initSharedHost);
   }
 
-  private void share(SharedHost host) {
-    double slowness = slowness(host);
-    HostProcessors.Habits habits =
+  private void initSharedHost(SharedHost host) {
+    double slowdownFactor = slowdownFactor(host);
+    HostProcessors.Habits cpuProfile =
         new HostProcessors.Habits(
             host.cores(),
             new HostProcessors.Sleep(host.coldFactor(), host.coldAfter().toNanos()),
             new HostProcessors.Stalls(host.stallInterval().toNanos(), latency(host.stall())),
             new HostProcessors.Contention(host.contention(), host.contentionWait().toNanos()));
-    sharedProcessors = new HostProcessors(habits, seed.fork("host", "processors").random());
-    sharedProcessors.occupy(host.occupancy());
-    sharedProcessors.slowDown(slowness);
+    sharedCpus = new HostProcessors(cpuProfile, seed.fork("host", "processors").random());
+    sharedCpus.occupy(host.occupancy());
+    sharedCpus.slowDown(slowdownFactor);
     sharedDisk = new DiskDevice();
-    sharedDisk.slowDown(slowness);
-    gateway = unlessZero(host.gateway());
+    sharedDisk.slowDown(slowdownFactor);
+    gateway = latencyOrNull(host.gateway());
   }
 
   /** A lognormal factor for the whole run, by the Box-Muller transform. */
-  private double slowness(SharedHost host) {
+  private double slowdownFactor(SharedHost host) {
     var random = seed.fork("host", "speed").random();
     double radius = StrictMath.sqrt(-2 * StrictMath.log(1 - random.nextDouble()));
     double normal = radius * StrictMath.cos(2 * StrictMath.PI * random.nextDouble());
@@ -58,26 +58,26 @@ public final class MachineProfiles {
   }
 
   /**
-   * The process of a node.
+   * The service profile of a node.
    *
-   * @param place of the node among the nodes of its role, from 0
-   * @param count of those nodes
+   * @param index the node's index among the nodes of its role, from 0
+   * @param count the number of those nodes
    */
-  public ServiceProfile service(NodeId node, int place, int count) {
+  public ServiceProfile service(NodeId node, int index, int count) {
     NodeSettings.Machine machine = settings.of(node.name());
     Latency boot = latency(machine.boot());
     Latency firstBoot = boot;
     if (settings.profile().startsInOrder()) {
       double offset = seed.fork("first-boot", node.name()).random().nextDouble();
-      firstBoot = Latency.constant(Duration.ofNanos(boot.sampleNanos((place + offset) / count)));
+      firstBoot = Latency.constant(Duration.ofNanos(boot.sampleNanos((index + offset) / count)));
     }
     return new ServiceProfile(
         latency(machine.service()),
         machine.queueBound(),
         boot,
         firstBoot,
-        unlessZero(machine.wakeUp()),
-        sharedProcessors,
+        latencyOrNull(machine.wakeUp()),
+        sharedCpus,
         gateway);
   }
 
@@ -96,7 +96,7 @@ public final class MachineProfiles {
         sharedDisk == null ? new DiskDevice() : sharedDisk);
   }
 
-  private @Nullable Latency unlessZero(Distribution distribution) {
+  private @Nullable Latency latencyOrNull(Distribution distribution) {
     return distribution.equals(new Distribution.Constant(Duration.ZERO))
         ? null
         : latency(distribution);

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * Where {@code etcdctl} and the store's own tool run: {@code kubectl exec} puts it beside the
- * member it asks, so that no fault of the network is between them. A run without operators knows
- * nothing of it.
+ * The endpoint on which {@code etcdctl} and the store's admin tool run. As with {@code kubectl
+ * exec}, it reaches a member over loopback, so network faults do not affect it. It joins the
+ * network on first use.
  */
 public final class OperatorConsole implements Endpoint {
 
@@ -39,12 +39,12 @@ public final class OperatorConsole implements Endpoint {
   private final EventQueue queue;
   private final VirtualNetwork network;
   private final NodeId self;
-  private final TreeMap<Long, Waiting> waiting = new TreeMap<>();
+  private final TreeMap<Long, PendingRequest> pending = new TreeMap<>();
   private boolean attached;
-  private long requests;
+  private long lastRequestId;
 
-  /** A command whose end is awaited. */
-  private record Waiting(NodeId member, Reason success, long timer, Answer answer) {}
+  /** A command that awaits its response. */
+  private record PendingRequest(NodeId member, Reason success, long timer, Answer answer) {}
 
   public OperatorConsole(EventQueue queue, VirtualNetwork network, int nodeCount) {
     this.queue = queue;
@@ -53,16 +53,16 @@ public final class OperatorConsole implements Endpoint {
   }
 
   /**
-   * Has a tool ask a member for something.
+   * Sends a tool's request to a member.
    *
-   * @param success what the tool prints when the member did it
+   * @param success the tool's output if the request succeeds
    */
   public void ask(
       NodeId member, LongFunction<? extends WireMessage> request, Reason success, Answer answer) {
     ask(member, request, COMMAND_TIMEOUT_NANOS, success, answer);
   }
 
-  /** The same with another timeout. */
+  /** Sends a request with a custom timeout. */
   public void ask(
       NodeId member,
       LongFunction<? extends WireMessage> request,
@@ -70,10 +70,10 @@ public final class OperatorConsole implements Endpoint {
       Reason success,
       Answer answer) {
     attach(member);
-    long id = ++requests;
-    long due = queue.nowNanos() + timeoutNanos;
-    long timer = queue.schedule(due, nothing -> end(id, false, DEADLINE), null);
-    waiting.put(id, new Waiting(member, success, timer, answer));
+    long id = ++lastRequestId;
+    long deadlineNanos = queue.nowNanos() + timeoutNanos;
+    long timer = queue.schedule(deadlineNanos, unused -> complete(id, false, DEADLINE), null);
+    pending.put(id, new PendingRequest(member, success, timer, answer));
     network.send(self, member, Channel.CLIENT_REQUEST, request.apply(id));
   }
 
@@ -89,26 +89,26 @@ public final class OperatorConsole implements Endpoint {
   @Override
   public void onMessage(NodeId from, Channel channel, WireMessage message) {
     if (message instanceof ClientResponse response) {
-      end(response.id(), response.outcome() == Outcome.OK, response.reason());
+      complete(response.id(), response.outcome() == Outcome.OK, response.reason());
     }
   }
 
-  /** The member ended before it answered. */
+  /** Fails the pending requests to a member that disconnected. */
   @Override
   public void onDisconnect(NodeId peer, Channel channel) {
-    List<Long> asked =
-        waiting.entrySet().stream()
+    List<Long> requestIds =
+        pending.entrySet().stream()
             .filter(each -> each.getValue().member().equals(peer))
             .map(Map.Entry::getKey)
             .toList();
-    asked.forEach(id -> end(id, false, CLOSING));
+    requestIds.forEach(id -> complete(id, false, CLOSING));
   }
 
-  private void end(long id, boolean done, Reason error) {
-    Waiting ended = waiting.remove(id);
-    if (ended != null) {
-      queue.cancel(ended.timer());
-      ended.answer().onAnswer(done, done ? ended.success() : error);
+  private void complete(long id, boolean succeeded, Reason error) {
+    PendingRequest request = pending.remove(id);
+    if (request != null) {
+      queue.cancel(request.timer());
+      request.answer().onAnswer(succeeded, succeeded ? request.success() : error);
     }
   }
 }

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The front between clients and what they write to; an operator may close it to writes. */
+/** A proxy between clients and their targets, at which an operator can freeze writes. */
 public final class WriteGate {
 
-  /** What a client is told; nothing of the write has happened then. */
+  /** The error for a rejected write, which has no effect. */
   public static final String FROZEN = "writes are frozen";
 
-  /** From the client to its front and back. */
-  private static final long REFUSAL_NANOS = SimTime.MILLISECOND;
+  /** The round-trip time between a client and the proxy. */
+  private static final long REJECTION_NANOS = SimTime.MILLISECOND;
 
   private final Map<String, Scope> frozen = new HashMap<>(); // never iterated
 
@@ -41,7 +41,7 @@ public final class WriteGate {
     return !frozen.isEmpty();
   }
 
-  private boolean turnsAway(String target, Invocation invocation) {
+  private boolean rejects(String target, Invocation invocation) {
     Scope scope = frozen.get(target);
     return scope != null
         && invocation.operation().isWrite()
@@ -49,32 +49,32 @@ public final class WriteGate {
   }
 
   /**
-   * A client's way out through this front.
+   * Wraps a client's port so that its requests pass through this gate.
    *
-   * @param out what is behind it
-   * @param client who is told of a refusal; asked when there is one
+   * @param delegate the port to wrap
+   * @param client the recipient of rejections, resolved when one occurs
    */
   public ClientPort before(
-      ClientPort out, String target, EventQueue queue, Supplier<EventTarget> client) {
+      ClientPort delegate, String target, EventQueue queue, Supplier<EventTarget> client) {
     return new ClientPort() {
 
       @Override
       public void send(NodeId to, ClientRequest request, Invocation invocation) {
-        if (turnsAway(target, invocation)) {
-          ClientResponse refusal =
+        if (rejects(target, invocation)) {
+          ClientResponse rejection =
               new ClientResponse(request.id(), Outcome.FAILED, List.of(), "", 0, FROZEN);
           queue.schedule(
-              queue.nowNanos() + REFUSAL_NANOS,
+              queue.nowNanos() + REJECTION_NANOS,
               client.get(),
-              new ClientActor.Deliver(request.id(), refusal));
+              new ClientActor.Deliver(request.id(), rejection));
         } else {
-          out.send(to, request, invocation);
+          delegate.send(to, request, invocation);
         }
       }
 
       @Override
       public void cancel(NodeId to, long requestId) {
-        out.cancel(to, requestId);
+        delegate.cancel(to, requestId);
       }
     };
   }

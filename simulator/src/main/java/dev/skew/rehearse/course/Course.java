@@ -39,7 +39,7 @@ public record Course(List<CourseDrill> drills) {
     return of(Model.DEFAULT);
   }
 
-  /** The built-in course of a model. Models that share a course get that of the latest of them. */
+  /** The built-in course of a model. Models that share a course use the latest model's. */
   public static Course of(Model model) {
     Model latest =
         Stream.of(Model.values())
@@ -63,14 +63,15 @@ public record Course(List<CourseDrill> drills) {
   }
 
   /**
-   * A random drill, up to the level of the next one. Passed drills are included: otherwise the
-   * trainee could tell the last drill of a level by elimination.
+   * A random drill, up to the level of the next one. Passed drills are included so that the trainee
+   * cannot identify the last drill of a level by elimination.
    */
   public CourseDrill surprise(Set<String> passed, long seed) {
     Level reached = next(passed).map(CourseDrill::level).orElse(Level.ADVANCED);
-    List<CourseDrill> open =
+    List<CourseDrill> candidates =
         drills.stream().filter(drill -> drill.level().compareTo(reached) <= 0).toList();
-    return open.get(new Seed(seed).fork("course", "surprise").random().nextInt(open.size()));
+    return candidates.get(
+        new Seed(seed).fork("course", "surprise").random().nextInt(candidates.size()));
   }
 
   private static Course read(Model model) {
@@ -86,10 +87,10 @@ public record Course(List<CourseDrill> drills) {
     String text = file(model, name + ".yaml");
     try {
       Scenario scenario = ScenarioReader.read(name + ".yaml", text, model);
-      String wanted = scenario.drill().map(DrillPart::runbook).orElse("");
+      String runbookName = scenario.drill().map(DrillPart::runbook).orElse("");
       Runbook runbook =
           RunbookPack.of(model).stream()
-              .filter(each -> each.name().equals(wanted))
+              .filter(each -> each.name().equals(runbookName))
               .findFirst()
               .orElseThrow(
                   () ->

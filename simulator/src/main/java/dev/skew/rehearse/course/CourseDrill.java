@@ -31,7 +31,7 @@ public record CourseDrill(Scenario scenario, String text, Runbook runbook, Strin
     return part().briefing().strip();
   }
 
-  /** The names of the alerts that fit the incident. */
+  /** The names of the alerts expected for the incident. */
   public List<String> pages() {
     return part().pages();
   }

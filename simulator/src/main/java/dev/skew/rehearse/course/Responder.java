@@ -4,7 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
-import dev.skew.rehearse.drill.DrillScript.Typed;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.DrillSession;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.scenario.Scenario;
@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A script for the on-call shell that responds to a drill. It starts at the first page, with the
- * variables {@code ALERT}, {@code NODES} and {@code NODE}, and knows nothing else about the run.
+ * A script for the on-call shell that responds to a drill. It starts at the first page, and its
+ * only inputs are the variables {@code ALERT}, {@code NODES} and {@code NODE}.
  *
- * @param pace the time that it takes to type one command
+ * @param pace the time to type one command
  */
 public record Responder(String script, Duration pace) {
 
@@ -35,7 +35,7 @@ public record Responder(String script, Duration pace) {
    * The result of playing a drill.
    *
    * @param drill its path and answers have one entry for each command that the script ran
-   * @param pages all that reached the pager; if there is none, the script did not run
+   * @param pages all pages sent; if empty, the script did not run
    */
   public record Response(PlayedDrill drill, List<Page> pages) {
 
@@ -64,7 +64,7 @@ public record Responder(String script, Duration pace) {
    * The commands of the reference responder for the same scenario and seed. Empty unless the
    * scenario has the name and timeline of a drill of the course.
    */
-  public static List<Typed> reference(RunRequest request) {
+  public static List<ShellLine> reference(RunRequest request) {
     Scenario scenario = request.scenario();
     if (scenario.drill().flatMap(part -> part.level()).isEmpty()) {
       return List.of();
@@ -92,10 +92,10 @@ public record Responder(String script, Duration pace) {
     Routing routing = alerting.routing().orElseGet(base.scenario()::routing);
     try (DrillSession session = new DrillSession(base, alerting, listener)) {
       Transcript transcript = new Transcript(session, pace);
-      while (!session.isOver() && pages(routing, session).isEmpty()) {
+      while (!session.isFinished() && pages(routing, session).isEmpty()) {
         session.advanceTo(session.nowNanos() + SimTime.SECOND);
       }
-      if (!session.isOver()) {
+      if (!session.isFinished()) {
         transcript.start(variables(pages(routing, session).get(0), base.scenario()), script);
       }
       PlayedDrill played = session.finish();
@@ -115,13 +115,13 @@ public record Responder(String script, Duration pace) {
         .toList();
   }
 
-  /** Assigns what a person reads on the pager. */
+  /** An {@code export} command with the alert name and nodes of a page. */
   private static String variables(Page page, Scenario scenario) {
     List<Page.Alert> firing = page.alerts().stream().filter(Page.Alert::isFiring).toList();
     List<String> nodes =
         scenario.topology().nodes().stream()
             .map(node -> node.id().name())
-            .filter(node -> firing.stream().anyMatch(alert -> isAbout(alert, node)))
+            .filter(node -> firing.stream().anyMatch(alert -> refersToNode(alert, node)))
             .toList();
     return "export ALERT=%s NODES=%s NODE=%s"
         .formatted(
@@ -130,7 +130,7 @@ public record Responder(String script, Duration pace) {
             Transcript.quoted(nodes.stream().limit(1).collect(Collectors.joining())));
   }
 
-  private static boolean isAbout(Page.Alert alert, String node) {
+  private static boolean refersToNode(Page.Alert alert, String node) {
     return List.of("instance", "pod", "node").stream()
         .anyMatch(label -> alert.labels().get(label).replaceFirst(":\\d+$", "").equals(node));
   }

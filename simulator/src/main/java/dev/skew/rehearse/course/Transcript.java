@@ -1,7 +1,7 @@
 package dev.skew.rehearse.course;
 
 import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.drill.DrillScript.Typed;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.DrillSession;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.shell.Call;
@@ -24,8 +24,8 @@ final class Transcript {
   private final DrillSession session;
   private final Shell shell;
   private final Duration pace;
-  private final List<PlayedDrill.Answer> answers = new ArrayList<>();
-  private @Nullable Typed current;
+  private final List<PlayedDrill.LineResult> answers = new ArrayList<>();
+  private @Nullable ShellLine current;
   private int shownCharacters;
 
   Transcript(DrillSession session, Duration pace) {
@@ -39,8 +39,8 @@ final class Transcript {
     session.type(Responder.NAME, variables);
     shell.beforeTool(this::beforeTool);
     // Output before the first command is listed under the variables.
-    current = new Typed(session.nowNanos(), Responder.NAME, variables);
-    session.start(new Typed(session.nowNanos(), Responder.NAME, script), this::close);
+    current = new ShellLine(session.nowNanos(), Responder.NAME, variables);
+    session.start(new ShellLine(session.nowNanos(), Responder.NAME, script), this::close);
   }
 
   private Duration beforeTool(Call call) {
@@ -49,36 +49,37 @@ final class Transcript {
         Stream.concat(Stream.of(call.tool()), call.words().stream())
             .map(Transcript::quoted)
             .collect(Collectors.joining(" "));
-    current = new Typed(session.nowNanos() + pace.toNanos(), Responder.NAME, line);
+    current = new ShellLine(session.nowNanos() + pace.toNanos(), Responder.NAME, line);
     return pace;
   }
 
-  private void close(ShellAnswer soFar) {
+  private void close(ShellAnswer output) {
     if (current != null) {
-      answers.add(new PlayedDrill.Answer(current, soFar.after(shownCharacters)));
-      shownCharacters = soFar.text().length();
+      answers.add(new PlayedDrill.LineResult(current, output.after(shownCharacters)));
+      shownCharacters = output.text().length();
       current = null;
     }
   }
 
-  /** The finished drill with the single commands in place of the script. */
+  /** The finished drill with the individual commands in place of the script. */
   PlayedDrill applyTo(PlayedDrill played) {
     if (current != null) {
       close(shell.output().withExitCode(0));
     }
-    List<PlayedDrill.Answer> run =
+    List<PlayedDrill.LineResult> executed =
         answers.stream().filter(each -> each.typed().atNanos() <= session.nowNanos()).toList();
-    List<Typed> commands = run.stream().skip(1).map(PlayedDrill.Answer::typed).toList();
+    List<ShellLine> commands =
+        executed.stream().skip(1).map(PlayedDrill.LineResult::typed).toList();
     DrillLog log = played.log();
     return new PlayedDrill(
         played.request(),
-        played.watch(),
+        played.monitor(),
         new DrillLog(log.claims(), log.hints(), log.injections(), log.hintLevels(), commands),
         played.report(),
-        run);
+        executed);
   }
 
-  /** A word as a person would type it. */
+  /** Quotes a word for the shell, only if needed. */
   static String quoted(String word) {
     if (PLAIN.matcher(word).matches()) {
       return word;

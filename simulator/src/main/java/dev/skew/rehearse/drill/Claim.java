@@ -5,22 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody on call says is wrong.
+ * A responder's diagnosis.
  *
- * @param who said it
- * @param atNanos the virtual instant at which it was said
- * @param what is wrong, or null for "nothing is wrong"
- * @param nodes names of nodes or services; none where it has no place
+ * @param who the responder's name
+ * @param atNanos the virtual time of submission
+ * @param faultClass the fault class, or null for "nothing is wrong"
+ * @param nodes node or service names; empty if the fault has no location
  */
-public record Claim(String who, long atNanos, @Nullable FaultClass what, List<String> nodes) {
+public record Claim(String who, long atNanos, @Nullable FaultClass faultClass, List<String> nodes) {
 
   public Claim {
     nodes = List.copyOf(nodes);
   }
 
-  /** As it can be typed. */
+  /** The claim as a shell command. */
   public String line() {
-    String said = what == null ? "nothing" : what.label();
-    return "claim " + said + (nodes.isEmpty() ? "" : " " + String.join(",", nodes));
+    String label = faultClass == null ? "nothing" : faultClass.label();
+    return "claim " + label + (nodes.isEmpty() ? "" : " " + String.join(",", nodes));
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.drill;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Understands claims about the cluster of a scenario. */
+/** Parses claims and validates them against a scenario's cluster. */
 public final class ClaimReader {
 
   private static final String NOTHING = "nothing";
 
-  /** As many characters as a line of the shell may have. */
-  private static final int LONGEST = 4_096;
+  /** The maximum length of a shell line. */
+  private static final int MAX_LENGTH = 4_096;
 
-  private final Places places;
+  private final FaultLocations locations;
 
   public ClaimReader(Scenario scenario) {
-    this.places = new Places(scenario);
+    this.locations = new FaultLocations(scenario);
   }
 
   /** The help of the {@code claim} command, with every fault class. */
@@ -38,53 +38,54 @@ public final class ClaimReader {
   }
 
   /**
-   * Understands {@code partition etcd-3,etcd-4}, {@code mixed-versions store} or {@code nothing}.
+   * Parses {@code partition etcd-3,etcd-4}, {@code mixed-versions store} or {@code nothing}.
    *
-   * @param words what is wrong, and nodes or kinds of them, with commas or blanks between
-   * @throws DrillSyntaxException with all words that nobody knows, and the nearest known ones
+   * @param text a fault class and nodes or node kinds, separated by commas or spaces
+   * @throws DrillSyntaxException with every unknown word and the closest known ones
    */
-  public Claim read(String who, long atNanos, String words) throws DrillSyntaxException {
-    if (words.length() > LONGEST) {
+  public Claim read(String who, long atNanos, String text) throws DrillSyntaxException {
+    if (text.length() > MAX_LENGTH) {
       throw new DrillSyntaxException(
           List.of(
-              "a claim is limited to %d characters, got %d".formatted(LONGEST, words.length())));
+              "a claim is limited to %d characters, got %d".formatted(MAX_LENGTH, text.length())));
     }
-    if (words.chars().anyMatch(each -> Character.isISOControl(each) && each != '\t')) {
+    if (text.chars().anyMatch(each -> Character.isISOControl(each) && each != '\t')) {
       throw new DrillSyntaxException(List.of("a claim must not contain control characters"));
     }
-    List<String> said =
-        Arrays.stream(words.strip().split("[\\s,]+")).filter(word -> !word.isEmpty()).toList();
-    if (said.isEmpty()) {
+    List<String> tokens =
+        Arrays.stream(text.strip().split("[\\s,]+")).filter(word -> !word.isEmpty()).toList();
+    if (tokens.isEmpty()) {
       throw new DrillSyntaxException(
           List.of(
               "empty claim; expected a fault class and nodes, such as partition etcd-3,etcd-4; man claim lists the classes"));
     }
     List<String> problems = new ArrayList<>();
     TreeSet<String> nodes = new TreeSet<>();
-    for (String word : said.subList(1, said.size())) {
-      List<String> named = places.named(word);
+    for (String word : tokens.subList(1, tokens.size())) {
+      List<String> named = locations.resolve(word);
       if (named.isEmpty()) {
-        problems.add("unknown node \"" + word + "\"" + Nearest.hint(word, places.words()));
+        problems.add(
+            "unknown node \"" + word + "\"" + Suggestions.hint(word, locations.knownNames()));
       }
       nodes.addAll(named);
     }
-    FaultClass what = what(said.get(0), problems);
-    if (what == null && said.size() > 1 && problems.isEmpty()) {
+    FaultClass faultClass = parseFaultClass(tokens.get(0), problems);
+    if (faultClass == null && tokens.size() > 1 && problems.isEmpty()) {
       problems.add("\"claim nothing\" takes no nodes; remove them or name a fault class");
     }
     if (!problems.isEmpty()) {
       throw new DrillSyntaxException(problems);
     }
-    return new Claim(who, atNanos, what, List.copyOf(nodes));
+    return new Claim(who, atNanos, faultClass, List.copyOf(nodes));
   }
 
-  private static @Nullable FaultClass what(String word, List<String> problems) {
+  private static @Nullable FaultClass parseFaultClass(String word, List<String> problems) {
     Optional<FaultClass> known = FaultTypes.classNamed(word);
     if (known.isEmpty() && !word.equals(NOTHING)) {
       List<String> labels =
           new ArrayList<>(FaultTypes.classes().stream().map(FaultClass::label).toList());
       labels.add(NOTHING);
-      problems.add("unknown fault class \"" + word + "\"" + Nearest.hint(word, labels));
+      problems.add("unknown fault class \"" + word + "\"" + Suggestions.hint(word, labels));
     }
     return known.orElse(null);
   }

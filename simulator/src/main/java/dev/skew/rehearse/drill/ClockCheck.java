@@ -1,9 +1,9 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.measure.VitalSigns;
+import dev.skew.rehearse.measure.HealthSampler;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Problem;
+import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.clock.NtpPeerStatus;
 import dev.skew.world.clock.NtpServer;
 import dev.skew.world.fault.Fault;
@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks that a server's clock is right, and will stay right. */
+/** Checks that a server's clock is correct and will remain so. */
 final class ClockCheck {
 
   /** The largest frequency error that ntpd corrects. */
@@ -32,8 +32,8 @@ final class ClockCheck {
   /**
    * @param isAffected whether a clock fault has applied to the node
    */
-  List<Problem> problems(NodeId node, boolean isAffected, long atNanos) {
-    List<Problem> problems = new ArrayList<>();
+  List<RecoveryProblem> problems(NodeId node, boolean isAffected, long atNanos) {
+    List<RecoveryProblem> problems = new ArrayList<>();
     TimeDaemon daemon = cluster.clocks().daemonOf(node);
     if (daemon != null && !daemon.isRunning()) {
       problems.add(problem(node, "the time daemon of " + node.name() + " is not running"));
@@ -42,17 +42,18 @@ final class ClockCheck {
     long configuredNanos =
         cluster.scenario().machinery().clocks().of(node.name()).offset().toNanos();
     if ((daemon != null || isAffected)
-        && Math.abs(offsetNanos) >= VitalSigns.SKEWED_NANOS + Math.abs(configuredNanos)) {
+        && Math.abs(offsetNanos) >= HealthSampler.SKEWED_NANOS + Math.abs(configuredNanos)) {
       String amount =
           Quantities.duration(Duration.ofMillis(Math.abs(offsetNanos) / SimTime.MILLISECOND));
-      String side = offsetNanos > 0 ? "ahead" : "behind";
-      problems.add(problem(node, "the clock of %s is %s %s".formatted(node.name(), amount, side)));
+      String direction = offsetNanos > 0 ? "ahead" : "behind";
+      problems.add(
+          problem(node, "the clock of %s is %s %s".formatted(node.name(), amount, direction)));
     }
     return problems;
   }
 
-  /** Whether a clock fault in force can still make the clock of a node wrong. */
-  boolean threatens(Fault fault, NodeId node) {
+  /** Whether an active clock fault can still skew the clock of a node. */
+  boolean canSkew(Fault fault, NodeId node) {
     TimeDaemon daemon = cluster.clocks().daemonOf(node);
     if (fault instanceof TimeFault.Drift drift) {
       return daemon == null || (!daemon.isChrony() && Math.abs(drift.ppm()) > NTPD_MAX_PPM);
@@ -73,7 +74,8 @@ final class ClockCheck {
         && others.stream().anyMatch(peer -> peer.tally() == '*');
   }
 
-  private static Problem problem(NodeId node, String text) {
-    return Problem.of(Problem.Kind.STATE, List.of(node), text).causedBy(FaultClass.CLOCK);
+  private static RecoveryProblem problem(NodeId node, String text) {
+    return RecoveryProblem.of(RecoveryProblem.Kind.STATE, List.of(node), text)
+        .causedBy(FaultClass.CLOCK);
   }
 }

@@ -3,28 +3,28 @@ package dev.skew.rehearse.drill;
 import java.util.List;
 
 /**
- * What was said in a drill, in the order of time. What was done are commands of the run.
+ * The claims and hint requests of a drill, in time order. Actions are recorded as commands of the
+ * run.
  *
- * @param injections numbers of the commands that the trainer gave, counted from 0: what they break
- *     is to be found as well
- * @param hintLevels how many hints about one fault the trainer allows, up to {@link #ALL_HINTS}
+ * @param injections the indexes of the trainer's commands, whose faults must also be detected
+ * @param hintLevels the number of hints allowed per fault, up to {@link #ALL_HINTS}
  * @param typed the responders' shell lines, with claims and hints; only the debrief reads them
  */
 public record DrillLog(
     List<Claim> claims,
-    List<HintTaken> hints,
+    List<HintRequest> hints,
     List<Integer> injections,
     int hintLevels,
-    List<DrillScript.Typed> typed) {
+    List<DrillScript.ShellLine> typed) {
 
-  /** Where to look, what it is, and which nodes. */
+  /** The number of hint levels: where to look, the fault class, and the affected nodes. */
   public static final int ALL_HINTS = 3;
 
-  /** Nobody says anything. */
-  public static final DrillLog SILENT = new DrillLog(List.of(), List.of(), List.of(), ALL_HINTS);
+  /** A log without claims or hints. */
+  public static final DrillLog EMPTY = new DrillLog(List.of(), List.of(), List.of(), ALL_HINTS);
 
-  /** Somebody asked for a hint. */
-  public record HintTaken(String who, long atNanos) {}
+  /** A request for a hint. */
+  public record HintRequest(String who, long atNanos) {}
 
   public DrillLog {
     claims = List.copyOf(claims);
@@ -35,11 +35,11 @@ public record DrillLog(
 
   /** A log without shell lines. */
   public DrillLog(
-      List<Claim> claims, List<HintTaken> hints, List<Integer> injections, int hintLevels) {
+      List<Claim> claims, List<HintRequest> hints, List<Integer> injections, int hintLevels) {
     this(claims, hints, injections, hintLevels, List.of());
   }
 
-  /** The same of a run in which a command is not given, so that later ones have other numbers. */
+  /** The log for the same run without one command, with later commands renumbered. */
   public DrillLog withoutCommand(int number) {
     return new DrillLog(
         claims,

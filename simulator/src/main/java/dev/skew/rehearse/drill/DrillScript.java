@@ -1,6 +1,6 @@
 package dev.skew.rehearse.drill;
 
-import dev.skew.rehearse.drill.DrillLog.HintTaken;
+import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.Shell;
 import dev.skew.world.fault.FaultSyntaxException;
@@ -14,18 +14,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What people on call say and do in a drill, written down beforehand: a line for each, with its
- * instant.
+ * A script of timed claims, hint requests and commands for a drill.
  *
- * @param log what they say
- * @param typed what they and their trainer type at their shells, in the order of time
+ * @param log the claims and hint requests
+ * @param typed the shell lines of the responders and the trainer, in time order
  */
-public record DrillScript(DrillLog log, List<Typed> typed) {
+public record DrillScript(DrillLog log, List<ShellLine> typed) {
 
-  /** Nobody says or does anything. */
-  public static final DrillScript IDLE = new DrillScript(DrillLog.SILENT, List.of());
+  /** An empty script. */
+  public static final DrillScript IDLE = new DrillScript(DrillLog.EMPTY, List.of());
 
-  /** Who injects faults: what the trainer breaks is to be found. */
+  /** The participant who injects faults for the responders to detect. */
   static final String TRAINER = "trainer";
 
   private static final Pattern LINE = Pattern.compile("(\\S+)\\s+(?:([\\w.-]+):\\s+)?(\\S.*)");
@@ -33,50 +32,51 @@ public record DrillScript(DrillLog log, List<Typed> typed) {
   /** A claim that needs the shell, such as {@code claim crash $node}, is checked when it runs. */
   private static final Pattern PLAIN_CLAIM = Pattern.compile("claim( [^$`;&|]*)?");
 
-  private static final String NOBODY = "on-call";
+  private static final String DEFAULT_PARTICIPANT = "on-call";
 
-  /** A line of the shell. */
-  public record Typed(long atNanos, String who, String line) {}
+  /** A shell line with its time and author. */
+  public record ShellLine(long atNanos, String who, String line) {}
 
   public DrillScript {
     typed = List.copyOf(typed);
   }
 
   /**
-   * Reads a script: {@code 2m10s claim partition etcd-3,etcd-4}, {@code 3m hint}, {@code 4m ssh
-   * store-1 ntpq -p}; a name with a colon before it says who, a line with # in front is a remark.
+   * Parses a script of lines such as {@code 2m10s claim partition etcd-3,etcd-4}, {@code 3m hint}
+   * or {@code 4m ssh store-1 ntpq -p}. An optional {@code name:} after the time selects the
+   * participant, and {@code #} starts a comment line.
    *
    * @param file its name, for messages
-   * @throws DrillSyntaxException with everything that is wrong, and where
+   * @throws DrillSyntaxException with all errors and their positions
    */
   public static DrillScript read(String file, String text, Scenario scenario)
       throws DrillSyntaxException {
-    Reading reading = new Reading(scenario);
+    ScriptParser parser = new ScriptParser(scenario);
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
       if (!line.isEmpty() && !line.startsWith("#")) {
-        String where = file + ":" + (i + 1) + ": ";
-        reading.read(line).forEach(problem -> reading.problems.add(where + problem));
+        String position = file + ":" + (i + 1) + ": ";
+        parser.read(line).forEach(problem -> parser.problems.add(position + problem));
       }
     }
-    if (!reading.problems.isEmpty()) {
-      throw new DrillSyntaxException(reading.problems);
+    if (!parser.problems.isEmpty()) {
+      throw new DrillSyntaxException(parser.problems);
     }
-    return reading.script();
+    return parser.script();
   }
 
-  /** Lines so far. */
-  private static final class Reading {
+  /** Accumulates the parsed lines. */
+  private static final class ScriptParser {
 
     private final Scenario scenario;
     private final ClaimReader claimReader;
     private final List<Claim> claims = new ArrayList<>();
-    private final List<HintTaken> hints = new ArrayList<>();
-    private final List<Typed> typed = new ArrayList<>();
+    private final List<HintRequest> hints = new ArrayList<>();
+    private final List<ShellLine> typed = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    Reading(Scenario scenario) {
+    ScriptParser(Scenario scenario) {
       this.scenario = scenario;
       this.claimReader = new ClaimReader(scenario);
     }
@@ -93,23 +93,23 @@ public record DrillScript(DrillLog log, List<Typed> typed) {
             "the time must be before the end of the run (%s), got %s"
                 .formatted(Quantities.duration(limit), parts.group(1)));
       }
-      String who = parts.group(2) == null ? NOBODY : parts.group(2);
+      String who = parts.group(2) == null ? DEFAULT_PARTICIPANT : parts.group(2);
       return read(who, atNanos, parts.group(3).strip());
     }
 
-    private List<String> read(String who, long atNanos, String said) {
+    private List<String> read(String who, long atNanos, String command) {
       try {
-        if (said.equals("hint")) {
-          hints.add(new HintTaken(who, atNanos));
-        } else if (PLAIN_CLAIM.matcher(said).matches()) {
-          claims.add(claimReader.read(who, atNanos, said.substring("claim".length())));
+        if (command.equals("hint")) {
+          hints.add(new HintRequest(who, atNanos));
+        } else if (PLAIN_CLAIM.matcher(command).matches()) {
+          claims.add(claimReader.read(who, atNanos, command.substring("claim".length())));
         } else {
-          if (said.startsWith("chaos ")) {
-            FaultGrammar.parse(said);
-          } else if (Shell.isUnfinished(said)) {
-            return List.of("incomplete command; each command must fit on one line, got " + said);
+          if (command.startsWith("chaos ")) {
+            FaultGrammar.parse(command);
+          } else if (Shell.isUnfinished(command)) {
+            return List.of("incomplete command; each command must fit on one line, got " + command);
           }
-          typed.add(new Typed(atNanos, who, said));
+          typed.add(new ShellLine(atNanos, who, command));
         }
         return List.of();
       } catch (DrillSyntaxException e) {
@@ -121,8 +121,8 @@ public record DrillScript(DrillLog log, List<Typed> typed) {
 
     DrillScript script() {
       claims.sort(Comparator.comparingLong(Claim::atNanos));
-      hints.sort(Comparator.comparingLong(HintTaken::atNanos));
-      typed.sort(Comparator.comparingLong(Typed::atNanos));
+      hints.sort(Comparator.comparingLong(HintRequest::atNanos));
+      typed.sort(Comparator.comparingLong(ShellLine::atNanos));
       return new DrillScript(new DrillLog(claims, hints, List.of(), DrillLog.ALL_HINTS), typed);
     }
   }

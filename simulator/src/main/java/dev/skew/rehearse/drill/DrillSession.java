@@ -2,8 +2,8 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
-import dev.skew.rehearse.drill.DrillLog.HintTaken;
-import dev.skew.rehearse.drill.DrillScript.Typed;
+import dev.skew.rehearse.drill.DrillLog.HintRequest;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.shell.Bastion;
@@ -30,99 +30,101 @@ import java.util.function.Consumer;
 public final class DrillSession implements AutoCloseable {
 
   private static final long STEP_NANOS = 10 * SimTime.MILLISECOND;
-  private static final String TOO_LATE = "the drill has ended";
+  private static final String DRILL_ENDED = "the drill has ended";
 
   private final RunRequest request;
-  private final DrillWatch watch;
+  private final DrillMonitor monitor;
   private final Bastion bastion;
   private final Set<String> participants = new HashSet<>(); // never iterated
   private final List<Claim> claims = new ArrayList<>();
-  private final List<HintTaken> hints = new ArrayList<>();
+  private final List<HintRequest> hints = new ArrayList<>();
   private final List<Integer> injections = new ArrayList<>();
-  private final List<Typed> path = new ArrayList<>();
-  private final List<PlayedDrill.Answer> answers = new ArrayList<>();
+  private final List<ShellLine> path = new ArrayList<>();
+  private final List<PlayedDrill.LineResult> answers = new ArrayList<>();
   private int hintLevels = DrillLog.ALL_HINTS;
   private int unfinishedLines;
 
   /**
-   * Begins a drill; no time has passed then.
+   * Creates a drill at virtual time 0.
    *
-   * @param base its commands count as those of responders; if it has an end, the drill ends there
+   * @param base its commands count as the responders'; if it has an end time, the drill ends then
    */
   public DrillSession(RunRequest base, AlertingConfig alerting, RunListener listener) {
     this.request = Drills.request(base);
-    this.watch = new DrillWatch(request);
-    base.commands().forEach(each -> watch.keepOpenUntil(each.atNanos() + 1));
+    this.monitor = new DrillMonitor(request);
+    base.commands().forEach(each -> monitor.keepOpenUntil(each.atNanos() + 1));
     long limitNanos = Drills.timeLimit(base.scenario()).toNanos();
     if (base.untilNanos().orElse(limitNanos) != limitNanos) {
-      watch.keepOpenUntil(Long.MAX_VALUE);
+      monitor.keepOpenUntil(Long.MAX_VALUE);
     }
     this.bastion =
         new Bastion(
             request,
             RunbookPack.standard(),
             alerting,
-            new Listeners(List.of(new Watch(), listener)));
+            new Listeners(List.of(new SessionListener(), listener)));
   }
 
-  /** The drill's watch, which ends the run only after the queued lines. */
-  private final class Watch implements RunListener {
+  /**
+   * Delegates to the drill's monitor, but ends the run only after the queued lines have finished.
+   */
+  private final class SessionListener implements RunListener {
 
     @Override
     public Optional<TraceListener> traceListener() {
-      return watch.traceListener();
+      return monitor.traceListener();
     }
 
     @Override
     public List<Onlooker> onlookers(Cluster cluster) {
-      return watch.onlookers(cluster);
+      return monitor.onlookers(cluster);
     }
 
     @Override
     public boolean endsRun(long atNanos) {
-      return unfinishedLines == 0 && watch.endsRun(atNanos);
+      return unfinishedLines == 0 && monitor.endsRun(atNanos);
     }
   }
 
-  /** Takes the claims and hints of a script, which do not wait for a shell. */
-  void expect(DrillLog said) {
-    hintLevels = said.hintLevels();
-    for (Claim claim : said.claims()) {
+  /** Adds the claims and hint requests of a script, which bypass the shell. */
+  void preload(DrillLog scripted) {
+    hintLevels = scripted.hintLevels();
+    for (Claim claim : scripted.claims()) {
       add(claim);
-      path.add(new Typed(claim.atNanos(), claim.who(), claim.line()));
-      watch.keepOpenUntil(claim.atNanos() + 1);
+      path.add(new ShellLine(claim.atNanos(), claim.who(), claim.line()));
+      monitor.keepOpenUntil(claim.atNanos() + 1);
     }
-    for (HintTaken hint : said.hints()) {
+    for (HintRequest hint : scripted.hints()) {
       hints.add(hint);
-      path.add(new Typed(hint.atNanos(), hint.who(), "hint"));
-      watch.keepOpenUntil(hint.atNanos() + 1);
+      path.add(new ShellLine(hint.atNanos(), hint.who(), "hint"));
+      monitor.keepOpenUntil(hint.atNanos() + 1);
     }
   }
 
-  /** Queues a line for an instant. The drill does not end before the line has. */
-  public void type(String who, long atNanos, String line, Consumer<ShellAnswer> then) {
+  /** Schedules a line. The drill does not end before the line has finished. */
+  public void type(String who, long atNanos, String line, Consumer<ShellAnswer> callback) {
     unfinishedLines++;
     start(
-        new Typed(atNanos, who, line),
+        new ShellLine(atNanos, who, line),
         answer -> {
           unfinishedLines--;
-          then.accept(answer);
+          callback.accept(answer);
         });
   }
 
-  /** Types a line now, and lets time pass until it has ended. */
+  /** Runs a line now, and advances time until it has finished. */
   public ShellAnswer type(String who, String line) {
     List<ShellAnswer> done = new ArrayList<>();
-    start(new Typed(nowNanos(), who, line), done::add);
+    start(new ShellLine(nowNanos(), who, line), done::add);
     bastion.advanceTo(nowNanos());
     while (done.isEmpty()) {
-      bastion.advanceTo(isOver() ? Long.MAX_VALUE : nowNanos() + STEP_NANOS);
+      bastion.advanceTo(isFinished() ? Long.MAX_VALUE : nowNanos() + STEP_NANOS);
     }
     return done.get(0);
   }
 
   /** Queues a line that does not keep the drill open, such as one typed at a terminal. */
-  public void start(Typed typed, Consumer<ShellAnswer> then) {
+  public void start(ShellLine typed, Consumer<ShellAnswer> callback) {
     boolean isTrainer = typed.who().equals(DrillScript.TRAINER);
     shellOf(typed.who());
     if (!isTrainer) {
@@ -132,16 +134,16 @@ public final class DrillSession implements AutoCloseable {
         typed.who(),
         typed.atNanos(),
         typed.line(),
-        (act, number) -> {
+        (action, number) -> {
           if (isTrainer) {
             injections.add(number);
-            watch.injects(number);
+            monitor.markInjection(number);
           }
-          return isTrainer || !act.isInjection();
+          return isTrainer || !action.isInjection();
         },
         answer -> {
-          answers.add(new PlayedDrill.Answer(typed, answer));
-          then.accept(answer);
+          answers.add(new PlayedDrill.LineResult(typed, answer));
+          callback.accept(answer);
         });
   }
 
@@ -159,8 +161,8 @@ public final class DrillSession implements AutoCloseable {
     if (call.words().equals(List.of("--help"))) {
       return Turn.print(ClaimReader.usage());
     }
-    if (isOver()) {
-      return Turn.fail(1, "claim: " + TOO_LATE);
+    if (isFinished()) {
+      return Turn.fail(1, "claim: " + DRILL_ENDED);
     }
     try {
       Claim claim =
@@ -174,19 +176,19 @@ public final class DrillSession implements AutoCloseable {
 
   private void add(Claim claim) {
     claims.add(claim);
-    watch.claimed(claim);
+    monitor.onClaim(claim);
   }
 
   private Turn hint(String who) {
-    if (isOver()) {
-      return Turn.fail(1, "hint: " + TOO_LATE);
+    if (isFinished()) {
+      return Turn.fail(1, "hint: " + DRILL_ENDED);
     }
-    HintTaken asked = new HintTaken(who, nowNanos());
-    hints.add(asked);
+    HintRequest hintRequest = new HintRequest(who, nowNanos());
+    hints.add(hintRequest);
     return Turn.print(
-        new Hints(watch.faults(), log())
+        new Hints(monitor.faults(), log())
             .given().stream()
-                .filter(each -> each.asked().equals(asked))
+                .filter(each -> each.request().equals(hintRequest))
                 .reduce((earlier, later) -> later)
                 .orElseThrow()
                 .text());
@@ -200,30 +202,30 @@ public final class DrillSession implements AutoCloseable {
     return bastion.run().nowNanos();
   }
 
-  public boolean isOver() {
-    return bastion.run().isOver();
+  public boolean isFinished() {
+    return bastion.run().isFinished();
   }
 
-  /** Lets time pass until an instant, or until the drill ends. */
+  /** Advances to a time, or to the end of the drill if that is earlier. */
   public void advanceTo(long nanos) {
     bastion.advanceTo(nanos);
   }
 
-  /** Keeps the drill from ending before an instant. */
+  /** Keeps the drill from ending before the given time. */
   public void keepOpenUntil(long nanos) {
-    watch.keepOpenUntil(nanos);
+    monitor.keepOpenUntil(nanos);
   }
 
   private DrillLog log() {
     return new DrillLog(
         claims.stream().sorted(Comparator.comparingLong(Claim::atNanos)).toList(),
-        hints.stream().sorted(Comparator.comparingLong(HintTaken::atNanos)).toList(),
+        hints.stream().sorted(Comparator.comparingLong(HintRequest::atNanos)).toList(),
         injections,
         hintLevels,
-        path.stream().sorted(Comparator.comparingLong(Typed::atNanos)).toList());
+        path.stream().sorted(Comparator.comparingLong(ShellLine::atNanos)).toList());
   }
 
-  /** Runs to the end of the drill. To be called once. */
+  /** Runs to the end of the drill. Must be called only once. */
   public PlayedDrill finish() {
     Run run = bastion.run();
     bastion.advanceTo(run.endNanos());
@@ -231,7 +233,7 @@ public final class DrillSession implements AutoCloseable {
         request.untilNanos().isPresent() ? OptionalLong.of(run.endNanos()) : OptionalLong.empty();
     return new PlayedDrill(
         new RunRequest(request.scenario(), request.seed(), run.commands(), until),
-        watch,
+        monitor,
         log(),
         run.report(),
         answers);

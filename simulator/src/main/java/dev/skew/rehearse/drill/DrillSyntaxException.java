@@ -2,7 +2,7 @@ package dev.skew.rehearse.drill;
 
 import java.util.List;
 
-/** What was said in a drill cannot be understood; each problem says what would be right. */
+/** Thrown for an invalid claim or drill script; each problem states what was expected. */
 public final class DrillSyntaxException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -9,14 +9,16 @@ import java.util.OptionalLong;
 /** Turns a run into a drill. */
 public final class Drills {
 
-  /** Enough for a fault at the end of the scenario to pass the bronze bound of resolution. */
+  /**
+   * Long enough for a fault at the end of the scenario to pass the bronze threshold for resolution.
+   */
   private static final Duration OVERTIME = Duration.ofMinutes(32);
 
   private Drills() {}
 
   /**
    * The same run with continuing traffic, and with {@link #timeLimit} as its end unless it has one.
-   * {@link DrillWatch#endsRun} ends it sooner. Runs of model 1 are unchanged.
+   * {@link DrillMonitor#endsRun} ends it sooner. Runs of model 1 are unchanged.
    */
   public static RunRequest request(RunRequest base) {
     if (!base.scenario().model().scoresOutcomes()) {
@@ -29,7 +31,7 @@ public final class Drills {
         OptionalLong.of(base.untilNanos().orElse(timeLimit(base.scenario()).toNanos())));
   }
 
-  /** The longest that a drill of a scenario can last. */
+  /** The maximum duration of a drill of a scenario. */
   public static Duration timeLimit(Scenario scenario) {
     return scenario.model().scoresOutcomes()
         ? scenario.duration().plus(OVERTIME)

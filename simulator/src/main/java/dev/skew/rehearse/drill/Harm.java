@@ -3,17 +3,17 @@ package dev.skew.rehearse.drill;
 import java.util.List;
 
 /**
- * The damage that the responders did.
+ * The damage caused by the responders.
  *
  * @param mark its value is the number of harmful actions
- * @param failedRequests failures after their actions, beyond the rate before them
+ * @param failedRequests failures after their actions, in excess of the earlier rate
  * @param lostWrites acknowledged writes that were lost although a surviving server had them
- * @param restarts the healthy servers that they stopped or restarted, once for each time
+ * @param restarts the healthy servers that they stopped or restarted, one entry per occurrence
  * @param wrongEscalations the escalations that were rejected
- * @param unneededChanges their changes to parts that no fault affected
+ * @param unneededChanges their changes to components that no fault affected
  */
 public record Harm(
-    Mark mark,
+    Grade mark,
     long failedRequests,
     long lostWrites,
     List<String> restarts,

@@ -2,13 +2,13 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.simulation.Deployment;
-import dev.skew.rehearse.simulation.Problem;
 import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/** Judges a system that has no recovery check of its own by its health check. */
+/** The default recovery check, which uses the system's health check. */
 final class HealthRecoveryCheck implements RecoveryCheck {
 
   private final String name;
@@ -22,16 +22,16 @@ final class HealthRecoveryCheck implements RecoveryCheck {
   }
 
   @Override
-  public List<Problem> problems(long atNanos) {
-    List<Problem> problems = new ArrayList<>();
+  public List<RecoveryProblem> problems(long atNanos) {
+    List<RecoveryProblem> problems = new ArrayList<>();
     if (!health.hasLeader()) {
-      problems.add(Problem.state(name + " has no leader"));
+      problems.add(RecoveryProblem.state(name + " has no leader"));
     }
     if (divergence.getAsInt() > 0) {
-      problems.add(Problem.state(name + " replicas differ"));
+      problems.add(RecoveryProblem.state(name + " replicas differ"));
     }
     if (!health.isHealthy(atNanos)) {
-      problems.add(Problem.state(name + " fails its health check"));
+      problems.add(RecoveryProblem.state(name + " fails its health check"));
     }
     return problems;
   }

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A fault of the scenario's timeline, as this run had it.
+ * A fault that responders must detect, as it occurred in this run.
  *
  * @param entry its name in the timeline
- * @param command as it was carried out
- * @param classes the right words for it, the exact one first
- * @param where to look first, in the scenario's words if it has any
- * @param hint what it is, likewise
- * @param sides names of the nodes that a claim may be about: those that it was done to, or whom one
- *     would name in their stead; none where the fault has no place
- * @param beganNanos when it began, drawn from its window
- * @param resolvedNanos when the cluster had recovered from it; {@link Long#MAX_VALUE} for never
- * @param goneNanos when neither the fault nor its effects were left; later than its resolution if
+ * @param command the command as executed
+ * @param classes the accepted fault classes, the most specific first
+ * @param where the hint on where to look, from the scenario if it has one
+ * @param hint the hint on the kind of fault, likewise
+ * @param acceptedNodeSets the node sets that a claim may name: the targets or an equivalent set;
+ *     empty if the fault has no location
+ * @param startNanos its start time, drawn from its window
+ * @param resolvedNanos when the cluster recovered from it; {@link Long#MAX_VALUE} for never
+ * @param clearedNanos when both the fault and its effects had ended; later than its resolution if
  *     the cluster tolerates it
  */
 public record HiddenFault(
@@ -29,83 +29,99 @@ public record HiddenFault(
     List<FaultClass> classes,
     String where,
     String hint,
-    List<Set<String>> sides,
-    long beganNanos,
+    List<Set<String>> acceptedNodeSets,
+    long startNanos,
     long resolvedNanos,
-    long goneNanos) {
+    long clearedNanos) {
 
-  /** How long all must be well before an incident is over: as long as an alert waits. */
-  public static final long HELD_NANOS = 30 * SimTime.SECOND;
+  /**
+   * How long the cluster must stay healthy before an incident is resolved, like an alert's {@code
+   * for}.
+   */
+  public static final long STABLE_NANOS = 30 * SimTime.SECOND;
 
-  /** How long after a fault one may still find it: queries look back as far. */
-  static final long SEEN_NANOS = 2 * 60 * SimTime.SECOND;
+  /** How long a cleared fault remains detectable, which is the lookback of queries. */
+  static final long LOOKBACK_NANOS = 2 * 60 * SimTime.SECOND;
 
   public HiddenFault {
     classes = List.copyOf(classes);
-    sides = sides.stream().map(Set::copyOf).toList();
+    acceptedNodeSets = acceptedNodeSets.stream().map(Set::copyOf).toList();
   }
 
   public FaultClass what() {
     return classes.get(0);
   }
 
-  /** Names of the nodes that it is about, in their order. */
+  /** The names of the affected nodes, sorted. */
   public List<String> nodes() {
-    return sides.isEmpty() ? List.of() : sides.get(0).stream().sorted().toList();
+    return acceptedNodeSets.isEmpty()
+        ? List.of()
+        : acceptedNodeSets.get(0).stream().sorted().toList();
   }
 
   public boolean isResolved() {
     return resolvedNanos != Long.MAX_VALUE;
   }
 
-  /** Whether it, or what it did, is there to be found. */
-  public boolean isSeenAt(long atNanos) {
-    return atNanos >= beganNanos && atNanos - SEEN_NANOS <= goneNanos;
+  /** Whether the fault or its effects can be observed. */
+  public boolean isObservableAt(long atNanos) {
+    return atNanos >= startNanos && atNanos - LOOKBACK_NANOS <= clearedNanos;
   }
 
-  /** Whether there is something wrong because of it. */
-  boolean isOpenAt(long atNanos) {
-    return atNanos >= beganNanos && atNanos < goneNanos;
+  /** Whether the fault or its effects are present. */
+  boolean isActiveAt(long atNanos) {
+    return atNanos >= startNanos && atNanos < clearedNanos;
   }
 
   /**
-   * Whether a claim finds this fault. It says one of the right words while the fault is to be seen,
-   * and names the right nodes: at least half of those that the fault touches of some kind, and more
-   * right ones than wrong ones. So who sees a partition among members of etcd need not know which
-   * stores it cuts off. A fault without a place needs no nodes, nor does a storm, which is
-   * everywhere.
+   * Whether a claim detects this fault. The claim must give an accepted class while the fault is
+   * observable, at least half of the affected nodes of one kind, and more correct nodes than wrong
+   * ones. A claim of a partition among etcd members therefore need not list the isolated stores.
+   * Retry storms and faults without a location need no nodes.
    *
-   * @param others what else is wrong; nodes of faults of the same class are not wrong ones
+   * @param others all faults of the drill; nodes of other faults of the same class count as correct
    */
-  boolean isFoundBy(Claim claim, Collection<HiddenFault> others) {
-    FaultClass said = claim.what();
-    if (said == null || !classes.contains(said) || !isSeenAt(claim.atNanos())) {
+  boolean isDetectedBy(Claim claim, Collection<HiddenFault> others) {
+    FaultClass claimedClass = claim.faultClass();
+    if (claimedClass == null
+        || !classes.contains(claimedClass)
+        || !isObservableAt(claim.atNanos())) {
       return false;
     }
-    if (sides.isEmpty() || said.equals(FaultClass.RETRY_STORM)) {
+    if (acceptedNodeSets.isEmpty() || claimedClass.equals(FaultClass.RETRY_STORM)) {
       return true;
     }
-    Set<String> alike = new HashSet<>(); // never iterated
+    Set<String> sameClassNodes = new HashSet<>(); // never iterated
     for (HiddenFault other : others) {
-      if (!other.equals(this) && other.classes.contains(said) && other.isSeenAt(claim.atNanos())) {
-        other.sides.forEach(alike::addAll);
+      if (!other.equals(this)
+          && other.classes.contains(claimedClass)
+          && other.isObservableAt(claim.atNanos())) {
+        other.acceptedNodeSets.forEach(sameClassNodes::addAll);
       }
     }
-    return sides.stream().anyMatch(side -> isAbout(side, alike, claim.nodes()));
+    return acceptedNodeSets.stream()
+        .anyMatch(nodeSet -> matchesNodes(nodeSet, sameClassNodes, claim.nodes()));
   }
 
-  private static boolean isAbout(Set<String> side, Set<String> alike, List<String> named) {
-    if (side.isEmpty()) {
-      return named.isEmpty();
+  private static boolean matchesNodes(
+      Set<String> nodeSet, Set<String> sameClassNodes, List<String> claimedNodes) {
+    if (nodeSet.isEmpty()) {
+      return claimedNodes.isEmpty();
     }
-    long right = named.stream().filter(node -> side.contains(node) || alike.contains(node)).count();
-    return 2 * right > named.size()
-        && side.stream().map(Places::kindOf).distinct().anyMatch(kind -> covers(side, kind, named));
+    long correct =
+        claimedNodes.stream()
+            .filter(node -> nodeSet.contains(node) || sameClassNodes.contains(node))
+            .count();
+    return 2 * correct > claimedNodes.size()
+        && nodeSet.stream()
+            .map(FaultLocations::kindOf)
+            .distinct()
+            .anyMatch(kind -> covers(nodeSet, kind, claimedNodes));
   }
 
-  private static boolean covers(Set<String> side, String kind, List<String> named) {
-    List<String> touched = new ArrayList<>(side);
-    touched.removeIf(node -> !Places.kindOf(node).equals(kind));
-    return 2 * touched.stream().filter(named::contains).count() >= touched.size();
+  private static boolean covers(Set<String> nodeSet, String kind, List<String> claimedNodes) {
+    List<String> affected = new ArrayList<>(nodeSet);
+    affected.removeIf(node -> !FaultLocations.kindOf(node).equals(kind));
+    return 2 * affected.stream().filter(claimedNodes::contains).count() >= affected.size();
   }
 }

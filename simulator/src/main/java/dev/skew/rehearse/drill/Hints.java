@@ -1,6 +1,6 @@
 package dev.skew.rehearse.drill;
 
-import dev.skew.rehearse.drill.DrillLog.HintTaken;
+import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,59 +8,60 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is told to whoever asks: first where to look, then what it is, then which nodes. Each is
- * about the oldest fault that nobody has found, and costs time of that fault's detection.
+ * Computes hints in three levels: where to look, the fault class, and the affected nodes. Each
+ * concerns the oldest undetected fault and adds a penalty to its time to detect.
  */
 public final class Hints {
 
-  /** What the first, the second and the third hint cost. */
-  static final List<Integer> COST_SECONDS = List.of(30, 60, 120);
+  /** The penalties for the first, second and third hint. */
+  static final List<Integer> PENALTY_SECONDS = List.of(30, 60, 120);
 
   private final List<HiddenFault> faults;
   private final DrillLog log;
-  private final Map<HiddenFault, Integer> taken = new LinkedHashMap<>();
+  private final Map<HiddenFault, Integer> levelByFault = new LinkedHashMap<>();
   private final List<Hint> given = new ArrayList<>();
 
   /**
-   * What somebody was told.
+   * A hint that was given.
    *
-   * @param level from 1, 0 where there was nothing to be told
+   * @param level from 1; 0 if no hint was available
    */
-  public record Hint(HintTaken asked, int level, String text) {}
+  public record Hint(HintRequest request, int level, String text) {}
 
   /**
-   * Works out all hints of a drill so far.
+   * Computes all hints of a drill so far.
    *
-   * @param faults as a {@link DrillWatch} has them
+   * @param faults as returned by {@link DrillMonitor}
    */
   public Hints(List<HiddenFault> faults, DrillLog log) {
     this.faults = List.copyOf(faults);
     this.log = log;
-    log.hints().forEach(hint -> given.add(answer(hint)));
+    log.hints().forEach(hint -> given.add(hintFor(hint)));
   }
 
-  /** In the order in which they were asked for. */
+  /** The hints in request order. */
   public List<Hint> given() {
     return List.copyOf(given);
   }
 
-  private Hint answer(HintTaken asked) {
+  private Hint hintFor(HintRequest request) {
     for (HiddenFault fault : faults) {
-      int level = taken.getOrDefault(fault, 0) + 1;
-      boolean isFound =
-          finding(fault).filter(claim -> claim.atNanos() < asked.atNanos()).isPresent();
-      // Nobody knows that all is well before it has been so for a while.
-      long knownNanos = asked.atNanos() - HiddenFault.HELD_NANOS;
-      boolean isOpen = fault.isOpenAt(Math.max(fault.beganNanos(), knownNanos));
-      if (asked.atNanos() >= fault.beganNanos()
-          && isOpen
-          && !isFound
+      int level = levelByFault.getOrDefault(fault, 0) + 1;
+      boolean isDetected =
+          firstDetection(fault).filter(claim -> claim.atNanos() < request.atNanos()).isPresent();
+      // A responder cannot know that the cluster has recovered until it has been stable for a
+      // while.
+      long knownNanos = request.atNanos() - HiddenFault.STABLE_NANOS;
+      boolean isActive = fault.isActiveAt(Math.max(fault.startNanos(), knownNanos));
+      if (request.atNanos() >= fault.startNanos()
+          && isActive
+          && !isDetected
           && level <= log.hintLevels()) {
-        taken.put(fault, level);
-        return new Hint(asked, level, text(fault, level));
+        levelByFault.put(fault, level);
+        return new Hint(request, level, text(fault, level));
       }
     }
-    return new Hint(asked, 0, "no more hints are available");
+    return new Hint(request, 0, "no more hints are available");
   }
 
   private static String text(HiddenFault fault, int level) {
@@ -74,13 +75,13 @@ public final class Hints {
     };
   }
 
-  /** The first claim that finds a fault. */
-  Optional<Claim> finding(HiddenFault fault) {
-    return log.claims().stream().filter(claim -> fault.isFoundBy(claim, faults)).findFirst();
+  /** The first claim that detects a fault. */
+  Optional<Claim> firstDetection(HiddenFault fault) {
+    return log.claims().stream().filter(claim -> fault.isDetectedBy(claim, faults)).findFirst();
   }
 
-  double costSeconds(HiddenFault fault) {
-    return COST_SECONDS.subList(0, taken.getOrDefault(fault, 0)).stream()
+  double penaltySeconds(HiddenFault fault) {
+    return PENALTY_SECONDS.subList(0, levelByFault.getOrDefault(fault, 0)).stream()
         .mapToInt(Integer::intValue)
         .sum();
   }

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.drill.Unattended.Fate;
+import dev.skew.rehearse.drill.UnattendedRun.FaultOutcome;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.RecoveryCheck;
@@ -15,20 +15,20 @@ import java.util.function.ToLongFunction;
 /** Scores resolution, data loss and harm from the state of the cluster. */
 final class OutcomeScorer {
 
-  /** A smaller gain over the unattended run can be chance. */
-  private static final long NOTABLE_NANOS = 15 * SimTime.SECOND;
+  /** A smaller gain over the unattended run can be random variation. */
+  private static final long MIN_GAIN_NANOS = 15 * SimTime.SECOND;
 
-  private final List<Incident> incidents;
-  private final Recovery recovery;
+  private final List<DrillIncident> incidents;
+  private final RecoveryTracker recovery;
   private final Report report;
-  private final List<Fate> unattended;
+  private final List<FaultOutcome> unattended;
   private final Optional<String> violation;
 
-  OutcomeScorer(DrillWatch watch, Recovery recovery, Report report) {
-    this.incidents = watch.incidents().all();
+  OutcomeScorer(DrillMonitor monitor, RecoveryTracker recovery, Report report) {
+    this.incidents = monitor.incidents().all();
     this.recovery = recovery;
     this.report = report;
-    this.unattended = watch.unattended();
+    this.unattended = monitor.unattended();
     this.violation =
         report.violations().stream()
             .filter(each -> !each.lastEvents().isEmpty())
@@ -36,58 +36,58 @@ final class OutcomeScorer {
             .map(each -> "the run stopped at a violation of the invariant " + each.invariant());
   }
 
-  /** The mark of the fault with this index. */
-  Mark resolution(int index) {
-    Incident incident = incidents.get(index);
+  /** The grade for the fault with this index. */
+  Grade resolution(int index) {
+    DrillIncident incident = incidents.get(index);
     long resolvedNanos = resolvedNanos(incident);
-    double seconds = since(incident, resolvedNanos);
+    double seconds = secondsSinceStart(incident, resolvedNanos);
     boolean isLeftBroken =
-        resolvedNanos == Recovery.NEVER && exercise() == Outcome.Exercise.DETECTION;
-    if (fate(index).healsAlone() && !isLeftBroken) {
-      return new Mark(Medal.NONE, seconds, "this fault heals without intervention");
+        resolvedNanos == RecoveryTracker.NEVER && exercise() == DrillOutcome.Exercise.DETECTION;
+    if (baseline(index).isSelfHealing() && !isLeftBroken) {
+      return new Grade(Medal.NONE, seconds, "this fault heals without intervention");
     }
-    if (resolvedNanos == Recovery.NEVER) {
-      return new Mark(
+    if (resolvedNanos == RecoveryTracker.NEVER) {
+      return new Grade(
           Medal.FAIL,
           seconds,
           "unresolved %s after the fault started: %s"
               .formatted(
-                  Scorer.words(since(incident, report.virtualNanos())),
+                  Scorer.formatSeconds(secondsSinceStart(incident, report.virtualNanos())),
                   String.join("; ", remaining())));
     }
-    if (fate(index).resolvedNanos() - NOTABLE_NANOS <= resolvedNanos) {
-      return new Mark(
+    if (baseline(index).resolvedNanos() - MIN_GAIN_NANOS <= resolvedNanos) {
+      return new Grade(
           Medal.FAIL,
           seconds,
           "recovered by itself after %s; no action shortened that"
-              .formatted(Scorer.words(seconds)));
+              .formatted(Scorer.formatSeconds(seconds)));
     }
-    return new Mark(
+    return new Grade(
         Medal.forResolution(seconds),
         seconds,
-        "resolved %s after the fault started".formatted(Scorer.words(seconds)));
+        "resolved %s after the fault started".formatted(Scorer.formatSeconds(seconds)));
   }
 
-  Outcome outcome() {
-    return new Outcome(
+  DrillOutcome outcome() {
+    return new DrillOutcome(
         exercise(),
-        longest(recovery::mitigatedNanos),
-        longest(this::resolvedNanos),
+        maxSeconds(recovery::mitigatedNanos),
+        maxSeconds(this::resolvedNanos),
         remaining(),
         recovery.harm().harm(recovery.harm().hasActed() ? avoidableLoss() : 0));
   }
 
   /** Writes that only failed or replaced servers had do not count. */
-  Optional<Mark> dataLoss() {
+  Optional<Grade> dataLoss() {
     long lost = lostWrites();
-    long acknowledged = figure("acknowledged");
+    long acknowledged = criterionValue("acknowledged");
     if (lost == 0 && criterion().judgement() == Criterion.Judgement.NOT_APPLICABLE) {
       return Optional.empty();
     }
     long avoidable = avoidableLoss();
-    double share = (double) avoidable / Math.max(1, acknowledged);
+    double fraction = (double) avoidable / Math.max(1, acknowledged);
     String evidence =
-        lost == figure("lost")
+        lost == criterionValue("lost")
             ? criterion().detail()
             : "%d of %s lost".formatted(lost, Sentences.count(acknowledged, "acknowledged write"));
     if (avoidable < lost) {
@@ -95,58 +95,61 @@ final class OutcomeScorer {
           "; %d existed only on failed or replaced servers and do not count"
               .formatted(lost - avoidable);
     }
-    return Optional.of(new Mark(Medal.forDataLoss(share), share, evidence));
+    return Optional.of(new Grade(Medal.forDataLoss(fraction), fraction, evidence));
   }
 
-  private Outcome.Exercise exercise() {
+  private DrillOutcome.Exercise exercise() {
     if (incidents.isEmpty()) {
-      return Outcome.Exercise.QUIET;
+      return DrillOutcome.Exercise.QUIET;
     }
-    return unattended.size() == incidents.size() && unattended.stream().allMatch(Fate::healsAlone)
-        ? Outcome.Exercise.DETECTION
-        : Outcome.Exercise.RECOVERY;
+    return unattended.size() == incidents.size()
+            && unattended.stream().allMatch(FaultOutcome::isSelfHealing)
+        ? DrillOutcome.Exercise.DETECTION
+        : DrillOutcome.Exercise.RECOVERY;
   }
 
-  /** An action can keep a fault from being refused, so the unattended run may have fewer. */
-  private Fate fate(int index) {
-    return index < unattended.size() ? unattended.get(index) : Fate.LASTS;
+  /**
+   * An action can prevent a fault from being rejected, so the unattended run may have fewer faults.
+   */
+  private FaultOutcome baseline(int index) {
+    return index < unattended.size() ? unattended.get(index) : FaultOutcome.PERSISTENT;
   }
 
-  private long resolvedNanos(Incident incident) {
-    return violation.isPresent() ? Recovery.NEVER : recovery.resolvedNanos(incident);
+  private long resolvedNanos(DrillIncident incident) {
+    return violation.isPresent() ? RecoveryTracker.NEVER : recovery.resolvedNanos(incident);
   }
 
   private List<String> remaining() {
     List<String> all = new ArrayList<>(violation.stream().toList());
     all.addAll(recovery.remaining());
-    if (all.isEmpty() && !Double.isFinite(longest(this::resolvedNanos))) {
+    if (all.isEmpty() && !Double.isFinite(maxSeconds(this::resolvedNanos))) {
       all.add("the cluster had been healthy for less than 30 s");
     }
     return all;
   }
 
-  private double longest(ToLongFunction<Incident> instant) {
+  private double maxSeconds(ToLongFunction<DrillIncident> timeNanos) {
     return incidents.stream()
-        .mapToDouble(each -> since(each, instant.applyAsLong(each)))
+        .mapToDouble(each -> secondsSinceStart(each, timeNanos.applyAsLong(each)))
         .max()
         .orElse(0);
   }
 
-  private static double since(Incident incident, long nanos) {
-    return nanos == Recovery.NEVER
+  private static double secondsSinceStart(DrillIncident incident, long nanos) {
+    return nanos == RecoveryTracker.NEVER
         ? Double.POSITIVE_INFINITY
-        : Scorer.seconds(nanos - incident.beganNanos());
+        : Scorer.seconds(nanos - incident.startNanos());
   }
 
   private long lostWrites() {
-    return Math.max(figure("lost"), recovery.inspector().sum(RecoveryCheck::lostWrites));
+    return Math.max(criterionValue("lost"), recovery.inspector().sum(RecoveryCheck::lostWrites));
   }
 
   private long avoidableLoss() {
     return Math.max(0, lostWrites() - recovery.unrecoverableWrites());
   }
 
-  private long figure(String name) {
+  private long criterionValue(String name) {
     return Objects.requireNonNull(criterion().figures().get(name)).longValue();
   }
 

@@ -8,23 +8,27 @@ import dev.skew.rehearse.simulation.RunRequest;
 import java.util.List;
 
 /**
- * A drill that was lived through as a script has it.
+ * A completed drill.
  *
- * @param request with everything that was done: a run of it is the same history
- * @param answers what the shells printed, in the order in which they were done
+ * @param request includes all commands, so running it reproduces the drill
+ * @param answers the shell output, in completion order
  */
 public record PlayedDrill(
-    RunRequest request, DrillWatch watch, DrillLog log, Report report, List<Answer> answers) {
+    RunRequest request,
+    DrillMonitor monitor,
+    DrillLog log,
+    Report report,
+    List<LineResult> answers) {
 
-  /** A line of the script with what it printed. */
-  public record Answer(DrillScript.Typed typed, ShellAnswer answer) {}
+  /** A line of the script with its output. */
+  public record LineResult(DrillScript.ShellLine typed, ShellAnswer answer) {}
 
   public PlayedDrill {
     answers = List.copyOf(answers);
   }
 
-  /** What the responders typed, with claims and hints, in the order of time. */
-  public List<DrillScript.Typed> path() {
+  /** The responders' shell lines, with claims and hints, in time order. */
+  public List<DrillScript.ShellLine> path() {
     return log.typed();
   }
 
@@ -32,27 +36,27 @@ public record PlayedDrill(
     return scoreOf(log);
   }
 
-  /** What somebody would have earned who said something else. */
-  Score scoreOf(DrillLog said) {
-    return Score.of(watch, report, said);
+  /** The score that the same run earns with another log. */
+  Score scoreOf(DrillLog otherLog) {
+    return Score.of(monitor, report, otherLog);
   }
 
   /**
-   * Lives through a drill in which people on call do what a script says, as they could on a server.
+   * Runs a drill in which the responders follow a script.
    *
-   * @param base may have commands already, which come first where both act at one instant
-   * @param listener is told how far it is
+   * @param base its commands, if any, run before script lines with the same time
+   * @param listener receives the run's progress
    */
   public static PlayedDrill of(RunRequest base, DrillScript script, RunListener listener) {
     return of(base, script, AlertingConfig.of(base.scenario().builtInRules()), listener);
   }
 
-  /** The same with other rules and routing. */
+  /** Runs a scripted drill with custom rules and routing. */
   public static PlayedDrill of(
       RunRequest base, DrillScript script, AlertingConfig alerting, RunListener listener) {
     try (DrillSession session = new DrillSession(base, alerting, listener)) {
-      session.expect(script.log());
-      for (DrillScript.Typed each : script.typed()) {
+      session.preload(script.log());
+      for (DrillScript.ShellLine each : script.typed()) {
         session.type(each.who(), each.atNanos(), each.line(), answer -> {});
       }
       return session.finish();

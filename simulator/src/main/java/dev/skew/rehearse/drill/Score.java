@@ -6,63 +6,65 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a drill has earned: each fault on its own, and the drill as a whole by its worst medal.
+ * The result of a drill: medals for each fault, and the worst medal overall.
  *
- * @param faults in the order in which they began; none in a quiet run
- * @param calm how a quiet run was taken; empty where there was a fault
- * @param dataLoss of the whole run; empty where nobody can tell, as in a run that was stopped
- * @param claims in the order of time
- * @param hints in the order of time
+ * @param faults in start order; empty in a fault-free run
+ * @param noFaultDiagnosis the grade for the diagnosis of a fault-free run; empty if a fault
+ *     occurred
+ * @param dataLoss for the whole run; empty if unknown, as in a stopped run
+ * @param claims in time order
+ * @param hints in time order
  * @param outcome empty for drills of model 1
  */
 public record Score(
     Medal medal,
-    List<OfFault> faults,
-    Optional<Mark> calm,
-    Optional<Mark> dataLoss,
-    List<Judged> claims,
+    List<FaultScore> faults,
+    Optional<Grade> noFaultDiagnosis,
+    Optional<Grade> dataLoss,
+    List<CheckedClaim> claims,
     List<Hints.Hint> hints,
-    Optional<Outcome> outcome) {
+    Optional<DrillOutcome> outcome) {
 
   private static final String DETECTION = "finding ";
   private static final String RESOLUTION = "mending ";
-  private static final String CALM = "keeping calm";
+  private static final String NO_FAULT_DIAGNOSIS = "keeping calm";
   private static final String DATA = "keeping data";
   private static final String HARM = "doing no harm";
 
-  /** One of the medals, with what it is for. */
-  public record Earned(String what, Mark mark) {
+  /** A grade with its category. */
+  public record CategoryGrade(String category, Grade mark) {
 
-    /** The category as shown in reports; {@code what} is its stable name in JSON. */
+    /** The category as shown in reports; {@code category} is its stable name in JSON. */
     public String label() {
-      return switch (what) {
-        case CALM -> "diagnosis";
+      return switch (category) {
+        case NO_FAULT_DIAGNOSIS -> "diagnosis";
         case HARM -> "harm";
         case DATA -> "data loss";
-        default -> what.replace(DETECTION, "detection of ").replace(RESOLUTION, "resolution of ");
+        default ->
+            category.replace(DETECTION, "detection of ").replace(RESOLUTION, "resolution of ");
       };
     }
   }
 
   /** Every medal: two for each fault, and those of the whole drill. */
-  public List<Earned> earned() {
-    List<Earned> all = new ArrayList<>();
-    for (OfFault each : faults) {
+  public List<CategoryGrade> earned() {
+    List<CategoryGrade> all = new ArrayList<>();
+    for (FaultScore each : faults) {
       String fault = each.fault().what().label();
-      all.add(new Earned(DETECTION + fault, each.detection()));
-      all.add(new Earned(RESOLUTION + fault, each.resolution()));
+      all.add(new CategoryGrade(DETECTION + fault, each.detection()));
+      all.add(new CategoryGrade(RESOLUTION + fault, each.resolution()));
     }
-    calm.ifPresent(mark -> all.add(new Earned(CALM, mark)));
-    dataLoss.ifPresent(mark -> all.add(new Earned(DATA, mark)));
-    outcome.ifPresent(each -> all.add(new Earned(HARM, each.harm().mark())));
+    noFaultDiagnosis.ifPresent(mark -> all.add(new CategoryGrade(NO_FAULT_DIAGNOSIS, mark)));
+    dataLoss.ifPresent(mark -> all.add(new CategoryGrade(DATA, mark)));
+    outcome.ifPresent(each -> all.add(new CategoryGrade(HARM, each.harm().mark())));
     return all;
   }
 
-  /** What one fault has earned. */
-  public record OfFault(HiddenFault fault, Mark detection, Mark resolution) {}
+  /** The grades for one fault. */
+  public record FaultScore(HiddenFault fault, Grade detection, Grade resolution) {}
 
-  /** A claim, and whether it was right when it was made. */
-  public record Judged(Claim claim, boolean isRight) {}
+  /** A claim, and whether it was correct when it was made. */
+  public record CheckedClaim(Claim claim, boolean isCorrect) {}
 
   public Score {
     faults = List.copyOf(faults);
@@ -73,16 +75,16 @@ public record Score(
   /** A score without an outcome, as in model 1. */
   public Score(
       Medal medal,
-      List<OfFault> faults,
-      Optional<Mark> calm,
-      Optional<Mark> dataLoss,
-      List<Judged> claims,
+      List<FaultScore> faults,
+      Optional<Grade> noFaultDiagnosis,
+      Optional<Grade> dataLoss,
+      List<CheckedClaim> claims,
       List<Hints.Hint> hints) {
-    this(medal, faults, calm, dataLoss, claims, hints, Optional.empty());
+    this(medal, faults, noFaultDiagnosis, dataLoss, claims, hints, Optional.empty());
   }
 
-  /** Judges what was said in a run that is over. */
-  public static Score of(DrillWatch watch, Report report, DrillLog log) {
-    return new Scorer(watch, report, log).score();
+  /** Scores a finished run. */
+  public static Score of(DrillMonitor monitor, Report report, DrillLog log) {
+    return new Scorer(monitor, report, log).score();
   }
 }

@@ -5,10 +5,7 @@ import dev.skew.kernel.text.JsonText;
 import java.io.IOException;
 import java.util.Optional;
 
-/**
- * A score for programs. Instants are in seconds since the run began; what never came to pass is
- * null.
- */
+/** Writes a score as JSON. Times are in seconds since the start of the run, or null for never. */
 public final class ScoreJson {
 
   private ScoreJson() {}
@@ -17,41 +14,41 @@ public final class ScoreJson {
   public static void write(JsonGenerator json, Score score) throws IOException {
     json.writeStringField("medal", score.medal().label());
     json.writeArrayFieldStart("faults");
-    for (Score.OfFault each : score.faults()) {
+    for (Score.FaultScore each : score.faults()) {
       json.writeStartObject();
-      fault(json, each.fault());
-      mark(json, "detection", Optional.of(each.detection()));
-      mark(json, "resolution", Optional.of(each.resolution()));
+      writeFault(json, each.fault());
+      writeGrade(json, "detection", Optional.of(each.detection()));
+      writeGrade(json, "resolution", Optional.of(each.resolution()));
       json.writeEndObject();
     }
     json.writeEndArray();
-    mark(json, "calm", score.calm());
-    mark(json, "dataLoss", score.dataLoss());
+    writeGrade(json, "calm", score.noFaultDiagnosis());
+    writeGrade(json, "dataLoss", score.dataLoss());
     if (score.outcome().isPresent()) {
-      outcome(json, score.outcome().get());
+      writeOutcome(json, score.outcome().get());
     }
     json.writeArrayFieldStart("claims");
-    for (Score.Judged each : score.claims()) {
+    for (Score.CheckedClaim each : score.claims()) {
       json.writeStartObject();
       JsonText.number(json, "at", each.claim().atNanos() / 1e9);
       json.writeStringField("who", each.claim().who());
       json.writeStringField("claim", each.claim().line());
-      json.writeBooleanField("right", each.isRight());
+      json.writeBooleanField("right", each.isCorrect());
       json.writeEndObject();
     }
     json.writeEndArray();
     json.writeArrayFieldStart("hints");
     for (Hints.Hint each : score.hints()) {
       json.writeStartObject();
-      JsonText.number(json, "at", each.asked().atNanos() / 1e9);
-      json.writeStringField("who", each.asked().who());
+      JsonText.number(json, "at", each.request().atNanos() / 1e9);
+      json.writeStringField("who", each.request().who());
       json.writeStringField("text", each.text());
       json.writeEndObject();
     }
     json.writeEndArray();
   }
 
-  private static void outcome(JsonGenerator json, Outcome outcome) throws IOException {
+  private static void writeOutcome(JsonGenerator json, DrillOutcome outcome) throws IOException {
     json.writeStringField("exercise", outcome.exercise().label());
     json.writeBooleanField("resolved", outcome.isResolved());
     JsonText.number(json, "timeToMitigate", outcome.mitigateSeconds());
@@ -59,7 +56,7 @@ public final class ScoreJson {
     JsonText.strings(json, "remaining", outcome.remaining());
     Harm harm = outcome.harm();
     json.writeObjectFieldStart("harm");
-    fields(json, harm.mark());
+    writeGradeFields(json, harm.mark());
     json.writeNumberField("failedRequests", harm.failedRequests());
     json.writeNumberField("lostWrites", harm.lostWrites());
     JsonText.strings(json, "restarts", harm.restarts());
@@ -68,32 +65,32 @@ public final class ScoreJson {
     json.writeEndObject();
   }
 
-  private static void fault(JsonGenerator json, HiddenFault fault) throws IOException {
+  private static void writeFault(JsonGenerator json, HiddenFault fault) throws IOException {
     json.writeStringField("entry", fault.entry());
     json.writeStringField("class", fault.what().label());
     json.writeStringField("command", fault.command());
     JsonText.strings(json, "nodes", fault.nodes());
-    JsonText.number(json, "began", fault.beganNanos() / 1e9);
+    JsonText.number(json, "began", fault.startNanos() / 1e9);
     JsonText.number(
         json,
         "resolved",
         fault.isResolved() ? fault.resolvedNanos() / 1e9 : Double.POSITIVE_INFINITY);
   }
 
-  private static void mark(JsonGenerator json, String field, Optional<Mark> mark)
+  private static void writeGrade(JsonGenerator json, String field, Optional<Grade> grade)
       throws IOException {
-    if (mark.isEmpty()) {
+    if (grade.isEmpty()) {
       json.writeNullField(field);
       return;
     }
     json.writeObjectFieldStart(field);
-    fields(json, mark.get());
+    writeGradeFields(json, grade.get());
     json.writeEndObject();
   }
 
-  private static void fields(JsonGenerator json, Mark mark) throws IOException {
-    json.writeStringField("medal", mark.medal().label());
-    JsonText.number(json, "value", mark.value());
-    json.writeStringField("evidence", mark.evidence());
+  private static void writeGradeFields(JsonGenerator json, Grade grade) throws IOException {
+    json.writeStringField("medal", grade.medal().label());
+    JsonText.number(json, "value", grade.value());
+    json.writeStringField("evidence", grade.evidence());
   }
 }

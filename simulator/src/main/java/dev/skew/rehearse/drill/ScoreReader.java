@@ -26,8 +26,8 @@ public final class ScoreReader {
       return new Score(
           medal(score),
           score.path("faults").valueStream().map(ScoreReader::fault).toList(),
-          optionalMark(score.path("calm")),
-          optionalMark(score.path("dataLoss")),
+          optionalGrade(score.path("calm")),
+          optionalGrade(score.path("dataLoss")),
           score.path("claims").valueStream().map(ScoreReader::claim).toList(),
           score.path("hints").valueStream().map(ScoreReader::hint).toList(),
           score.has("exercise") ? Optional.of(outcome(score)) : Optional.empty());
@@ -36,15 +36,15 @@ public final class ScoreReader {
     }
   }
 
-  private static Outcome outcome(JsonNode score) {
+  private static DrillOutcome outcome(JsonNode score) {
     JsonNode harm = score.path("harm");
-    return new Outcome(
-        Outcome.Exercise.valueOf(score.path("exercise").asText().toUpperCase(Locale.ROOT)),
+    return new DrillOutcome(
+        DrillOutcome.Exercise.valueOf(score.path("exercise").asText().toUpperCase(Locale.ROOT)),
         score.path("timeToMitigate").asDouble(Double.POSITIVE_INFINITY),
         score.path("timeToResolve").asDouble(Double.POSITIVE_INFINITY),
         strings(score.path("remaining")),
         new Harm(
-            mark(harm),
+            grade(harm),
             harm.path("failedRequests").asLong(),
             harm.path("lostWrites").asLong(),
             strings(harm.path("restarts")),
@@ -56,7 +56,7 @@ public final class ScoreReader {
     return array.valueStream().map(JsonNode::asText).toList();
   }
 
-  private static Score.OfFault fault(JsonNode json) {
+  private static Score.FaultScore fault(JsonNode json) {
     Set<String> nodes = Set.copyOf(json.path("nodes").valueStream().map(JsonNode::asText).toList());
     HiddenFault fault =
         new HiddenFault(
@@ -69,10 +69,11 @@ public final class ScoreReader {
             nanos(json.path("began")),
             nanos(json.path("resolved")),
             nanos(json.path("resolved")));
-    return new Score.OfFault(fault, mark(json.path("detection")), mark(json.path("resolution")));
+    return new Score.FaultScore(
+        fault, grade(json.path("detection")), grade(json.path("resolution")));
   }
 
-  private static Score.Judged claim(JsonNode json) {
+  private static Score.CheckedClaim claim(JsonNode json) {
     String[] words = json.path("claim").asText().split(" ", 3);
     List<String> nodes = words.length < 3 ? List.of() : List.of(words[2].split(",", -1));
     Claim claim =
@@ -81,22 +82,22 @@ public final class ScoreReader {
             nanos(json.path("at")),
             FaultTypes.classNamed(words[1]).orElse(null),
             nodes);
-    return new Score.Judged(claim, json.path("right").asBoolean());
+    return new Score.CheckedClaim(claim, json.path("right").asBoolean());
   }
 
   private static Hints.Hint hint(JsonNode json) {
     return new Hints.Hint(
-        new DrillLog.HintTaken(json.path("who").asText(), nanos(json.path("at"))),
+        new DrillLog.HintRequest(json.path("who").asText(), nanos(json.path("at"))),
         0,
         json.path("text").asText());
   }
 
-  private static Optional<Mark> optionalMark(JsonNode json) {
-    return json.isObject() ? Optional.of(mark(json)) : Optional.empty();
+  private static Optional<Grade> optionalGrade(JsonNode json) {
+    return json.isObject() ? Optional.of(grade(json)) : Optional.empty();
   }
 
-  private static Mark mark(JsonNode json) {
-    return new Mark(
+  private static Grade grade(JsonNode json) {
+    return new Grade(
         medal(json),
         json.path("value").asDouble(Double.POSITIVE_INFINITY),
         json.path("evidence").asText());

@@ -11,84 +11,85 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Turns what was said and what was true into medals. */
+/** Awards medals by comparing the responders' claims with the actual faults. */
 final class Scorer {
 
-  /**
-   * What a wrong claim costs: whoever follows it has lost that much time. Without it, naming
-   * everything would find anything.
-   */
+  /** The penalty for a wrong claim, which models the time lost on it and discourages guessing. */
   static final double WRONG_CLAIM_SECONDS = 30;
 
   private final List<HiddenFault> faults;
-  private final boolean isHarmed;
+  private final boolean hadOutage;
   private final Optional<OutcomeScorer> outcomes;
   private final Report report;
   private final DrillLog log;
   private final Hints hints;
 
-  Scorer(DrillWatch watch, Report report, DrillLog log) {
-    this.faults = watch.faults();
-    this.isHarmed = watch.wasHarmed();
-    this.outcomes = watch.recovery().map(each -> new OutcomeScorer(watch, each, report));
+  Scorer(DrillMonitor monitor, Report report, DrillLog log) {
+    this.faults = monitor.faults();
+    this.hadOutage = monitor.hadOutage();
+    this.outcomes = monitor.recovery().map(each -> new OutcomeScorer(monitor, each, report));
     this.report = report;
     this.log = log;
     this.hints = new Hints(faults, log);
   }
 
   Score score() {
-    List<Score.OfFault> scores = new ArrayList<>();
+    List<Score.FaultScore> scores = new ArrayList<>();
     for (int i = 0; i < faults.size(); i++) {
       HiddenFault fault = faults.get(i);
-      Mark resolution = outcomes.isPresent() ? outcomes.get().resolution(i) : resolution(fault);
-      scores.add(new Score.OfFault(fault, detection(fault), resolution));
+      Grade resolution = outcomes.isPresent() ? outcomes.get().resolution(i) : resolution(fault);
+      scores.add(new Score.FaultScore(fault, detection(fault), resolution));
     }
-    Optional<Mark> calm = faults.isEmpty() ? Optional.of(calm()) : Optional.empty();
-    Optional<Mark> dataLoss = outcomes.isPresent() ? outcomes.get().dataLoss() : dataLoss();
-    Optional<Outcome> outcome = outcomes.map(OutcomeScorer::outcome);
-    List<Mark> marks = new ArrayList<>();
-    scores.forEach(each -> marks.addAll(List.of(each.detection(), each.resolution())));
-    calm.ifPresent(marks::add);
-    dataLoss.ifPresent(marks::add);
-    outcome.ifPresent(each -> marks.add(each.harm().mark()));
-    Medal worst = marks.stream().map(Mark::medal).reduce(Medal.GOLD, Medal::orWorse);
+    Optional<Grade> noFaultDiagnosis =
+        faults.isEmpty() ? Optional.of(noFaultDiagnosis()) : Optional.empty();
+    Optional<Grade> dataLoss = outcomes.isPresent() ? outcomes.get().dataLoss() : dataLoss();
+    Optional<DrillOutcome> outcome = outcomes.map(OutcomeScorer::outcome);
+    List<Grade> grades = new ArrayList<>();
+    scores.forEach(each -> grades.addAll(List.of(each.detection(), each.resolution())));
+    noFaultDiagnosis.ifPresent(grades::add);
+    dataLoss.ifPresent(grades::add);
+    outcome.ifPresent(each -> grades.add(each.harm().mark()));
+    Medal worst = grades.stream().map(Grade::medal).reduce(Medal.GOLD, Medal::worseOf);
     return new Score(
         worst,
         scores,
-        calm,
+        noFaultDiagnosis,
         dataLoss,
-        log.claims().stream().map(claim -> new Score.Judged(claim, isRight(claim))).toList(),
+        log.claims().stream()
+            .map(claim -> new Score.CheckedClaim(claim, isCorrect(claim)))
+            .toList(),
         hints.given(),
         outcome);
   }
 
-  private boolean isRight(Claim claim) {
-    return claim.what() == null
-        ? faults.stream().noneMatch(fault -> fault.isOpenAt(claim.atNanos()))
-        : faults.stream().anyMatch(fault -> fault.isFoundBy(claim, faults));
+  private boolean isCorrect(Claim claim) {
+    return claim.faultClass() == null
+        ? faults.stream().noneMatch(fault -> fault.isActiveAt(claim.atNanos()))
+        : faults.stream().anyMatch(fault -> fault.isDetectedBy(claim, faults));
   }
 
-  private Mark detection(HiddenFault fault) {
-    Optional<Claim> first = hints.finding(fault);
+  private Grade detection(HiddenFault fault) {
+    Optional<Claim> first = hints.firstDetection(fault);
     if (first.isEmpty()) {
-      return new Mark(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected");
+      return new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected");
     }
     Claim claim = first.get();
-    double seconds = seconds(claim.atNanos() - fault.beganNanos());
+    double seconds = seconds(claim.atNanos() - fault.startNanos());
     String evidence =
         "%s submitted \"%s\" %s after the fault started"
-            .formatted(claim.who(), claim.line(), words(seconds));
-    double cost = hints.costSeconds(fault);
-    if (cost > 0) {
-      evidence += ", plus %s for hints".formatted(words(cost));
+            .formatted(claim.who(), claim.line(), formatSeconds(seconds));
+    double hintPenalty = hints.penaltySeconds(fault);
+    if (hintPenalty > 0) {
+      evidence += ", plus %s for hints".formatted(formatSeconds(hintPenalty));
     }
     long wrong =
-        log.claims().stream().filter(each -> !isRight(each) && isChargedTo(fault, each)).count();
+        log.claims().stream().filter(each -> !isCorrect(each) && isChargedTo(fault, each)).count();
     if (wrong > 0) {
-      evidence += ", plus %s for incorrect claims".formatted(words(wrong * WRONG_CLAIM_SECONDS));
+      evidence +=
+          ", plus %s for incorrect claims".formatted(formatSeconds(wrong * WRONG_CLAIM_SECONDS));
     }
-    double all = seconds + cost + wrong * WRONG_CLAIM_SECONDS;
-    return new Mark(Medal.forDetection(all), all, evidence);
+    double totalSeconds = seconds + hintPenalty + wrong * WRONG_CLAIM_SECONDS;
+    return new Grade(Medal.forDetection(totalSeconds), totalSeconds, evidence);
   }
 
   /**
@@ -101,66 +102,71 @@ final class Scorer {
     }
     return fault.equals(
         faults.stream()
-            .filter(each -> each.beganNanos() <= wrong.atNanos())
+            .filter(each -> each.startNanos() <= wrong.atNanos())
             .reduce((earlier, later) -> later)
             .orElse(faults.get(0)));
   }
 
   private boolean isUndetectedAt(HiddenFault fault, Claim claim) {
-    return claim.atNanos() >= fault.beganNanos()
-        && hints.finding(fault).map(found -> claim.atNanos() <= found.atNanos()).orElse(true);
+    return claim.atNanos() >= fault.startNanos()
+        && hints
+            .firstDetection(fault)
+            .map(detection -> claim.atNanos() <= detection.atNanos())
+            .orElse(true);
   }
 
-  private Mark resolution(HiddenFault fault) {
+  private Grade resolution(HiddenFault fault) {
     if (!fault.isResolved()) {
-      double watched = seconds(report.virtualNanos() - fault.beganNanos());
-      return new Mark(
+      double observedSeconds = seconds(report.virtualNanos() - fault.startNanos());
+      return new Grade(
           Medal.FAIL,
           Double.POSITIVE_INFINITY,
-          "unresolved when the run ended, %s after the fault started".formatted(words(watched)));
+          "unresolved when the run ended, %s after the fault started"
+              .formatted(formatSeconds(observedSeconds)));
     }
-    double seconds = seconds(fault.resolvedNanos() - fault.beganNanos());
-    return new Mark(
+    double seconds = seconds(fault.resolvedNanos() - fault.startNanos());
+    return new Grade(
         Medal.forResolution(seconds),
         seconds,
-        "recovered %s after the fault started".formatted(words(seconds)));
+        "recovered %s after the fault started".formatted(formatSeconds(seconds)));
   }
 
   /**
-   * In a quiet run the last word counts; false alarms, hints and an outage by hand take a medal.
+   * Grades a fault-free run by its last claim; each false positive, hint and self-inflicted outage
+   * costs one level.
    */
-  private Mark calm() {
+  private Grade noFaultDiagnosis() {
     List<Claim> claims = log.claims();
-    long alarms = claims.stream().filter(claim -> claim.what() != null).count();
-    int mistakes = Math.toIntExact(alarms) + log.hints().size() + (isHarmed ? 1 : 0);
+    long falsePositives = claims.stream().filter(claim -> claim.faultClass() != null).count();
+    int mistakes = Math.toIntExact(falsePositives) + log.hints().size() + (hadOutage ? 1 : 0);
     if (claims.isEmpty()) {
-      return new Mark(Medal.FAIL, 0, "no fault occurred, but \"claim nothing\" was not submitted");
+      return new Grade(Medal.FAIL, 0, "no fault occurred, but \"claim nothing\" was not submitted");
     }
-    if (claims.get(claims.size() - 1).what() != null) {
-      return new Mark(
+    if (claims.get(claims.size() - 1).faultClass() != null) {
+      return new Grade(
           Medal.FAIL, mistakes, "no fault occurred; the last claim was a false positive");
     }
     String evidence = "correctly reported that no fault occurred";
-    long penalties = alarms + log.hints().size();
+    long penalties = falsePositives + log.hints().size();
     if (penalties > 0) {
       evidence +=
           penalties == 1
               ? ", after 1 false positive or hint"
               : ", after %d false positives or hints".formatted(penalties);
     }
-    if (isHarmed) {
+    if (hadOutage) {
       evidence += ", but operator actions caused an outage";
     }
-    return new Mark(Medal.afterMistakes(mistakes), mistakes, evidence);
+    return new Grade(Medal.afterMistakes(mistakes), mistakes, evidence);
   }
 
-  private Optional<Mark> dataLoss() {
+  private Optional<Grade> dataLoss() {
     for (Criterion criterion : report.criteria()) {
       if (criterion.name().equals("no-data-loss")) {
-        double share = Objects.requireNonNull(criterion.figures().get("share")).doubleValue();
-        boolean isJudged = criterion.judgement() != Judgement.NOT_APPLICABLE;
-        return isJudged
-            ? Optional.of(new Mark(Medal.forDataLoss(share), share, criterion.detail()))
+        double fraction = Objects.requireNonNull(criterion.figures().get("share")).doubleValue();
+        boolean isApplicable = criterion.judgement() != Judgement.NOT_APPLICABLE;
+        return isApplicable
+            ? Optional.of(new Grade(Medal.forDataLoss(fraction), fraction, criterion.detail()))
             : Optional.empty();
       }
     }
@@ -171,8 +177,8 @@ final class Scorer {
     return (double) nanos / SimTime.SECOND;
   }
 
-  /** To the next second, so that no bound seems to be kept that was not. */
-  static String words(double seconds) {
+  /** Rounds up to whole seconds, so that a missed threshold never appears met. */
+  static String formatSeconds(double seconds) {
     return Quantities.duration(Duration.ofSeconds((long) Math.ceil(seconds)));
   }
 }

@@ -1,11 +1,10 @@
 /**
- * Drills: a run hides its faults, people on call say what they see and act, and what they said and
- * did earns medals.
+ * Drills: runs with hidden faults, in which responders earn medals for diagnosis and repair.
  *
- * <p>A {@link dev.skew.rehearse.drill.DrillWatch} keeps what is needed of a run while it is lived
- * through; {@link dev.skew.rehearse.drill.Score#of} is a function of that and of a {@link
- * dev.skew.rehearse.drill.DrillLog}. Must not import {@code serve}, and knows no clock but the
- * run's.
+ * <p>A {@link dev.skew.rehearse.drill.DrillMonitor} collects data during the run; {@link
+ * dev.skew.rehearse.drill.Score#of} is a function of that data and of a {@link
+ * dev.skew.rehearse.drill.DrillLog}. This package must not import {@code serve}, and uses only
+ * virtual time.
  */
 @NullMarked
 package dev.skew.rehearse.drill;

@@ -8,19 +8,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The operations pages by name. The index is the page that links to all others, and says which of
- * them an alert is about.
- */
+/** The operations pages by name. The index links to all other pages and maps alerts to them. */
 public final class Handbook {
 
-  /** The index's own file, which shows itself where folders are browsed. */
+  /** The index file, named so that repository browsers display it. */
   private static final String INDEX = "README";
 
   private static final Pattern LINK = Pattern.compile("]\\(([a-z-]+)\\.md");
 
-  /** From which run a page's answers are: for its test, and for nobody who is in a drill. */
-  private static final Pattern SOURCE_OF_ANSWERS =
+  /**
+   * The line that names the run behind a page's sample output; for tests, and hidden from trainees.
+   */
+  private static final Pattern SAMPLE_SOURCE =
       Pattern.compile("\\n\\*[^\\n]*`skew shell --scenario [^\\n]*`\\*\\n");
 
   private final Page index;
@@ -35,9 +34,9 @@ public final class Handbook {
   }
 
   /**
-   * A page.
+   * A handbook page.
    *
-   * @param name as in its address, in kebab-case
+   * @param name the kebab-case name used in its URL
    * @param title its first heading
    */
   public record Page(String name, String title, String markdown) {}
@@ -51,7 +50,7 @@ public final class Handbook {
     return index;
   }
 
-  /** All but the index, in its order. */
+  /** All pages except the index, in index order. */
   public List<Page> pages() {
     return List.copyOf(pages.values());
   }
@@ -60,8 +59,8 @@ public final class Handbook {
     return Optional.ofNullable(pages.get(name));
   }
 
-  /** The page to which the index sends whoever was paged by an alert. */
-  public Optional<Page> onAlert(String alert) {
+  /** The page that the index lists for an alert. */
+  public Optional<Page> forAlert(String alert) {
     return index
         .markdown()
         .lines()
@@ -74,7 +73,7 @@ public final class Handbook {
 
   private static Page page(String name) {
     String text = BundledText.read(Handbook.class, "/operations/" + name + ".md");
-    String markdown = SOURCE_OF_ANSWERS.matcher(text).replaceAll("");
+    String markdown = SAMPLE_SOURCE.matcher(text).replaceAll("");
     String title = markdown.lines().findFirst().orElse("").replaceFirst("^# ", "");
     return new Page(name, title, markdown);
   }

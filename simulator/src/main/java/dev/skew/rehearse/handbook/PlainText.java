@@ -3,7 +3,7 @@ package dev.skew.rehearse.handbook;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A page for a terminal: no marks, tables in columns, and what is to be typed indented. */
+/** Renders Markdown for a terminal: no markup, aligned tables and indented code. */
 public final class PlainText {
 
   private static final String FENCE = "```";
@@ -21,28 +21,28 @@ public final class PlainText {
       if (line.startsWith(FENCE)) {
         isCode = !isCode;
       } else if (isCode) {
-        plain.line(CODE_INDENT + line);
+        plain.appendLine(CODE_INDENT + line);
       } else if (line.startsWith("|")) {
-        plain.row(line);
+        plain.addRow(line);
       } else {
         plain.endTable();
-        plain.line(unmarked(line.replaceFirst("^#+ ", "")));
+        plain.appendLine(stripMarkup(line.replaceFirst("^#+ ", "")));
       }
     }
     plain.endTable();
     return plain.text.toString();
   }
 
-  private void line(String line) {
+  private void appendLine(String line) {
     text.append(line.stripTrailing()).append('\n');
   }
 
-  private void row(String line) {
+  private void addRow(String line) {
     if (!line.matches("[|: -]+")) {
       String cells = line.substring(1, line.lastIndexOf('|'));
       table.add(
           List.of(cells.split("(?<!\\\\)\\|", -1)).stream()
-              .map(cell -> unmarked(cell.strip()).replace("\\|", "|"))
+              .map(cell -> stripMarkup(cell.strip()).replace("\\|", "|"))
               .toList());
     }
   }
@@ -55,12 +55,12 @@ public final class PlainText {
         int width = table.stream().mapToInt(each -> each.get(column).length()).max().orElse(0);
         line.append(row.get(i)).append(" ".repeat(width - row.get(i).length() + 2));
       }
-      line(line.toString());
+      appendLine(line.toString());
     }
     table.clear();
   }
 
-  private static String unmarked(String text) {
+  private static String stripMarkup(String text) {
     return text.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1").replaceAll("\\*\\*|`", "");
   }
 }

@@ -1,8 +1,8 @@
 /**
- * The pages that people on call work from: {@code docs/operations}, as they come with the program.
+ * The on-call handbook: the bundled pages of {@code docs/operations}.
  *
- * <p>They are the same for every run and know of none. This package must not import the world or
- * what runs it.
+ * <p>The pages are independent of any run. This package must not import {@code world} or the
+ * simulation.
  */
 @NullMarked
 package dev.skew.rehearse.handbook;

@@ -4,16 +4,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of an incident's timeline. Texts are empty where nothing was said.
+ * One row of an incident's timeline. Missing text fields are empty.
  *
- * @param file its name; empty for a row that was not read from one
- * @param line of the file, from 1
- * @param datetime null where only an offset is known
- * @param offsetNanos since the incident began; negative for what came before
- * @param kind what sort of moment it is, as {@code detect} or {@code resolve}
- * @param fault a command that breaks or mends something
- * @param measured null for a row that tells no figure
- * @param grade how good the source is
+ * @param file the file name; empty if the row was not read from a file
+ * @param line the line number, from 1
+ * @param datetime null if only an offset is known
+ * @param offsetNanos the time since the incident started; negative for earlier events
+ * @param kind the event type, such as {@code detect} or {@code resolve}
+ * @param fault a fault or repair command
+ * @param measured null if the row has no measurement
+ * @param grade the reliability of the source
  */
 public record Row(
     String file,
@@ -25,21 +25,21 @@ public record Row(
     String actor,
     String message,
     String fault,
-    @Nullable Measured measured,
+    @Nullable Measurement measured,
     String grade,
     String source) {
 
-  /** What PromQL must yield if a run is to be like the incident. */
-  public record Measured(String expression, double value) {}
+  /** A PromQL expression and its value during the incident. */
+  public record Measurement(String expression, double value) {}
 
   /** The same row at another time. */
-  public Row at(@Nullable Instant itsDatetime, long itsOffsetNanos) {
+  public Row at(@Nullable Instant newDatetime, long newOffsetNanos) {
     return new Row(
         file,
         line,
         incident,
-        itsDatetime,
-        itsOffsetNanos,
+        newDatetime,
+        newOffsetNanos,
         kind,
         actor,
         message,

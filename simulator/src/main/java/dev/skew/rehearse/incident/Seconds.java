@@ -2,7 +2,7 @@ package dev.skew.rehearse.incident;
 
 import java.math.BigDecimal;
 
-/** Seconds as a file has them: exact, and without trailing zeros. */
+/** Formats nanoseconds as exact seconds without trailing zeros. */
 public final class Seconds {
 
   private Seconds() {}

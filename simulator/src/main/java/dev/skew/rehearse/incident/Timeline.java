@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What happened in one incident.
+ * The events of one incident.
  *
- * @param incident its name; empty where the file has none
- * @param rows in the order of time
+ * @param incident its name; empty if the file has none
+ * @param rows in time order
  */
 public record Timeline(String incident, List<Row> rows) {
 
@@ -21,7 +21,7 @@ public record Timeline(String incident, List<Row> rows) {
     return "row-" + (row + 1);
   }
 
-  /** The instant of offset 0; empty if the rows have only offsets. */
+  /** The time of offset 0; empty if the rows have only offsets. */
   public Optional<Instant> start() {
     return rows.stream()
         .findFirst()

@@ -2,7 +2,7 @@ package dev.skew.rehearse.incident;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.incident.Row.Measured;
+import dev.skew.rehearse.incident.Row.Measurement;
 import dev.skew.rehearse.review.Review;
 import dev.skew.rehearse.review.Review.Source;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -15,20 +15,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Timelines in the form in which they are read, a row a line. */
+/** Writes timelines as JSON Lines in the import format. */
 public final class TimelineJson {
 
   private TimelineJson() {}
 
   /**
-   * What happened in a drill. What people did is a fault of its row, so that whoever imports it
-   * into the same scenario has the same drill again. There are no dates: those of a run are made
-   * up.
+   * The timeline of a drill. Actions are written as fault commands, so importing it into the same
+   * scenario reproduces the drill. Dates are omitted because they are simulated.
    */
   public static String of(Review review) {
     RunRequest request = review.request();
     List<Row> rows = new ArrayList<>();
-    for (Review.Moment each : review.timeline()) {
+    for (Review.Event each : review.timeline()) {
       if (each.source() != Source.DONE) {
         rows.add(row(request, each.atNanos(), each.source(), each.text(), ""));
       }
@@ -54,26 +53,27 @@ public final class TimelineJson {
         .collect(Collectors.joining());
   }
 
-  /** Writes the fields of one row; those with nothing in them are left out. */
+  /** Writes the non-empty fields of one row. */
   public static void write(JsonGenerator json, Row row) throws IOException {
-    text(json, "incident", row.incident());
+    writeIfPresent(json, "incident", row.incident());
     Instant datetime = row.datetime();
-    text(json, "datetime", datetime == null ? "" : datetime.toString());
+    writeIfPresent(json, "datetime", datetime == null ? "" : datetime.toString());
     json.writeNumberField("offset_s", Seconds.of(row.offsetNanos()));
-    text(json, "timestamp_desc", row.kind());
-    text(json, "actor", row.actor());
-    text(json, "message", row.message());
-    text(json, "fault", row.fault());
-    Measured measured = row.measured();
+    writeIfPresent(json, "timestamp_desc", row.kind());
+    writeIfPresent(json, "actor", row.actor());
+    writeIfPresent(json, "message", row.message());
+    writeIfPresent(json, "fault", row.fault());
+    Measurement measured = row.measured();
     if (measured != null) {
       json.writeStringField("metric", measured.expression());
       json.writeNumberField("value", measured.value());
     }
-    text(json, "grade", row.grade());
-    text(json, "source", row.source());
+    writeIfPresent(json, "grade", row.grade());
+    writeIfPresent(json, "source", row.source());
   }
 
-  private static void text(JsonGenerator json, String name, String value) throws IOException {
+  private static void writeIfPresent(JsonGenerator json, String name, String value)
+      throws IOException {
     if (!value.isEmpty()) {
       json.writeStringField(name, value);
     }

@@ -1,9 +1,9 @@
 /**
- * Timelines of incidents that happened: read from what people and pagers wrote down, and laid
- * beside a run that has the same faults. {@link dev.skew.rehearse.incident.Timeline} reads them,
- * {@link dev.skew.rehearse.incident.Reenactment} compares them, {@link
- * dev.skew.rehearse.incident.TimelineJson} writes them, those of drills too. Knows no machine's
- * clock: whoever reads says what time it is.
+ * Timelines of real incidents, and their comparison with a run of the same faults. {@link
+ * dev.skew.rehearse.incident.Timeline} holds the rows, {@link
+ * dev.skew.rehearse.incident.IncidentComparison} compares them, and {@link
+ * dev.skew.rehearse.incident.TimelineJson} writes them, also for drills. This package never reads
+ * the wall clock; callers pass the current time.
  */
 @NullMarked
 package dev.skew.rehearse.incident;

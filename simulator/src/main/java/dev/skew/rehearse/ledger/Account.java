@@ -9,9 +9,9 @@ import java.util.function.ToDoubleFunction;
 /**
  * One side of the ledger: the same workload over several seeds.
  *
- * @param days what each seed's run comes to in a day, in the order of the seeds
+ * @param days each seed's counts scaled to one day, in seed order
  */
-public record Account(Decision decision, List<Toll> days) {
+public record Account(Decision decision, List<ConflictCounts> days) {
 
   private static final double NANOS_PER_DAY = 86_400e9;
 
@@ -19,30 +19,30 @@ public record Account(Decision decision, List<Toll> days) {
     days = List.copyOf(days);
   }
 
-  /** A figure of a day. */
-  public Estimate daily(ToDoubleFunction<Toll> figure) {
-    return Estimate.of(days.stream().mapToDouble(figure).toArray());
+  /** The daily estimate of a count. */
+  public Estimate daily(ToDoubleFunction<ConflictCounts> count) {
+    return Estimate.of(days.stream().mapToDouble(count).toArray());
   }
 
   public Estimate dailyCost() {
     return daily(this::cost);
   }
 
-  /** What has come together after the time that the decision's file names. */
+  /** The accumulated cost over the decision's {@code after} period. */
   public Estimate totalDebt() {
     return dailyCost().times(inDays(decision.after()));
   }
 
-  /** When a cost a day has used up the budget; empty where that takes more than a hundred years. */
-  public Optional<LocalDate> bankruptcy(double dailyCost) {
-    return decision.prices().bankruptcy(decision.since(), dailyCost);
+  /** The date on which a daily cost exhausts the budget; empty if that takes over 100 years. */
+  public Optional<LocalDate> budgetExhaustedOn(double dailyCost) {
+    return decision.prices().budgetExhaustedOn(decision.since(), dailyCost);
   }
 
   static double inDays(Duration duration) {
     return duration.toNanos() / NANOS_PER_DAY;
   }
 
-  double cost(Toll day) {
-    return decision.prices().cost(day.toPutRight());
+  double cost(ConflictCounts day) {
+    return decision.prices().cost(day.manualRepairs());
   }
 }

@@ -7,22 +7,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision that trades truth for speed.
+ * A design decision that trades consistency for speed.
  *
- * @param name the decision in a few words
- * @param principal what it buys; may be empty
- * @param scenario the file of the workload without the decision, relative to the decision's own
- * @param changes what the decision makes of the scenario
- * @param every how often what happens in the scenario comes to pass; null where it goes on all the
- *     time
- * @param since when the decision was taken
- * @param after how long the total debt is told
+ * @param name a short title
+ * @param principal its benefit; may be empty
+ * @param scenario the baseline scenario file, relative to the decision file
+ * @param changes the decision's overrides of the scenario
+ * @param every how often the scenario's events occur; null if continuously
+ * @param since the date of the decision
+ * @param after the period over which the total debt is reported
  */
 public record Decision(
     String name,
     String principal,
     String scenario,
-    List<Change> changes,
+    List<SettingOverride> changes,
     @Nullable Duration every,
     LocalDate since,
     Duration after,
@@ -33,9 +32,9 @@ public record Decision(
   }
 
   /**
-   * Reads a decision's file.
+   * Parses a decision file.
    *
-   * @param file as problems show it
+   * @param file its name, for messages
    * @throws BadFileException with every problem
    */
   public static Decision read(String file, String text) throws BadFileException {
@@ -43,14 +42,14 @@ public record Decision(
   }
 
   /**
-   * The scenario's text as the decision has it.
+   * The scenario's text with the decision's overrides applied.
    *
-   * @param file the scenario's, as problems show it
-   * @throws BadFileException when the scenario does not hold what is to be changed
+   * @param file the scenario's file name, for messages
+   * @throws BadFileException if the scenario lacks an overridden setting
    */
   public String applyTo(String file, String text) throws BadFileException {
     String changed = text;
-    for (Change change : changes) {
+    for (SettingOverride change : changes) {
       changed = change.applyTo(file, changed);
     }
     return changed;

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a decision's file; reports everything that is wrong with it at once. */
+/** Parses a decision file and reports all its errors at once. */
 final class DecisionReader {
 
   private static final YamlTree.Kind KIND =
@@ -63,13 +63,15 @@ final class DecisionReader {
     return value.text();
   }
 
-  private static List<Change> changes(YamlValue file, Map<String, YamlValue> fields) {
-    List<Change> changes = new ArrayList<>();
+  private static List<SettingOverride> changes(YamlValue file, Map<String, YamlValue> fields) {
+    List<SettingOverride> changes = new ArrayList<>();
     YamlValue value = fields.get("change");
     if (value == null) {
       file.reject("missing key change: the scenario settings to override, with their new values");
     } else {
-      value.entries().forEach((path, setting) -> changes.add(new Change(path, setting.source())));
+      value
+          .entries()
+          .forEach((path, setting) -> changes.add(new SettingOverride(path, setting.source())));
     }
     return changes;
   }

@@ -6,16 +6,16 @@ import org.apache.commons.statistics.distribution.TDistribution;
 /**
  * A mean over seeds with its 95 % confidence interval by Student's t.
  *
- * @param low no lower than 0 where nothing in the sample is
+ * @param low at least 0 if the sample has no negative value
  */
 public record Estimate(double mean, double low, double high) {
 
   private static final double UPPER_TAIL = 0.975;
 
   /**
-   * Estimates the mean of what the sample is drawn from.
+   * Estimates the population mean.
    *
-   * @param sample two values at least
+   * @param sample at least two values
    */
   public static Estimate of(double... sample) {
     if (sample.length < 2) {
@@ -23,11 +23,12 @@ public record Estimate(double mean, double low, double high) {
     }
     double mean = Arrays.stream(sample).average().orElseThrow();
     double squares = Arrays.stream(sample).map(each -> (each - mean) * (each - mean)).sum();
-    int freedom = sample.length - 1;
-    double error = StrictMath.sqrt(squares / freedom / sample.length);
-    double half = TDistribution.of(freedom).inverseCumulativeProbability(UPPER_TAIL) * error;
-    double least = Arrays.stream(sample).min().orElseThrow() < 0 ? Double.NEGATIVE_INFINITY : 0;
-    return new Estimate(mean, Math.max(least, mean - half), mean + half);
+    int degreesOfFreedom = sample.length - 1;
+    double standardError = StrictMath.sqrt(squares / degreesOfFreedom / sample.length);
+    double halfWidth =
+        TDistribution.of(degreesOfFreedom).inverseCumulativeProbability(UPPER_TAIL) * standardError;
+    double floor = Arrays.stream(sample).min().orElseThrow() < 0 ? Double.NEGATIVE_INFINITY : 0;
+    return new Estimate(mean, Math.max(floor, mean - halfWidth), mean + halfWidth);
   }
 
   Estimate times(double factor) {

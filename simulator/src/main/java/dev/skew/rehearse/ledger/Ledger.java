@@ -4,27 +4,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A decision's costs beside those of the same workload without it. */
+/** Compares a workload's costs with and without a decision. */
 public record Ledger(Decision decision, Account without, Account with) {
 
   /**
-   * Scales runs to days and prices them.
+   * Scales runs to one day and prices them.
    *
-   * @param duration of the scenario
-   * @param without the runs' tolls, two at least, in the order of the seeds
-   * @param with the same seeds with the decision
+   * @param duration the scenario's duration
+   * @param without the counts of at least two baseline runs, in seed order
+   * @param with the counts for the same seeds with the decision
    */
   public static Ledger of(
-      Decision decision, Duration duration, List<Toll> without, List<Toll> with) {
+      Decision decision,
+      Duration duration,
+      List<ConflictCounts> without,
+      List<ConflictCounts> with) {
     Duration every = decision.every();
-    double aDay = 1 / Account.inDays(every == null ? duration : every);
+    double runsPerDay = 1 / Account.inDays(every == null ? duration : every);
     return new Ledger(
         decision,
-        new Account(decision, without.stream().map(each -> each.times(aDay)).toList()),
-        new Account(decision, with.stream().map(each -> each.times(aDay)).toList()));
+        new Account(decision, without.stream().map(each -> each.times(runsPerDay)).toList()),
+        new Account(decision, with.stream().map(each -> each.times(runsPerDay)).toList()));
   }
 
-  /** What the decision adds to the cost of a day: each seed is compared with itself. */
+  /** The daily cost that the decision adds, from paired differences by seed. */
   public Estimate interest() {
     return Estimate.of(
         IntStream.range(0, with.days().size())

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Optional;
 
-/** A ledger for programs. A date is null where the budget lasts for more than a hundred years. */
+/** Writes a ledger as JSON. A date is null if the budget lasts over 100 years. */
 public final class LedgerJson {
 
   private LedgerJson() {}
@@ -20,29 +20,29 @@ public final class LedgerJson {
     json.writeStringField("since", decision.since().toString());
     json.writeStringField("after", Quantities.duration(decision.after()));
     json.writeNumberField("seeds", ledger.with().days().size());
-    account(json, "without", ledger.without());
-    account(json, "with", ledger.with());
-    estimate(json, "interest", ledger.interest());
+    writeAccount(json, "without", ledger.without());
+    writeAccount(json, "with", ledger.with());
+    writeEstimate(json, "interest", ledger.interest());
   }
 
-  private static void account(JsonGenerator json, String field, Account account)
+  private static void writeAccount(JsonGenerator json, String field, Account account)
       throws IOException {
     json.writeObjectFieldStart(field);
-    estimate(json, "conflicts", account.daily(Toll::conflicts));
-    estimate(json, "manualFixes", account.daily(Toll::manualFixes));
-    estimate(json, "lostUpdates", account.daily(Toll::lostUpdates));
-    estimate(json, "lostWrites", account.daily(Toll::lostWrites));
-    estimate(json, "dailyCost", account.dailyCost());
-    estimate(json, "totalDebt", account.totalDebt());
+    writeEstimate(json, "conflicts", account.daily(ConflictCounts::conflicts));
+    writeEstimate(json, "manualFixes", account.daily(ConflictCounts::manualFixes));
+    writeEstimate(json, "lostUpdates", account.daily(ConflictCounts::lostUpdates));
+    writeEstimate(json, "lostWrites", account.daily(ConflictCounts::lostWrites));
+    writeEstimate(json, "dailyCost", account.dailyCost());
+    writeEstimate(json, "totalDebt", account.totalDebt());
     json.writeObjectFieldStart("bankruptcy");
-    date(json, "mean", account.bankruptcy(account.dailyCost().mean()));
-    date(json, "low", account.bankruptcy(account.dailyCost().high()));
-    date(json, "high", account.bankruptcy(account.dailyCost().low()));
+    writeDate(json, "mean", account.budgetExhaustedOn(account.dailyCost().mean()));
+    writeDate(json, "low", account.budgetExhaustedOn(account.dailyCost().high()));
+    writeDate(json, "high", account.budgetExhaustedOn(account.dailyCost().low()));
     json.writeEndObject();
     json.writeEndObject();
   }
 
-  private static void estimate(JsonGenerator json, String field, Estimate estimate)
+  private static void writeEstimate(JsonGenerator json, String field, Estimate estimate)
       throws IOException {
     json.writeObjectFieldStart(field);
     JsonText.number(json, "mean", estimate.mean());
@@ -51,7 +51,7 @@ public final class LedgerJson {
     json.writeEndObject();
   }
 
-  private static void date(JsonGenerator json, String field, Optional<LocalDate> date)
+  private static void writeDate(JsonGenerator json, String field, Optional<LocalDate> date)
       throws IOException {
     json.writeStringField(field, date.map(LocalDate::toString).orElse(null));
   }

@@ -1,11 +1,12 @@
 /**
- * The truth debt ledger: what a decision costs that trades truth for speed. {@link
- * dev.skew.rehearse.ledger.Decision} is a file's; {@link dev.skew.rehearse.ledger.Tally} watches a
- * run and counts its {@link dev.skew.rehearse.ledger.Toll}; {@link dev.skew.rehearse.ledger.Ledger}
- * prices the runs with and without the decision.
+ * Estimates the cost of a decision that trades consistency for speed. {@link
+ * dev.skew.rehearse.ledger.Decision} is read from a file; {@link
+ * dev.skew.rehearse.ledger.ConflictCounter} collects a run's {@link
+ * dev.skew.rehearse.ledger.ConflictCounts}; {@link dev.skew.rehearse.ledger.Ledger} prices the runs
+ * with and without the decision.
  *
- * <p>Values in, values out. This package may use everything up to {@code rehearse.simulation}; it
- * must not import {@code serve}, read files, run anything or print.
+ * <p>This package may use everything up to {@code rehearse.simulation}; it must not import {@code
+ * serve}, read files, run anything or print.
  */
 @NullMarked
 package dev.skew.rehearse.ledger;

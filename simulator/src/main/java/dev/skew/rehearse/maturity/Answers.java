@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a team says of itself.
+ * A team's self-assessment.
  *
- * @param points from 0 to 5; items may be left out
+ * @param points from 0 to 5; items may be omitted
  */
 public record Answers(Map<Item, Integer> points) {
 
-  /** Nobody was asked yet. */
+  /** No answers. */
   public static final Answers NONE = new Answers(Map.of());
 
-  /** What each answer means, from 0 points on. */
+  /** The meaning of each score, from 0. */
   public static final List<String> SCALE =
       List.of(
           "not implemented",
@@ -40,9 +40,9 @@ public record Answers(Map<Item, Integer> points) {
   }
 
   /**
-   * Reads answers, a line for each item: {@code playbooks: 3}.
+   * Parses answers, one line per item: {@code playbooks: 3}.
    *
-   * @param file as problems show it
+   * @param file its name, for messages
    * @throws BadFileException with every problem
    */
   public static Answers read(String file, String text) throws BadFileException {

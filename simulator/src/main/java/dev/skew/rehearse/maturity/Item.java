@@ -15,17 +15,17 @@ import static dev.skew.world.fault.spi.FaultClass.SLOW_SERVICE;
 
 import dev.skew.kernel.text.Keyword;
 
-/** What is worth up to five points. */
+/** The items of the assessment, each worth up to five points. */
 public enum Item implements Keyword {
   CLOCK_DASHBOARD(
       Area.MONITORING,
       "a dashboard shows clock skew",
-      Proof.found(
+      EvidenceRule.diagnosed(
           "clock faults diagnosed in drills", "diagnose a clock fault in a drill", BRONZE, CLOCK)),
   LATENCY_PERCENTILES(
       Area.MONITORING,
       "message latency percentiles are tracked",
-      Proof.found(
+      EvidenceRule.diagnosed(
           "network faults diagnosed in drills",
           "diagnose network delay or packet loss in a drill",
           BRONZE,
@@ -36,17 +36,17 @@ public enum Item implements Keyword {
   TIMEOUT_EFFECT(
       Area.MONITORING,
       "timeout effectiveness is measured",
-      Proof.found(
+      EvidenceRule.diagnosed(
           "slow or failing services diagnosed in drills",
           "diagnose a slow or failing service in a drill",
           BRONZE,
           SLOW_SERVICE,
           FAILING_SERVICE)),
-  LOGICAL_CLOCKS(Area.MONITORING, "logical clocks are monitored", Proof.NONE),
+  LOGICAL_CLOCKS(Area.MONITORING, "logical clocks are monitored", EvidenceRule.NONE),
   EARLY_STORMS(
       Area.MONITORING,
       "retry storms are detected early",
-      Proof.found(
+      EvidenceRule.diagnosed(
           "retry storms diagnosed in drills within two minutes",
           "diagnose a retry storm in a drill within two minutes",
           GOLD,
@@ -55,7 +55,7 @@ public enum Item implements Keyword {
   CLOCK_ALERTS(
       Area.ALERTING,
       "alerts cover clock drift",
-      Proof.alerted(
+      EvidenceRule.alerted(
           "clock faults detected by an alert",
           "detect a clock fault with a clock alert",
           "clock|drift|ntp",
@@ -63,7 +63,7 @@ public enum Item implements Keyword {
   SPLIT_BRAIN_ALERTS(
       Area.ALERTING,
       "alerts cover split brain",
-      Proof.alerted(
+      EvidenceRule.alerted(
           "partitions detected by an alert",
           "detect a partition with a leader or quorum alert",
           "split|partition|leader|quorum|fork",
@@ -71,28 +71,28 @@ public enum Item implements Keyword {
   CASCADE_ALERTS(
       Area.ALERTING,
       "alerts cover cascading failures",
-      Proof.alerted(
+      EvidenceRule.alerted(
           "slow or failing services detected by an alert",
           "detect a slow service with a timeout or latency alert",
           "cascad|timeout|latency|breaker",
           SLOW_SERVICE,
           FAILING_SERVICE)),
   PHANTOM_WRITES(
-      Area.ALERTING, "writes that commit after a client timeout are detected", Proof.NONE),
+      Area.ALERTING, "writes that commit after a client timeout are detected", EvidenceRule.NONE),
   STORM_ALERTS(
       Area.ALERTING,
       "alerts cover retry storms",
-      Proof.alerted(
+      EvidenceRule.alerted(
           "retry storms detected by an alert",
           "detect a retry storm with a retry alert",
           "retry|retries|storm",
           RETRY_STORM)),
 
-  PLAYBOOKS(Area.RESPONSE, "runbooks are documented", Proof.NONE),
+  PLAYBOOKS(Area.RESPONSE, "runbooks are documented", EvidenceRule.NONE),
   CHAOS_TESTS(
       Area.RESPONSE,
       "chaos experiments run every month",
-      Proof.ofRuns(
+      EvidenceRule.ofRuns(
           "runs with an injected fault",
           "inject a fault in a sandbox",
           PastRun::isBroken,
@@ -100,21 +100,21 @@ public enum Item implements Keyword {
   TRAINING(
       Area.RESPONSE,
       "the team is trained on common failure modes",
-      Proof.ofRuns(
+      EvidenceRule.ofRuns(
           "drills with a medal",
           "earn a medal in a drill",
           run -> run.medal() != null,
           run -> run.medal() != null && run.medal() != FAIL)),
-  POST_MORTEMS(Area.RESPONSE, "postmortems cover timing and ordering", Proof.NONE),
+  POST_MORTEMS(Area.RESPONSE, "postmortems cover timing and ordering", EvidenceRule.NONE),
   IMPROVEMENT(
       Area.RESPONSE,
       "improvement is tracked over time",
-      new Proof(
+      new EvidenceRule(
           "repeated drills that matched or beat the previous medal",
           "repeat a drill and earn the same medal or better",
-          Proof::noWorseThanBefore));
+          EvidenceRule::noWorseThanBefore));
 
-  /** What an item is about. */
+  /** The category of an item. */
   public enum Area {
     MONITORING,
     ALERTING,
@@ -124,25 +124,25 @@ public enum Item implements Keyword {
   private final Area area;
   private final String title;
 
-  @SuppressWarnings("ImmutableEnumChecker") // functions without a state
-  private final Proof proof;
+  @SuppressWarnings("ImmutableEnumChecker") // stateless functions
+  private final EvidenceRule evidenceRule;
 
-  Item(Area area, String title, Proof proof) {
+  Item(Area area, String title, EvidenceRule evidenceRule) {
     this.area = area;
     this.title = title;
-    this.proof = proof;
+    this.evidenceRule = evidenceRule;
   }
 
   public Area area() {
     return area;
   }
 
-  /** As a sentence that is more or less true. */
+  /** The statement that is assessed. */
   public String title() {
     return title;
   }
 
-  Proof proof() {
-    return proof;
+  EvidenceRule evidenceRule() {
+    return evidenceRule;
   }
 }

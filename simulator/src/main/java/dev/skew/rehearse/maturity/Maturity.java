@@ -9,38 +9,38 @@ import java.util.stream.Stream;
 /**
  * A team's score.
  *
- * @param findings for every item, in their order
+ * @param findings one per item, in item order
  */
-public record Maturity(List<Finding> findings) {
+public record Maturity(List<ItemScore> findings) {
 
-  /** All points that there are. */
-  public static final int MOST = Finding.MOST * Item.values().length;
+  /** The maximum total score. */
+  public static final int MAX_POINTS = ItemScore.MAX_POINTS * Item.values().length;
 
-  /** How long a run counts. */
-  static final Duration MEMORY = Duration.ofDays(30);
+  /** The age up to which a run counts. */
+  static final Duration LOOKBACK = Duration.ofDays(30);
 
-  /** What a score comes to. */
+  /** The rating of a total score. */
   public enum Band {
     LUCKY(25, "largely unprepared"),
     PATCHY(50, "partly prepared, with major gaps"),
     SOLID(65, "well prepared, with minor gaps"),
-    SEASONED(MOST, "fully prepared");
+    SEASONED(MAX_POINTS, "fully prepared");
 
-    private final int last;
-    private final String words;
+    private final int maxPoints;
+    private final String description;
 
-    Band(int last, String words) {
-      this.last = last;
-      this.words = words;
+    Band(int maxPoints, String description) {
+      this.maxPoints = maxPoints;
+      this.description = description;
     }
 
-    /** The most points that belong to it. */
-    public int last() {
-      return last;
+    /** The highest score in this band. */
+    public int maxPoints() {
+      return maxPoints;
     }
 
-    public String words() {
-      return words;
+    public String description() {
+      return description;
     }
   }
 
@@ -49,29 +49,29 @@ public record Maturity(List<Finding> findings) {
   }
 
   /**
-   * Judges a team.
+   * Assesses a team.
    *
    * @param runs in any order; those of the last 30 days count
    */
   public static Maturity of(List<PastRun> runs, Answers answers, Instant now) {
     List<PastRun> latestFirst =
         runs.stream()
-            .filter(run -> run.ended().isAfter(now.minus(MEMORY)))
+            .filter(run -> run.ended().isAfter(now.minus(LOOKBACK)))
             .sorted(Comparator.comparing(PastRun::ended).thenComparing(PastRun::id).reversed())
             .toList();
     return new Maturity(
         Stream.of(Item.values())
-            .map(item -> Finding.of(item, latestFirst, answers.points().get(item)))
+            .map(item -> ItemScore.of(item, latestFirst, answers.points().get(item)))
             .toList());
   }
 
   public int points() {
-    return findings.stream().mapToInt(Finding::points).sum();
+    return findings.stream().mapToInt(ItemScore::points).sum();
   }
 
   public Band band() {
     return Stream.of(Band.values())
-        .filter(each -> points() <= each.last())
+        .filter(each -> points() <= each.maxPoints())
         .findFirst()
         .orElseThrow();
   }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.Locale;
 
-/** A score for programs. */
+/** Writes a maturity score as JSON. */
 public final class MaturityJson {
 
   private MaturityJson() {}
@@ -12,17 +12,17 @@ public final class MaturityJson {
   /** Writes the fields of one object. */
   public static void write(JsonGenerator json, Maturity maturity) throws IOException {
     json.writeNumberField("points", maturity.points());
-    json.writeNumberField("most", Maturity.MOST);
-    json.writeStringField("band", word(maturity.band()));
-    json.writeStringField("words", maturity.band().words());
+    json.writeNumberField("most", Maturity.MAX_POINTS);
+    json.writeStringField("band", label(maturity.band()));
+    json.writeStringField("words", maturity.band().description());
     json.writeArrayFieldStart("items");
-    for (Finding each : maturity.findings()) {
+    for (ItemScore each : maturity.findings()) {
       json.writeStartObject();
       json.writeStringField("item", each.item().label());
-      json.writeStringField("area", word(each.item().area()));
+      json.writeStringField("area", label(each.item().area()));
       json.writeStringField("title", each.item().title());
       json.writeNumberField("points", each.points());
-      json.writeStringField("source", word(each.source()));
+      json.writeStringField("source", label(each.source()));
       json.writeStringField("evidence", each.evidence());
       json.writeStringField("next", each.next());
       json.writeEndObject();
@@ -30,7 +30,7 @@ public final class MaturityJson {
     json.writeEndArray();
   }
 
-  private static String word(Enum<?> value) {
+  private static String label(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -11,16 +11,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run leaves behind.
+ * The stored summary of a run.
  *
- * @param id that no other run has
+ * @param id unique among runs
  * @param scenario the name of its file
- * @param ended by the machine's clock
- * @param verdict null where it was ended before its time
- * @param medal what it has earned as a drill; null where it was none, or has no verdict
- * @param isBroken whether anybody broke anything in it, scenario or trainer
- * @param faults of the drill, in the order in which they began
- * @param figures of the dashboards for every day, by their queries; what was not known is left out
+ * @param ended the wall-clock end time
+ * @param verdict null if it was stopped early
+ * @param medal its medal as a drill; null if it was not a drill or has no verdict
+ * @param isBroken whether the scenario or the trainer injected a fault
+ * @param faults the drill's faults, in start order
+ * @param figures the values of the daily dashboards, by query; unknown values are omitted
  */
 public record PastRun(
     String id,
@@ -30,7 +30,7 @@ public record PastRun(
     @Nullable Verdict verdict,
     @Nullable Medal medal,
     boolean isBroken,
-    List<Met> faults,
+    List<PastFault> faults,
     Map<String, Double> figures) {
 
   public PastRun {
@@ -39,20 +39,20 @@ public record PastRun(
   }
 
   /**
-   * A fault that somebody or something could have told of.
+   * A fault that occurred in the run.
    *
-   * @param classes the right words for it
-   * @param detection what people have earned by finding it; null where nobody was asked to
-   * @param alerts the names of those that fired while it was to be seen
+   * @param classes the accepted fault classes
+   * @param detection the medal for detecting it; null outside a drill
+   * @param alerts the names of the alerts that fired while it was observable
    */
-  public record Met(
+  public record PastFault(
       @JsonSerialize(contentConverter = StoredFaultClass.ToName.class)
           @JsonDeserialize(contentConverter = StoredFaultClass.FromName.class)
           List<FaultClass> classes,
       @Nullable Medal detection,
       List<String> alerts) {
 
-    public Met {
+    public PastFault {
       classes = List.copyOf(classes);
       alerts = List.copyOf(alerts);
     }

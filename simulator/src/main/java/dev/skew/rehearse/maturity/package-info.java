@@ -1,12 +1,11 @@
 /**
- * How ready a team is for what time does to distributed systems: fifteen {@link
+ * Assesses a team's readiness for timing failures in distributed systems, with fifteen {@link
  * dev.skew.rehearse.maturity.Item}s of up to five points. {@link
- * dev.skew.rehearse.maturity.Maturity} takes them from {@link dev.skew.rehearse.maturity.PastRun}s
- * where these tell something, and from the team's own {@link dev.skew.rehearse.maturity.Answers}
- * where they do not.
+ * dev.skew.rehearse.maturity.Maturity} scores them from {@link dev.skew.rehearse.maturity.PastRun}s
+ * where possible, and otherwise from the team's {@link dev.skew.rehearse.maturity.Answers}.
  *
- * <p>Values in, values out. This package may use everything up to {@code rehearse.drill}; it must
- * not import {@code serve}, read files, run anything or print.
+ * <p>This package may use everything up to {@code rehearse.drill}; it must not import {@code
+ * serve}, read files, run anything or print.
  */
 @NullMarked
 package dev.skew.rehearse.maturity;

@@ -2,28 +2,28 @@ package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
-import dev.skew.world.fault.nemesis.Deed;
+import dev.skew.world.fault.nemesis.FaultAuditEntry;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps what the trace says was done, to be compared with what was done. */
+/** Collects the fault events in the trace, to compare them with those actually executed. */
 final class AuditTrail {
 
-  private final List<Deed> recorded = new ArrayList<>();
+  private final List<FaultAuditEntry> recorded = new ArrayList<>();
 
   /**
-   * What a comparison found.
+   * The result of a comparison.
    *
-   * @param begun faults and commands that began
+   * @param started faults and commands that started
    * @param ended those of them that ended
-   * @param refused commands that could not be carried out
-   * @param missing of what was done or asked, what the trace does not have as it was
-   * @param invented what the trace has and nobody did
+   * @param refused commands that were rejected
+   * @param missing executed or requested actions that the trace lacks or records differently
+   * @param spurious trace events without an executed action
    */
-  record Findings(long begun, long ended, long refused, long missing, long invented) {}
+  record Findings(long started, long ended, long refused, long missing, long spurious) {}
 
   void listenTo(Trace trace) {
     trace.listen(this::onTrace, List.of(FaultEvent.class));
@@ -31,38 +31,38 @@ final class AuditTrail {
 
   void onTrace(long atNanos, TraceEvent event) {
     if (event instanceof FaultEvent fault) {
-      Deed.recorded(atNanos, fault).ifPresent(recorded::add);
+      FaultAuditEntry.fromTrace(atNanos, fault).ifPresent(recorded::add);
     }
   }
 
   /**
-   * Compares instant, kind, command and nodes of each.
+   * Compares events by time, kind, command and nodes.
    *
-   * @param done the nemesis's own books
-   * @param asked ids of the operator's commands that were due
+   * @param executed the nemesis's own log
+   * @param dueCommands the IDs of the operator commands that were due
    */
-  Findings compare(List<Deed> done, List<String> asked) {
-    Map<Deed, Integer> left = new HashMap<>(); // never iterated but to be summed
-    recorded.forEach(deed -> left.merge(deed, 1, Integer::sum));
+  Findings compare(List<FaultAuditEntry> executed, List<String> dueCommands) {
+    Map<FaultAuditEntry, Integer> unmatched = new HashMap<>(); // iterated only to sum
+    recorded.forEach(action -> unmatched.merge(action, 1, Integer::sum));
     long missing = 0;
-    for (Deed deed : done) {
-      int count = left.getOrDefault(deed, 0);
+    for (FaultAuditEntry action : executed) {
+      int count = unmatched.getOrDefault(action, 0);
       missing += count == 0 ? 1 : 0;
-      left.put(deed, Math.max(0, count - 1));
+      unmatched.put(action, Math.max(0, count - 1));
     }
-    for (String id : asked) {
-      missing += recorded.stream().noneMatch(deed -> deed.entry().equals(id)) ? 1 : 0;
+    for (String id : dueCommands) {
+      missing += recorded.stream().noneMatch(action -> action.entry().equals(id)) ? 1 : 0;
     }
-    long invented = left.values().stream().mapToLong(Integer::longValue).sum();
+    long spurious = unmatched.values().stream().mapToLong(Integer::longValue).sum();
     return new Findings(
-        count(done, Deed.Kind.BEGAN),
-        count(done, Deed.Kind.ENDED),
-        count(done, Deed.Kind.REFUSED),
+        count(executed, FaultAuditEntry.Kind.INJECTED),
+        count(executed, FaultAuditEntry.Kind.CLEARED),
+        count(executed, FaultAuditEntry.Kind.REJECTED),
         missing,
-        invented);
+        spurious);
   }
 
-  private static long count(List<Deed> deeds, Deed.Kind kind) {
-    return deeds.stream().filter(deed -> deed.kind() == kind).count();
+  private static long count(List<FaultAuditEntry> actions, FaultAuditEntry.Kind kind) {
+    return actions.stream().filter(action -> action.kind() == kind).count();
   }
 }

@@ -39,7 +39,7 @@ public final class ClientTraffic {
     Series series = OperationMeters.isWrite(invocation) ? writes : reads;
     int interval = (int) Math.min(INTERVALS - 1, invocation.invokedNanos() / intervalNanos);
     series.completed[interval]++;
-    if (OperationMeters.isAnswered(invocation, completion)) {
+    if (OperationMeters.isServed(invocation, completion)) {
       series.succeeded[interval]++;
     }
     if (completion.outcome() == Outcome.OK) {

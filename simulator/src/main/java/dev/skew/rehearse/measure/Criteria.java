@@ -9,26 +9,27 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Judges the five success criteria of a chaos experiment: no permanent data loss, conflicts that
- * resolve themselves, degradation instead of failure, automatic recovery, a complete audit trail.
+ * Evaluates the five success criteria of a chaos experiment: no permanent data loss, automatic
+ * conflict resolution, degradation instead of failure, automatic recovery and a complete audit
+ * trail.
  */
 final class Criteria {
 
-  /** The least share of conflicts that must go away by themselves. */
+  /** The minimum fraction of conflicts that must be resolved automatically. */
   static final double CONFLICTS_RESOLVED = 0.99;
 
-  /** The longest that recovery may take. */
+  /** The maximum recovery time. */
   static final double RECOVERY_SECONDS = 300;
 
   private Criteria() {}
 
   /**
-   * What the checkers know of acknowledged writes.
+   * The checkers' counts of acknowledged writes.
    *
-   * @param isFinal whether the run got to its end, where alone a loss can be called permanent
-   * @param unjudged acknowledged writes of which nobody can say what became of them
+   * @param isFinal whether the run reached its end; only then is a loss permanent
+   * @param unchecked acknowledged writes whose outcome is unknown
    */
-  record Loss(boolean isFinal, long acknowledged, long lost, long unjudged) {
+  record Loss(boolean isFinal, long acknowledged, long lost, long unchecked) {
 
     static Loss of(Verdicts verdicts, boolean isFinal) {
       return new Loss(
@@ -40,16 +41,20 @@ final class Criteria {
   }
 
   /**
-   * How the world came back after faults.
+   * The cluster's recovery from faults.
    *
-   * @param faulty whether there was a fault at all
-   * @param inForce whether one was in force when the run ended
-   * @param seconds the longest time until all was well again; infinite while it is not
-   * @param unwellSeconds for how long it was not well when the run ended, if it was not
-   * @param remedied whether an operator acted before all was well
+   * @param hadFault whether any fault occurred
+   * @param isFaultActive whether one was active when the run ended
+   * @param seconds the longest recovery time; infinite if not recovered
+   * @param unhealthySeconds how long the cluster had been unhealthy when the run ended, if it was
+   * @param neededOperator whether an operator acted before the recovery
    */
   record Recovery(
-      boolean faulty, boolean inForce, double seconds, double unwellSeconds, boolean remedied) {}
+      boolean hadFault,
+      boolean isFaultActive,
+      double seconds,
+      double unhealthySeconds,
+      boolean neededOperator) {}
 
   static Criterion dataLoss(Loss loss) {
     return dataLoss(loss, false);
@@ -59,19 +64,19 @@ final class Criteria {
    * @param isBeyondRetention whether dropped history may hide a loss
    */
   static Criterion dataLoss(Loss loss, boolean isBeyondRetention) {
-    double share = loss.acknowledged() == 0 ? 0 : (double) loss.lost() / loss.acknowledged();
+    double fraction = loss.acknowledged() == 0 ? 0 : (double) loss.lost() / loss.acknowledged();
     Map<String, Number> figures = new LinkedHashMap<>();
     figures.put("acknowledged", loss.acknowledged());
     figures.put("lost", loss.lost());
-    figures.put("share", share);
-    figures.put("unjudged", loss.unjudged());
+    figures.put("share", fraction);
+    figures.put("unjudged", loss.unchecked());
     Judgement judgement = loss.lost() == 0 ? Judgement.MET : Judgement.NOT_MET;
     String detail =
         format(
             "%,d of %,d acknowledged writes lost (%s)",
-            loss.lost(), loss.acknowledged(), percent(share));
-    if (loss.unjudged() > 0) {
-      detail += format(", %,d could not be checked", loss.unjudged());
+            loss.lost(), loss.acknowledged(), percent(fraction));
+    if (loss.unchecked() > 0) {
+      detail += format(", %,d could not be checked", loss.unchecked());
     }
     if (!loss.isFinal() && loss.lost() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
@@ -79,7 +84,7 @@ final class Criteria {
     } else if (loss.acknowledged() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
       detail = "no acknowledged writes";
-    } else if (loss.lost() == 0 && (isBeyondRetention || loss.unjudged() == loss.acknowledged())) {
+    } else if (loss.lost() == 0 && (isBeyondRetention || loss.unchecked() == loss.acknowledged())) {
       judgement = Judgement.NOT_APPLICABLE;
     }
     return new Criterion("no-data-loss", "no permanent data loss", judgement, detail, figures);
@@ -98,52 +103,53 @@ final class Criteria {
     return new Criterion(
         "conflicts-resolved",
         "conflicts auto-resolved",
-        conflicts == 0 ? Judgement.NOT_APPLICABLE : judge(resolved >= CONFLICTS_RESOLVED),
+        conflicts == 0 ? Judgement.NOT_APPLICABLE : judgementOf(resolved >= CONFLICTS_RESOLVED),
         detail,
         figures);
   }
 
-  /** Degraded is what remains usable; one second of nothing for anybody is a failure. */
-  static Criterion degradation(double asked, double degraded, double failed) {
+  /** Degraded service passes; one second in which a target serves no request fails. */
+  static Criterion degradation(double activeSeconds, double degraded, double failed) {
     Map<String, Number> figures = new LinkedHashMap<>();
-    figures.put("asked-seconds", asked);
+    figures.put("asked-seconds", activeSeconds);
     figures.put("degraded-seconds", degraded);
     figures.put("failed-seconds", failed);
     return new Criterion(
         "degradation-not-failure",
         "degradation, not failure",
-        asked == 0 ? Judgement.NOT_APPLICABLE : judge(failed == 0),
-        asked == 0
+        activeSeconds == 0 ? Judgement.NOT_APPLICABLE : judgementOf(failed == 0),
+        activeSeconds == 0
             ? "no requests"
             : format(
-                "degraded for %,.0f s of %,.0f s, failed for %,.0f s", degraded, asked, failed),
+                "degraded for %,.0f s of %,.0f s, failed for %,.0f s",
+                degraded, activeSeconds, failed),
         figures);
   }
 
   static Criterion recovery(Recovery recovery) {
     Map<String, Number> figures = new LinkedHashMap<>();
-    boolean recovered = recovery.faulty() && Double.isFinite(recovery.seconds());
+    boolean recovered = recovery.hadFault() && Double.isFinite(recovery.seconds());
     if (recovered) {
       figures.put("recovery-seconds", recovery.seconds());
     }
     figures.put("bound-seconds", RECOVERY_SECONDS);
     Judgement judgement = Judgement.NOT_APPLICABLE;
     String detail;
-    if (!recovery.faulty()) {
+    if (!recovery.hadFault()) {
       detail = "no faults";
     } else if (recovered) {
-      judgement = judge(recovery.seconds() < RECOVERY_SECONDS && !recovery.remedied());
+      judgement = judgementOf(recovery.seconds() < RECOVERY_SECONDS && !recovery.neededOperator());
       detail =
           format("recovered within %.1f s of every fault", recovery.seconds())
-              + (recovery.inForce() ? ", with a fault still active" : "")
-              + (recovery.remedied() ? ", but only after an operator action" : "");
-    } else if (recovery.inForce()) {
+              + (recovery.isFaultActive() ? ", with a fault still active" : "")
+              + (recovery.neededOperator() ? ", but only after an operator action" : "");
+    } else if (recovery.isFaultActive()) {
       detail = "not recovered; a fault was still active at the end of the run";
     } else {
-      boolean tooEarly = recovery.unwellSeconds() < RECOVERY_SECONDS;
+      boolean tooEarly = recovery.unhealthySeconds() < RECOVERY_SECONDS;
       judgement = tooEarly ? Judgement.NOT_APPLICABLE : Judgement.NOT_MET;
       detail =
-          format("not recovered %.1f s after a fault", recovery.unwellSeconds())
+          format("not recovered %.1f s after a fault", recovery.unhealthySeconds())
               + (tooEarly ? "; the run ended too early to evaluate" : "");
     }
     return new Criterion(
@@ -151,36 +157,36 @@ final class Criteria {
   }
 
   static Criterion audit(AuditTrail.Findings findings) {
-    long gaps = findings.missing() + findings.invented();
+    long gaps = findings.missing() + findings.spurious();
     Map<String, Number> figures = new LinkedHashMap<>();
-    figures.put("faults", findings.begun());
+    figures.put("faults", findings.started());
     figures.put("ended", findings.ended());
     figures.put("refused", findings.refused());
     figures.put("missing", findings.missing());
-    figures.put("invented", findings.invented());
-    long all = findings.begun() + findings.ended() + findings.refused() + gaps;
+    figures.put("invented", findings.spurious());
+    long all = findings.started() + findings.ended() + findings.refused() + gaps;
     return new Criterion(
         "audit-trail",
         "audit trail preserved",
-        all == 0 ? Judgement.NOT_APPLICABLE : judge(gaps == 0),
+        all == 0 ? Judgement.NOT_APPLICABLE : judgementOf(gaps == 0),
         all == 0
             ? "no faults or operator actions"
             : format(
                 "%,d started, %,d ended, %,d refused; %,d missing from the trace, %,d spurious",
-                findings.begun(),
+                findings.started(),
                 findings.ended(),
                 findings.refused(),
                 findings.missing(),
-                findings.invented()),
+                findings.spurious()),
         figures);
   }
 
-  private static Judgement judge(boolean met) {
+  private static Judgement judgementOf(boolean met) {
     return met ? Judgement.MET : Judgement.NOT_MET;
   }
 
-  private static String percent(double share) {
-    String text = format("%.4f", share * 100);
+  private static String percent(double fraction) {
+    String text = format("%.4f", fraction * 100);
     return text.replaceAll("\\.?0+$", "") + " %";
   }
 

@@ -19,40 +19,39 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Tells the seconds in which a target served its clients worse from those in which it served
- * nobody.
+ * Classifies each second as healthy, degraded or failed for the clients of each target.
  *
- * <p>An operation counts in every second in which it was under way, not only in that in which it
- * began: a client that waits for an answer asks nothing meanwhile, and would hide an outage behind
- * its own patience (G. Tene's coordinated omission). One that still waits at the end is not judged.
+ * <p>An operation counts in every second in which it was in flight, because a blocked client sends
+ * no new requests and would otherwise hide an outage (G. Tene's coordinated omission). Operations
+ * still in flight at the end are not counted.
  */
 final class DegradationMeter implements Meter.OfCompletions {
 
   /**
-   * The least share of a healthy second's operations that succeed in time. A service with an
-   * objective of 99.9 % pages somebody when it burns its error budget 14.4 times too fast (Google,
-   * The Site Reliability Workbook, 2018, chapter 5): at 1.44 % errors.
+   * The minimum fraction of operations that succeed in time in a healthy second. A service with a
+   * 99.9 % SLO pages at a burn rate of 14.4, which is 1.44 % errors (Google, The Site Reliability
+   * Workbook, 2018, chapter 5).
    */
-  static final double HEALTHY_SHARE = 1 - 14.4 * 0.001;
+  static final double HEALTHY_RATIO = 1 - 14.4 * 0.001;
 
   /**
-   * The longest that an answer in time may take: up to a second, a person's flow of thought is not
-   * interrupted (J. Nielsen, Usability Engineering, 1993, section 5.5).
+   * The latency limit: up to a second, a user's flow of thought is not interrupted (J. Nielsen,
+   * Usability Engineering, 1993, section 5.5).
    */
-  static final long IN_TIME_NANOS = SimTime.SECOND;
+  static final long LATENCY_LIMIT_NANOS = SimTime.SECOND;
 
-  /** An outage is over when all has been well for so long. */
-  private static final int WELL_SECONDS = 5;
+  /** An outage ends after this many healthy seconds. */
+  private static final int RECOVERY_SECONDS = 5;
 
   private final ToIntFunction<NodeId> targetOf;
   private final ToDoubleFunction<DegradationMeter> value;
-  private final List<Seconds> targets = new ArrayList<>();
+  private final List<TargetCounts> targets = new ArrayList<>();
   private long fromSecond;
 
   /**
-   * Measures one of what can be said.
+   * Creates a meter that reports one of the derived values.
    *
-   * @param targetOf the number of the target that a node belongs to, from 0 without gaps
+   * @param targetOf maps a node to its target's index, from 0 without gaps
    */
   DegradationMeter(ToIntFunction<NodeId> targetOf, ToDoubleFunction<DegradationMeter> value) {
     this.targetOf = targetOf;
@@ -80,34 +79,34 @@ final class DegradationMeter implements Meter.OfCompletions {
 
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
-    boolean served = OperationMeters.isAnswered(invocation, completion);
-    long tookNanos = completion.atNanos() - invocation.invokedNanos();
-    Seconds seconds = target(targetOf.applyAsInt(invocation.node()));
+    boolean served = OperationMeters.isServed(invocation, completion);
+    long latencyNanos = completion.atNanos() - invocation.invokedNanos();
+    TargetCounts counts = target(targetOf.applyAsInt(invocation.node()));
     long first = Math.max(0, invocation.invokedNanos() / SimTime.SECOND - fromSecond);
     long last = completion.atNanos() / SimTime.SECOND - fromSecond;
     for (long second = first; second <= last; second++) {
-      seconds.add(Math.toIntExact(second), served, served && tookNanos <= IN_TIME_NANOS);
+      counts.add(Math.toIntExact(second), served, served && latencyNanos <= LATENCY_LIMIT_NANOS);
     }
   }
 
-  /** Seconds in which some target had operations under way and served none of them. */
+  /** Seconds in which some target had operations in flight and none succeeded. */
   double failedSeconds() {
     return count(this::isFailed);
   }
 
-  /** Seconds in which some target served fewer in time than a healthy one, and none failed. */
+  /** Seconds in which no target failed, but one was below the healthy success ratio. */
   double degradedSeconds() {
     return count(second -> !isFailed(second) && isDegraded(second));
   }
 
-  /** Failed and degraded seconds with less than {@link #WELL_SECONDS} between them. */
+  /** Groups failed and degraded seconds that are less than {@link #RECOVERY_SECONDS} apart. */
   List<Outage> outages() {
     List<Outage> outages = new ArrayList<>();
     int first = -1;
     int last = -1;
     for (int second = 0; second < length(); second++) {
       if (isFailed(second) || isDegraded(second)) {
-        if (first >= 0 && second - last > WELL_SECONDS) {
+        if (first >= 0 && second - last > RECOVERY_SECONDS) {
           outages.add(outage(first, last));
           first = second;
         }
@@ -131,9 +130,9 @@ final class DegradationMeter implements Meter.OfCompletions {
     return (double) nanos / SimTime.SECOND;
   }
 
-  /** Seconds in which anything was asked. */
-  double askedSeconds() {
-    return count(second -> targets.stream().anyMatch(target -> target.isAsked(second)));
+  /** Seconds with any operation in flight. */
+  double activeSeconds() {
+    return count(second -> targets.stream().anyMatch(target -> target.isActive(second)));
   }
 
   private boolean isFailed(int second) {
@@ -149,57 +148,57 @@ final class DegradationMeter implements Meter.OfCompletions {
     return value.applyAsDouble(this);
   }
 
-  private long count(IntPredicate choice) {
-    return IntStream.range(0, length()).filter(choice).count();
+  private long count(IntPredicate filter) {
+    return IntStream.range(0, length()).filter(filter).count();
   }
 
   private int length() {
     return targets.stream().mapToInt(target -> target.length).max().orElse(0);
   }
 
-  private Seconds target(int number) {
+  private TargetCounts target(int number) {
     while (targets.size() <= number) {
-      targets.add(new Seconds());
+      targets.add(new TargetCounts());
     }
     return targets.get(number);
   }
 
-  /** What became of one target's operations, by second. */
-  private static final class Seconds {
+  /** One target's operation counts, by second. */
+  private static final class TargetCounts {
 
-    private int[] underWay = new int[64];
+    private int[] inFlight = new int[64];
     private int[] served = new int[64];
     private int[] inTime = new int[64];
     private int length;
 
     void add(int second, boolean isServed, boolean isInTime) {
-      if (second >= underWay.length) {
-        int room = Math.max(second + 1, underWay.length * 2);
-        underWay = Arrays.copyOf(underWay, room);
-        served = Arrays.copyOf(served, room);
-        inTime = Arrays.copyOf(inTime, room);
+      if (second >= inFlight.length) {
+        int capacity = Math.max(second + 1, inFlight.length * 2);
+        inFlight = Arrays.copyOf(inFlight, capacity);
+        served = Arrays.copyOf(served, capacity);
+        inTime = Arrays.copyOf(inTime, capacity);
       }
       length = Math.max(length, second + 1);
-      underWay[second]++;
+      inFlight[second]++;
       served[second] += isServed ? 1 : 0;
       inTime[second] += isInTime ? 1 : 0;
     }
 
-    boolean isAsked(int second) {
-      return second < length && underWay[second] > 0;
+    boolean isActive(int second) {
+      return second < length && inFlight[second] > 0;
     }
 
     boolean isFailed(int second) {
-      return isAsked(second) && served[second] == 0;
+      return isActive(second) && served[second] == 0;
     }
 
     boolean isDegraded(int second) {
-      return isAsked(second) && inTime[second] < HEALTHY_SHARE * underWay[second];
+      return isActive(second) && inTime[second] < HEALTHY_RATIO * inFlight[second];
     }
   }
 
   @Override
   public long estimatedBytes() {
-    return targets.stream().mapToLong(target -> 3L * Integer.BYTES * target.underWay.length).sum();
+    return targets.stream().mapToLong(target -> 3L * Integer.BYTES * target.inFlight.length).sum();
   }
 }

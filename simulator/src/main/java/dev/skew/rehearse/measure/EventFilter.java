@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Trace events of one kind whose fields have given values.
+ * Matches trace events of one kind whose fields have given values.
  *
- * @param where field values by name; fields that are not named may have any
+ * @param where field values by name; other fields may have any value
  */
 record EventFilter(String kind, Map<String, String> where) implements Predicate<TraceEvent> {
 
@@ -28,7 +28,8 @@ record EventFilter(String kind, Map<String, String> where) implements Predicate<
     event.describe(new Collector(fields));
     return where.entrySet().stream()
         .allMatch(
-            wanted -> fields.getOrDefault(wanted.getKey(), Set.of()).contains(wanted.getValue()));
+            expected ->
+                fields.getOrDefault(expected.getKey(), Set.of()).contains(expected.getValue()));
   }
 
   private record Collector(Map<String, Set<String>> fields) implements TraceFields {

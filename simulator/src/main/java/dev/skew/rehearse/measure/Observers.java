@@ -5,7 +5,7 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
-import dev.skew.rehearse.monitor.TelemetryWatch;
+import dev.skew.rehearse.monitor.TelemetryMeters;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
@@ -25,10 +25,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All who look on during a run and measure: one judge an expectation, one meter a measure. */
+/** The measuring observers of a run: one evaluator per expectation and one meter per measure. */
 public final class Observers implements StepObserver, HistoryObserver {
 
-  /** Measures that every report holds, whatever its scenario expects. */
+  /** Measures that every report includes, regardless of the scenario's expectations. */
   private static final List<Measure> REPORTED =
       List.of(
           Measure.OPERATIONS,
@@ -47,10 +47,10 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   private final Cluster cluster;
   private final Nemesis nemesis;
-  private final RecoveryWatch recovery;
+  private final RecoveryMeter recovery;
   private final Verdicts verdicts;
-  private final TelemetryWatch telemetry;
-  private final List<ExpectationJudge> judges = new ArrayList<>();
+  private final TelemetryMeters telemetry;
+  private final List<ExpectationEvaluator> evaluators = new ArrayList<>();
   private final Map<MeasureType, Meter> reported = new LinkedHashMap<>();
   private final List<Meter> meters;
   private final DegradationMeter degradation;
@@ -58,34 +58,34 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   private final List<Meter> invocationMeters = new ArrayList<>();
   private final List<Meter> completionMeters = new ArrayList<>();
-  private final List<ExpectationJudge> invocationJudges = new ArrayList<>();
-  private final List<ExpectationJudge> completionJudges = new ArrayList<>();
-  private final List<ExpectationJudge> steppingJudges = new ArrayList<>();
+  private final List<ExpectationEvaluator> invocationEvaluators = new ArrayList<>();
+  private final List<ExpectationEvaluator> completionEvaluators = new ArrayList<>();
+  private final List<ExpectationEvaluator> stepEvaluators = new ArrayList<>();
 
   public Observers(
       Cluster cluster,
       Nemesis nemesis,
       Scenario scenario,
       Verdicts verdicts,
-      TelemetryWatch telemetry) {
+      TelemetryMeters telemetry) {
     this.telemetry = telemetry;
     this.cluster = cluster;
     this.nemesis = nemesis;
     this.verdicts = verdicts;
-    this.recovery = new RecoveryWatch(cluster, nemesis::isFaultInForce);
-    Meters makes =
-        new Meters(
+    this.recovery = new RecoveryMeter(cluster, nemesis::isFaultActive);
+    MeterFactory factory =
+        new MeterFactory(
             cluster,
             recovery,
             verdicts,
             telemetry,
             scenario.machinery().retention().quantileSamples());
     for (Expectation expectation : scenario.expect()) {
-      judges.add(judge(expectation, makes, telemetry, verdicts, scenario));
+      evaluators.add(newEvaluator(expectation, factory, telemetry, verdicts, scenario));
     }
     List<MeasureType> measures = new ArrayList<>(REPORTED);
     cluster.deployments().forEach(system -> measures.addAll(system.reportedMeasures()));
-    measures.forEach(measure -> reported.put(measure, makes.of(measure, WorkloadScope.ALL)));
+    measures.forEach(measure -> reported.put(measure, factory.of(measure, WorkloadScope.ALL)));
     degradation =
         new DegradationMeter(DegradationMeter.byRole(cluster), DegradationMeter::degradedSeconds);
     reported.put(Measure.DEGRADED_TIME, degradation);
@@ -102,20 +102,20 @@ public final class Observers implements StepObserver, HistoryObserver {
         completionMeters.add(meter);
       }
     }
-    for (ExpectationJudge judge : judges) {
-      if (judge.meter().followsInvocations()) {
-        invocationJudges.add(judge);
+    for (ExpectationEvaluator evaluator : evaluators) {
+      if (evaluator.meter().followsInvocations()) {
+        invocationEvaluators.add(evaluator);
       }
-      if (judge.meter().followsCompletions()) {
-        completionJudges.add(judge);
+      if (evaluator.meter().followsCompletions()) {
+        completionEvaluators.add(evaluator);
       }
-      if (judge.meter().followsSteps()) {
-        steppingJudges.add(judge);
+      if (evaluator.meter().followsSteps()) {
+        stepEvaluators.add(evaluator);
       }
     }
   }
 
-  /** Watches are told before the meters that ask them. */
+  /** Subscribes the trackers before the meters that query them. */
   public void listenTo(Trace trace) {
 
     recovery.listenTo(trace);
@@ -124,60 +124,60 @@ public final class Observers implements StepObserver, HistoryObserver {
     for (Meter meter : meters) {
       trace.listen(meter::onTrace, meter.subjects());
     }
-    for (ExpectationJudge judge : judges) {
+    for (ExpectationEvaluator evaluator : evaluators) {
       trace.listen(
-          (atNanos, event) -> judge.meterAt(atNanos).onTrace(atNanos, event),
-          judge.meter().subjects());
+          (atNanos, event) -> evaluator.meterAt(atNanos).onTrace(atNanos, event),
+          evaluator.meter().subjects());
     }
   }
 
-  public RecoveryWatch recovery() {
+  public RecoveryMeter recovery() {
     return recovery;
   }
 
-  /** The instants at which a span begins or ends, so that the run stops there for a moment. */
-  public List<Long> edges() {
+  /** The times at which a span starts or ends, where the run must pause. */
+  public List<Long> spanBoundaries() {
     List<Long> edges = new ArrayList<>();
-    for (ExpectationJudge judge : judges) {
-      edges.add(judge.startNanos());
-      edges.add(judge.endNanos());
+    for (ExpectationEvaluator evaluator : evaluators) {
+      edges.add(evaluator.startNanos());
+      edges.add(evaluator.endNanos());
     }
     return edges;
   }
 
-  /** Everything due at this instant has happened. */
-  public void onEdge(long atNanos) {
-    for (ExpectationJudge judge : judges) {
-      if (judge.endNanos() <= atNanos) {
-        judge.end(atNanos);
-      } else if (judge.startNanos() == atNanos) {
-        judge.begin();
+  /** Called after all events due at this time have run. */
+  public void onSpanBoundary(long atNanos) {
+    for (ExpectationEvaluator evaluator : evaluators) {
+      if (evaluator.endNanos() <= atNanos) {
+        evaluator.end(atNanos);
+      } else if (evaluator.startNanos() == atNanos) {
+        evaluator.begin();
       }
     }
   }
 
-  /** A virtual second has passed. */
+  /** Called once per virtual second. */
   public void onSample(long atNanos) {
     recovery.onSample(atNanos);
     recovery.storm().onSample(atNanos);
     for (Meter meter : meters) {
       meter.onSample(atNanos);
     }
-    for (ExpectationJudge judge : judges) {
-      judge.meterAt(atNanos).onSample(atNanos);
-      judge.sample(atNanos);
+    for (ExpectationEvaluator evaluator : evaluators) {
+      evaluator.meterAt(atNanos).onSample(atNanos);
+      evaluator.sample(atNanos);
     }
   }
 
-  public List<Report.ExpectationResult> judge(boolean stopped, long atNanos) {
+  public List<Report.ExpectationResult> evaluate(boolean stopped, long atNanos) {
     telemetry.releaseAudit();
     List<Report.ExpectationResult> results =
-        judges.stream().map(judge -> judge.judge(stopped, atNanos, telemetry)).toList();
+        evaluators.stream().map(each -> each.evaluate(stopped, atNanos, telemetry)).toList();
     telemetry.releaseAudit();
     return results;
   }
 
-  /** What every report holds, by name; without what has no number. */
+  /** The measures of every report, by name, without those that have no finite value. */
   public Map<String, Number> measures(long atNanos) {
     Map<String, Number> values = new java.util.LinkedHashMap<>();
     values.put(Measure.FAILED_TIME.label(), degradation.failedSeconds());
@@ -192,38 +192,40 @@ public final class Observers implements StepObserver, HistoryObserver {
   }
 
   /**
-   * The five criteria, in the order in which they are always told.
+   * The five criteria, in report order.
    *
-   * @param isFinal whether the run got to its end
-   * @param asked ids of the operator's commands that were due
+   * @param isFinal whether the run reached its end
+   * @param dueCommands the IDs of the operator commands that were due
    */
-  public List<Criterion> criteria(boolean isFinal, long atNanos, List<String> asked) {
+  public List<Criterion> criteria(boolean isFinal, long atNanos, List<String> dueCommands) {
     return List.of(
         Criteria.dataLoss(
             Criteria.Loss.of(verdicts, isFinal), verdicts.dataLossBeyondRetention() > 0),
         Criteria.conflicts(
             (long) value(Measure.CONFLICTS, atNanos), value(Measure.CONFLICTS_RESOLVED, atNanos)),
         Criteria.degradation(
-            degradation.askedSeconds(), degradation.degradedSeconds(), degradation.failedSeconds()),
+            degradation.activeSeconds(),
+            degradation.degradedSeconds(),
+            degradation.failedSeconds()),
         Criteria.recovery(recovery.recovery(atNanos)),
-        Criteria.audit(audit.compare(nemesis.deeds(), asked)));
+        Criteria.audit(audit.compare(nemesis.auditLog(), dueCommands)));
   }
 
-  /** What there is not to be measured is none. */
+  /** The value of a measure, or 0 if it is not reported. */
   private double value(Measure measure, long atNanos) {
     Meter meter = reported.get(measure);
     return meter == null ? 0 : meter.value(atNanos);
   }
 
-  /** Whether {@link #onStepped} wants to be told. */
-  public boolean followSteps() {
-    return !steppingJudges.isEmpty();
+  /** Whether {@link #onStepped} must be called. */
+  public boolean observesSteps() {
+    return !stepEvaluators.isEmpty();
   }
 
   @Override
   public void onStepped(NodeId node) {
-    for (int i = 0; i < steppingJudges.size(); i++) {
-      steppingJudges.get(i).meterAt(cluster.queue().nowNanos()).onStepped(node);
+    for (int i = 0; i < stepEvaluators.size(); i++) {
+      stepEvaluators.get(i).meterAt(cluster.queue().nowNanos()).onStepped(node);
     }
   }
 
@@ -235,10 +237,10 @@ public final class Observers implements StepObserver, HistoryObserver {
     for (int i = 0; i < invocationMeters.size(); i++) {
       invocationMeters.get(i).onInvoked(invocation);
     }
-    for (int i = 0; i < invocationJudges.size(); i++) {
-      ExpectationJudge judge = invocationJudges.get(i);
-      if (judge.concerns(invocation)) {
-        judge.meterAt(invocation.invokedNanos()).onInvoked(invocation);
+    for (int i = 0; i < invocationEvaluators.size(); i++) {
+      ExpectationEvaluator evaluator = invocationEvaluators.get(i);
+      if (evaluator.includes(invocation)) {
+        evaluator.meterAt(invocation.invokedNanos()).onInvoked(invocation);
       }
     }
   }
@@ -250,19 +252,19 @@ public final class Observers implements StepObserver, HistoryObserver {
     for (int i = 0; i < completionMeters.size(); i++) {
       completionMeters.get(i).onCompleted(invocation, completion);
     }
-    for (int i = 0; i < completionJudges.size(); i++) {
-      ExpectationJudge judge = completionJudges.get(i);
-      if (judge.concerns(invocation)) {
-        judge.meterAt(completion.atNanos()).onCompleted(invocation, completion);
+    for (int i = 0; i < completionEvaluators.size(); i++) {
+      ExpectationEvaluator evaluator = completionEvaluators.get(i);
+      if (evaluator.includes(invocation)) {
+        evaluator.meterAt(completion.atNanos()).onCompleted(invocation, completion);
       }
     }
     verdicts.endCompletion();
   }
 
-  private static ExpectationJudge judge(
+  private static ExpectationEvaluator newEvaluator(
       Expectation expectation,
-      Meters meters,
-      TelemetryWatch telemetry,
+      MeterFactory meters,
+      TelemetryMeters telemetry,
       Verdicts verdicts,
       Scenario scenario) {
     Meter meter = atNanos -> 0;
@@ -275,17 +277,18 @@ public final class Observers implements StepObserver, HistoryObserver {
     } else if (expectation.probe() instanceof Probe.OfMetric probe) {
       meter = telemetry.query(probe.expression(), probe.condition());
     }
-    ExpectationJudge judge = new ExpectationJudge(expectation, meter, verdicts, scenario);
+    ExpectationEvaluator evaluator =
+        new ExpectationEvaluator(expectation, meter, verdicts, scenario);
     if (expectation.probe() instanceof Probe.OfMeasure probe
         && probe.type() == Measure.COMMIT_WAIT_GROWTH) {
-      judge.compareWith(meters.of(probe.type(), WorkloadScope.ALL));
+      evaluator.compareWith(meters.of(probe.type(), WorkloadScope.ALL));
     }
-    return judge;
+    return evaluator;
   }
 
-  /** Estimated heap of all meters. */
+  /** Estimated heap usage of all meters. */
   public long estimatedBytes() {
     return meters.stream().mapToLong(Meter::estimatedBytes).sum()
-        + judges.stream().mapToLong(ExpectationJudge::estimatedBytes).sum();
+        + evaluators.stream().mapToLong(ExpectationEvaluator::estimatedBytes).sum();
   }
 }

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A time in which users were served badly or not at all: what the measure {@code longest-outage}
- * looks for.
+ * A period of degraded or failed service, as measured by {@code longest-outage}.
  *
- * @param fromNanos the beginning of its first failed or degraded second
+ * @param fromNanos the start of its first failed or degraded second
  * @param toNanos the end of its last one
  */
 public record Outage(long fromNanos, long toNanos) {
@@ -18,23 +17,23 @@ public record Outage(long fromNanos, long toNanos) {
     return toNanos - fromNanos;
   }
 
-  /** How long it lasted before somebody was paged; all of it where nobody was. */
+  /** The time until the first page, or the whole duration if there was none. */
   public long unpagedNanos(List<Alarm> alarms) {
-    long heardNanos =
+    long pagedNanos =
         alarms.stream()
             .filter(each -> each.toNanos() > fromNanos)
             .mapToLong(Alarm::fromNanos)
             .min()
             .orElse(toNanos);
-    return Math.max(0, Math.min(heardNanos, toNanos) - fromNanos);
+    return Math.max(0, Math.min(pagedNanos, toNanos) - fromNanos);
   }
 
   /**
-   * Begins to watch; to be called by a {@link RunListener} that is asked for its onlookers.
+   * Starts tracking outages; call it from {@link RunListener#onlookers}.
    *
-   * @return tells all outages so far, in the order of time
+   * @return a supplier of all outages so far, in time order
    */
-  public static Supplier<List<Outage>> watch(Cluster cluster) {
+  public static Supplier<List<Outage>> track(Cluster cluster) {
     DegradationMeter meter =
         new DegradationMeter(DegradationMeter.byRole(cluster), DegradationMeter::failedSeconds);
     cluster.observeCompletions(meter::onCompleted);

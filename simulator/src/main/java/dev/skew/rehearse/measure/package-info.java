@@ -1,4 +1,4 @@
-/** Takes the measures of a run, and checks its expectations and success criteria. */
+/** Computes the measures of a run, and checks its expectations and success criteria. */
 @NullMarked
 package dev.skew.rehearse.measure;
 

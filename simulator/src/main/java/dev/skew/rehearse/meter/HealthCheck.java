@@ -3,7 +3,7 @@ package dev.skew.rehearse.meter;
 import dev.skew.world.topology.NodeId;
 import java.util.function.IntSupplier;
 
-/** Whether a system has recovered, seen from outside. Recovery times and drills depend on it. */
+/** An external check of whether a system has recovered, used for recovery times and drills. */
 public interface HealthCheck {
 
   /** Whether all live members agree on a leader, if the system needs one. */
@@ -16,7 +16,7 @@ public interface HealthCheck {
     return true;
   }
 
-  /** Whether everything else is in order. */
+  /** Whether all other system-specific conditions hold. */
   default boolean isHealthy(long atNanos) {
     return true;
   }
@@ -36,7 +36,7 @@ public interface HealthCheck {
     return 1;
   }
 
-  /** Estimated heap of what it has recorded. */
+  /** Estimated heap usage of its recorded data. */
   default long estimatedBytes() {
     return 0;
   }

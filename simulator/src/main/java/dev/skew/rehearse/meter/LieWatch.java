@@ -8,18 +8,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Follows who lied, who was accused of it, and how long it took to be rid of whom. */
+/** Tracks Byzantine nodes, accusations against nodes, and the time to quarantine. */
 public final class LieWatch {
 
-  private final Set<NodeId> liars = new HashSet<>(); // never iterated
-  private final Map<NodeId, Long> seenNanos = new LinkedHashMap<>();
+  private final Set<NodeId> byzantineNodes = new HashSet<>(); // never iterated
+  private final Map<NodeId, Long> detectedNanos = new LinkedHashMap<>();
   private final Map<NodeId, Long> quarantineNanos = new HashMap<>(); // never iterated
   private final Set<NodeId> quarantined = new HashSet<>(); // never iterated
   private long accusations;
   private long falseAccusations;
 
   public void onLie(NodeId node) {
-    liars.add(node);
+    byzantineNodes.add(node);
   }
 
   public void onQuarantined(long atNanos, NodeId node) {
@@ -31,16 +31,19 @@ public final class LieWatch {
     quarantined.remove(node);
   }
 
-  /** Proof counts as seeing the lie: a false digest contradicts nobody but its own message. */
+  /**
+   * Records an accusation. It also counts as detection, because a forged digest contradicts only
+   * its own message.
+   */
   public void onAccused(long atNanos, NodeId peer) {
     onSeen(atNanos, peer);
     accusations++;
-    falseAccusations += liars.contains(peer) ? 0 : 1;
+    falseAccusations += byzantineNodes.contains(peer) ? 0 : 1;
   }
 
   public void onSeen(long atNanos, NodeId peer) {
-    if (liars.contains(peer)) {
-      seenNanos.putIfAbsent(peer, atNanos);
+    if (byzantineNodes.contains(peer)) {
+      detectedNanos.putIfAbsent(peer, atNanos);
     }
   }
 
@@ -48,7 +51,7 @@ public final class LieWatch {
     return accusations;
   }
 
-  /** Accusations of nodes that had told no lie so far. */
+  /** The number of accusations against nodes that had not misbehaved. */
   public long falseAccusations() {
     return falseAccusations;
   }
@@ -61,24 +64,23 @@ public final class LieWatch {
     return quarantined.contains(node);
   }
 
-  /** How many are in quarantine that have told no lie so far. */
+  /** The number of quarantined nodes that have not misbehaved. */
   public int wronglyQuarantined() {
-    return (int) quarantined.stream().filter(node -> !liars.contains(node)).count();
+    return (int) quarantined.stream().filter(node -> !byzantineNodes.contains(node)).count();
   }
 
   /**
-   * The longest time from when a lie of a node was first seen, as answers that contradict each
-   * other or as proof, to its quarantine, in seconds; infinite while a liar that was seen is not in
-   * quarantine.
+   * The longest time in seconds from the first detection of a Byzantine node, by contradictory
+   * responses or by proof, to its quarantine; infinite while a detected node is not quarantined.
    */
   public double quarantineSeconds() {
     double longest = 0;
-    for (Map.Entry<NodeId, Long> seen : seenNanos.entrySet()) {
-      Long end = quarantineNanos.get(seen.getKey());
+    for (Map.Entry<NodeId, Long> detected : detectedNanos.entrySet()) {
+      Long end = quarantineNanos.get(detected.getKey());
       double seconds =
           end == null
               ? Double.POSITIVE_INFINITY
-              : Math.max(0, (double) (end - seen.getValue()) / SimTime.SECOND);
+              : Math.max(0, (double) (end - detected.getValue()) / SimTime.SECOND);
       longest = Math.max(longest, seconds);
     }
     return longest;

@@ -10,47 +10,50 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Takes one measure over one span of a run. It is told only what happens within its span, and must
- * not reach back into the world.
+ * Computes one measure over one span of a run. It receives only the events within its span, and
+ * must not affect the simulation.
  */
 public interface Meter {
 
-  /** The span begins. */
+  /** Called at the start of the span. */
   default void begin(long atNanos) {}
 
-  /** Whether {@link #onInvoked} wants to be told: there are thousands of operations a second. */
+  /**
+   * Whether {@link #onInvoked} must be called; opt-in, as there are thousands of operations a
+   * second.
+   */
   default boolean followsInvocations() {
     return false;
   }
 
   default void onInvoked(Invocation invocation) {}
 
-  /** Whether {@link #onCompleted} wants to be told. */
+  /** Whether {@link #onCompleted} must be called. */
   default boolean followsCompletions() {
     return false;
   }
 
   default void onCompleted(Invocation invocation, Completion completion) {}
 
-  /** The kinds of trace events of which {@link #onTrace} wants to be told: none for most meters. */
+  /** The kinds of trace events that {@link #onTrace} receives; none by default. */
   default List<Class<? extends TraceEvent>> subjects() {
     return List.of();
   }
 
   default void onTrace(long atNanos, TraceEvent event) {}
 
-  /** Whether {@link #onStepped} wants to be told: there are millions of steps. */
+  /** Whether {@link #onStepped} must be called; opt-in, as there are millions of steps. */
   default boolean followsSteps() {
     return false;
   }
 
-  /** The process of a node took a step. */
+  /** Called after each step of a node's process. */
   default void onStepped(NodeId node) {}
 
-  /** A moment at which slow things may be looked at; comes once a virtual second. */
+  /** Called once per virtual second, for polling state that is expensive to read. */
   default void onSample(long atNanos) {}
 
-  /** What has been measured up to now: seconds, a share or a count as the measure's unit says. */
+  /** The value so far, in the measure's unit: seconds, a fraction or a count. */
   double value(long atNanos);
 
   /** By how much the true value may exceed {@link #value} because history was dropped. */
@@ -58,7 +61,7 @@ public interface Meter {
     return 0;
   }
 
-  /** What a report says where there is no number, which {@link #value} tells by {@code NaN}. */
+  /** The text that a report shows if {@link #value} is {@code NaN}. */
   default String excuse() {
     return "no data";
   }
@@ -69,14 +72,14 @@ public interface Meter {
   }
 
   /** Counts the trace events of a kind that meet a condition. */
-  static Meter events(Class<? extends TraceEvent> subject, Predicate<TraceEvent> choice) {
+  static Meter events(Class<? extends TraceEvent> subject, Predicate<TraceEvent> filter) {
 
     return new Meter.OfRecords(subject) {
       private long count;
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
-        if (choice.test(event)) {
+        if (filter.test(event)) {
           count++;
         }
       }
@@ -93,7 +96,7 @@ public interface Meter {
     return events(subject, event -> true);
   }
 
-  /** A meter of what clients are told. */
+  /** A meter of operation completions. */
   interface OfCompletions extends Meter {
 
     @Override
@@ -102,7 +105,7 @@ public interface Meter {
     }
   }
 
-  /** A meter of what clients ask and are told. */
+  /** A meter of operation invocations and completions. */
   interface OfOperations extends OfCompletions {
 
     @Override
@@ -111,7 +114,7 @@ public interface Meter {
     }
   }
 
-  /** A meter of what is put on record. */
+  /** A meter of trace events. */
   abstract class OfRecords implements Meter {
 
     private final List<Class<? extends TraceEvent>> subjects;
@@ -132,7 +135,7 @@ public interface Meter {
     }
   }
 
-  /** A meter of what operations cause. */
+  /** A meter of both operations and trace events. */
   abstract class OfOperationsAndRecords extends OfRecords implements OfOperations {
 
     public OfOperationsAndRecords(Class<?>... subjects) {
@@ -140,7 +143,7 @@ public interface Meter {
     }
   }
 
-  /** Estimated heap of its samples, from counts. */
+  /** Estimated heap usage of its samples, computed from counts. */
   default long estimatedBytes() {
     return 0;
   }

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.meter;
 
 /**
- * What a meter may use besides the cluster.
+ * The inputs of a meter other than the cluster.
  *
- * @param exactSamples up to which a quantile is exact
- * @param scope the operations that it is about
+ * @param exactSamples the number of samples up to which quantiles are exact
+ * @param scope the operations to measure
  */
 public record MeterContext(Verdicts verdicts, int exactSamples, WorkloadScope scope) {}

@@ -7,16 +7,16 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.function.Predicate;
 
-/** Measures of what clients asked and were told. */
+/** Meters of client operations. */
 public final class OperationMeters {
 
-  private static final double NANOS = 1e-9;
+  private static final double SECONDS_PER_NANO = 1e-9;
 
   private OperationMeters() {}
 
-  /** What of an operation's end a meter is interested in. */
+  /** Selects the completed operations that a meter counts. */
   @FunctionalInterface
-  public interface Choice {
+  public interface CompletionFilter {
     boolean test(Invocation invocation, Completion completion);
   }
 
@@ -29,8 +29,8 @@ public final class OperationMeters {
         && (get.consistency() == Consistency.SERIALIZABLE || get.consistency() == Consistency.ONE);
   }
 
-  /** Operations asked. */
-  public static Meter asked() {
+  /** Counts invoked operations. */
+  public static Meter invoked() {
     return new Meter.OfOperations() {
       private long count;
 
@@ -46,14 +46,14 @@ public final class OperationMeters {
     };
   }
 
-  /** Operations that ended in a way. */
-  public static Meter ended(Choice choice) {
+  /** Counts the completed operations that match a filter. */
+  public static Meter completed(CompletionFilter filter) {
     return new Meter.OfCompletions() {
       private long count;
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
-        if (choice.test(invocation, completion)) {
+        if (filter.test(invocation, completion)) {
           count++;
         }
       }
@@ -65,23 +65,23 @@ public final class OperationMeters {
     };
   }
 
-  /** The share of the chosen operations that succeeded; 1 when there was none. */
-  public static Meter availability(Choice choice) {
+  /** The fraction of the matching operations that succeeded; NaN if there were none. */
+  public static Meter availability(CompletionFilter filter) {
     return new Meter.OfCompletions() {
-      private long all;
-      private long good;
+      private long total;
+      private long succeeded;
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
-        if (choice.test(invocation, completion)) {
-          all++;
-          good += isAnswered(invocation, completion) ? 1 : 0;
+        if (filter.test(invocation, completion)) {
+          total++;
+          succeeded += isServed(invocation, completion) ? 1 : 0;
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return all == 0 ? Double.NaN : (double) good / all;
+        return total == 0 ? Double.NaN : (double) succeeded / total;
       }
 
       @Override
@@ -91,46 +91,46 @@ public final class OperationMeters {
     };
   }
 
-  /** A comparison that did not hold was answered: the service was there. */
-  public static boolean isAnswered(Invocation invocation, Completion completion) {
-    return completion.outcome() == Outcome.OK || isComparison(invocation, completion);
+  /** Whether an operation was served, which includes a compare-and-set whose comparison failed. */
+  public static boolean isServed(Invocation invocation, Completion completion) {
+    return completion.outcome() == Outcome.OK || isFailedComparison(invocation, completion);
   }
 
-  private static boolean isComparison(Invocation invocation, Completion completion) {
+  private static boolean isFailedComparison(Invocation invocation, Completion completion) {
     return invocation.operation() instanceof Operation.CompareAndSet
         && completion.outcome() == Outcome.FAILED
         && completion.error().startsWith("compare");
   }
 
   /**
-   * The longest time within the span without an acknowledged write, in seconds: from one to the
-   * next, and from the last to the last that was asked.
+   * The longest time in the span without an acknowledged write, in seconds: between two
+   * acknowledgments, or from the last one to the last invoked write.
    */
   public static Meter longestWriteGap() {
     return new Meter.OfOperations() {
-      private long beganNanos;
+      private long startNanos;
       private long lastNanos = -1;
-      private long lastAskedNanos;
+      private long lastInvokedNanos;
       private long longestNanos;
 
       @Override
       public void begin(long atNanos) {
-        beganNanos = atNanos;
+        startNanos = atNanos;
       }
 
       @Override
       public void onInvoked(Invocation invocation) {
         if (isWrite(invocation)) {
-          lastAskedNanos = invocation.invokedNanos();
-          lastNanos = lastNanos < 0 ? lastAskedNanos : lastNanos;
+          lastInvokedNanos = invocation.invokedNanos();
+          lastNanos = lastNanos < 0 ? lastInvokedNanos : lastNanos;
         }
       }
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
         if (isWrite(invocation) && completion.outcome() == Outcome.OK) {
-          // One that was asked before the span held writes up since the span began.
-          long sinceNanos = lastNanos < 0 ? beganNanos : lastNanos;
+          // A write invoked before the span has been pending since the span started.
+          long sinceNanos = lastNanos < 0 ? startNanos : lastNanos;
           longestNanos = Math.max(longestNanos, completion.atNanos() - sinceNanos);
           lastNanos = completion.atNanos();
         }
@@ -138,26 +138,26 @@ public final class OperationMeters {
 
       @Override
       public double value(long atNanos) {
-        return Math.max(longestNanos, lastAskedNanos - lastNanos) * NANOS;
+        return Math.max(longestNanos, lastInvokedNanos - lastNanos) * SECONDS_PER_NANO;
       }
     };
   }
 
-  /** A quantile of the latency of chosen operations that succeeded, in seconds; nearest rank. */
-  public static Meter latency(Predicate<Invocation> choice, double quantile, int exactSamples) {
+  /** A nearest-rank quantile of the latency of matching successful operations, in seconds. */
+  public static Meter latency(Predicate<Invocation> filter, double quantile, int exactSamples) {
     return new Meter.OfCompletions() {
       private final Quantiles quantiles = new Quantiles(exactSamples);
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
-        if (completion.outcome() == Outcome.OK && choice.test(invocation)) {
+        if (completion.outcome() == Outcome.OK && filter.test(invocation)) {
           quantiles.add(completion.atNanos() - invocation.invokedNanos());
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return quantiles.count() == 0 ? Double.NaN : quantiles.at(quantile) * NANOS;
+        return quantiles.count() == 0 ? Double.NaN : quantiles.at(quantile) * SECONDS_PER_NANO;
       }
 
       @Override
@@ -167,7 +167,7 @@ public final class OperationMeters {
 
       @Override
       public double uncertainty() {
-        return quantiles.uncertainty(quantile) * NANOS;
+        return quantiles.uncertainty(quantile) * SECONDS_PER_NANO;
       }
 
       @Override

@@ -98,35 +98,35 @@ public final class Quantiles {
     return bucket;
   }
 
-  /** The value that would stand at a place if all were sorted (Hoare's FIND, 1961). */
-  private static long select(long[] among, int place) {
+  /** The value at an index of the sorted order, by quickselect (Hoare's FIND, 1961). */
+  private static long select(long[] array, int index) {
     int low = 0;
-    int high = among.length - 1;
+    int high = array.length - 1;
     while (low < high) {
-      long pivot = among[(low + high) >>> 1];
+      long pivot = array[(low + high) >>> 1];
       int i = low;
       int j = high;
       while (i <= j) {
-        while (among[i] < pivot) {
+        while (array[i] < pivot) {
           i++;
         }
-        while (among[j] > pivot) {
+        while (array[j] > pivot) {
           j--;
         }
         if (i <= j) {
-          long moved = among[i];
-          among[i++] = among[j];
-          among[j--] = moved;
+          long swapped = array[i];
+          array[i++] = array[j];
+          array[j--] = swapped;
         }
       }
-      if (place <= j) {
+      if (index <= j) {
         high = j;
-      } else if (place >= i) {
+      } else if (index >= i) {
         low = i;
       } else {
-        return among[place];
+        return array[index];
       }
     }
-    return among[place];
+    return array[index];
   }
 }

@@ -7,7 +7,7 @@ import dev.skew.rehearse.scenario.MeasureType;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Says expectations and amounts as people do. */
+/** Formats expectations and measured values as text. */
 public final class Sentences {
 
   private Sentences() {}
@@ -66,9 +66,9 @@ public final class Sentences {
   }
 
   /**
-   * A criterion of a report in its unit, as {@code 96.3 s}.
+   * A report value in its unit, such as {@code 96.3 s}.
    *
-   * @param name a measure's, or one of the checkers' own counts
+   * @param name the name of a measure or of a checker's count
    */
   public static String amount(String name, Number value) {
     for (MeasureType measure : MeasureType.all()) {
@@ -101,13 +101,13 @@ public final class Sentences {
       case ALWAYS -> sentence.append(" at all times");
     }
     if (!whole) {
-      sentence.append(" from ").append(clock(span.start())).append(" to ");
+      sentence.append(" from ").append(formatTime(span.start())).append(" to ");
       Duration end = span.end();
-      sentence.append(end == null ? "the end" : clock(end));
+      sentence.append(end == null ? "the end" : formatTime(end));
     }
   }
 
-  private static String clock(Duration duration) {
+  private static String formatTime(Duration duration) {
     return seconds(duration.toNanos() / 1e9);
   }
 

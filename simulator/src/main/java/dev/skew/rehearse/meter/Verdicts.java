@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the checkers of a run say, by the names that scenarios use. */
+/** The results of a run's checkers, by the names that scenarios use. */
 public final class Verdicts {
 
   private final Map<String, CheckSuite> suites = new LinkedHashMap<>();
@@ -30,17 +30,17 @@ public final class Verdicts {
     return isStaleRead;
   }
 
-  /** All meters have seen the completed operation. */
+  /** Called after all meters have seen the completed operation. */
   public void endCompletion() {
     isStaleRead = false;
   }
 
-  /** The checks of one kind of store and of its clients. */
+  /** Registers the checks of one workload target and its clients. */
   public void add(String target, CheckSuite suite) {
     suites.put(target, suite);
   }
 
-  /** How many violations the checkers of a name found. */
+  /** The number of violations found by the checkers with this name. */
   public double violations(String checker) {
     long sum = 0;
     for (CheckReport report : reports(checker)) {
@@ -54,7 +54,7 @@ public final class Verdicts {
     return reports(invariant.label(), target).stream().mapToLong(CheckReport::violationCount).sum();
   }
 
-  /** A measure of the checkers of a name, added up; 0 where none takes it. */
+  /** The sum of a measure over the checkers with this name; 0 if none has it. */
   public double measure(String checker, String name) {
     double sum = 0;
     for (CheckReport report : reports(checker)) {
@@ -63,7 +63,7 @@ public final class Verdicts {
     return sum;
   }
 
-  /** How many operations the checkers of a name could not check because history was dropped. */
+  /** The number of operations that these checkers could not check because history was dropped. */
   public double beyondRetention(String checker) {
     return measure(checker, CheckSuite.BEYOND_RETENTION);
   }
@@ -74,7 +74,7 @@ public final class Verdicts {
         / Math.max(1, measure("acknowledged-writes", "acknowledged"));
   }
 
-  /** Acknowledged writes lost, of all acknowledged writes. */
+  /** The fraction of acknowledged writes that were lost. */
   public double dataLoss() {
     double all = measure("acknowledged-writes", "acknowledged");
     return all == 0 ? 0 : measure("acknowledged-writes", "lost") / all;
@@ -83,7 +83,7 @@ public final class Verdicts {
   /**
    * The worst verdict on an invariant.
    *
-   * @param target which store and clients it is about, or null for all
+   * @param target the workload target, or null for all
    */
   public Verdict on(Invariant invariant, @Nullable String target) {
     Verdict worst = Verdict.PASSED;
@@ -98,7 +98,7 @@ public final class Verdicts {
     return worst;
   }
 
-  /** One line on what was found, or on what was looked at. */
+  /** A one-line summary of the violations, or of the number of checks. */
   public String detail(Invariant invariant, @Nullable String target) {
     for (CheckReport report : reports(invariant.label(), target)) {
       if (!report.violations().isEmpty()) {
@@ -117,7 +117,7 @@ public final class Verdicts {
     return checked == 0 ? "nothing to check" : "holds (" + checked + " checked)";
   }
 
-  /** How much was looked at for an invariant. */
+  /** The number of items checked for an invariant. */
   public long checked(Invariant invariant, @Nullable String target) {
     return reports(invariant.label(), target).stream().mapToLong(CheckReport::checked).sum();
   }

@@ -55,7 +55,10 @@ public final class WorkloadScope {
     return request -> request >= 0 && requests.get(Math.toIntExact(request));
   }
 
-  /** Workloads at one address are clients of their own: their sessions and values must not mix. */
+  /**
+   * A client ID per workload and address, so that the sessions and values of workloads stay
+   * separate.
+   */
   public static NodeId clientId(String workload, NodeId address) {
     return new NodeId(address.index(), workload + "-" + address.name());
   }

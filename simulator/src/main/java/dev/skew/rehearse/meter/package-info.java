@@ -1,4 +1,4 @@
-/** The building blocks from which systems make their measures. */
+/** Building blocks for the measures of systems. */
 @NullMarked
 package dev.skew.rehearse.meter;
 

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which rules a run has tested so far, and which of its alerts were delivered. */
+/** Determines which rules a run has tested so far, and which of its alerts were delivered. */
 public final class AlertAudit {
 
   private static final int MAX_REASONS = 3;
@@ -66,7 +66,7 @@ public final class AlertAudit {
                 monitoring.alerts(routing, nowNanos), routing, monitoring.millisAt(nowNanos));
   }
 
-  /** Why the silence of a rule proves nothing; empty if the rule was tested. */
+  /** Why the absence of alerts from a rule proves nothing; empty if the rule was tested. */
   public Optional<String> untested(Rule rule) {
     return missingData(rule).or(() -> failure(rule, 0, nowNanos));
   }
@@ -143,7 +143,7 @@ public final class AlertAudit {
     return deliveries;
   }
 
-  /** The paging alerts that say something about the system, delivered or not. */
+  /** The paging alerts that reflect the system's state, delivered or not. */
   public List<AlertDelivery> pages() {
     List<AlertDelivery> candidates =
         config
@@ -229,8 +229,8 @@ public final class AlertAudit {
       if (coverage.of(rule).isTestable()) {
         Optional<String> reason =
             check
-                .during(rule, monitoring.millisAt(0), monitoring.millisAt(nowNanos))
-                .or(() -> check.notPaging(rule));
+                .whyUndeliveredDuring(rule, monitoring.millisAt(0), monitoring.millisAt(nowNanos))
+                .or(() -> check.whyNotPaging(rule));
         if (reason.isEmpty()) {
           return Optional.empty();
         }

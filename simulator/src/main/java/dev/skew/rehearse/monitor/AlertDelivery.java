@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What routing did with an alert that fired.
+ * The routing outcome of an alert that fired.
  *
  * @param notifiedMillis when a receiver was first notified of it
  * @param problem why none was; empty if one was, or if the notification is still due
@@ -38,7 +38,7 @@ public record AlertDelivery(
     return new AlertDelivery(episode, episode.firedAtMillis(), "", false);
   }
 
-  /** The alerts that page or whose severity asks for it, counting only notifications that page. */
+  /** The alerts that page or have a paging severity, counting only notifications that page. */
   static List<AlertDelivery> ofPages(AlertHistory history, Routing routing, long endMillis) {
     List<Page> pages = new ArrayList<>();
     for (Page page : history.pages()) {

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.SkippedRule;
@@ -49,7 +49,7 @@ record AlertGate(
     if (rules.isEmpty() && skipped.isEmpty()) {
       return Optional.of(
           "no rule defines this alert"
-              + Nearest.hint(probe.alert(), RulePack.alertNames(config.rules())));
+              + Suggestions.hint(probe.alert(), RulePack.alertNames(config.rules())));
     }
     // A rule that was not evaluated could only have added to the count.
     Condition condition = probe.condition();

@@ -2,13 +2,13 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 
-/** What qualifies or overrides the comparison of an expectation. */
+/** A qualification or override of an expectation's result. */
 public record Caveat(Kind kind, String reason) {
 
   enum Kind {
     /** The measured value proves nothing. */
     NOT_TESTED,
-    /** The expectation is not met, whatever the value. */
+    /** The expectation fails regardless of the value. */
     FAILURE,
     NOTE
   }

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.rehearse.monitor.KubeNode.Status;
@@ -22,7 +22,7 @@ final class KubeCondition {
             .toList();
   }
 
-  void collect(Page page, Metric metric, Status status) {
+  void collect(MetricWriter page, Metric metric, Status status) {
     for (int i = 0; i < labels.size(); i++) {
       page.flag(metric, labels.get(i), STATUSES.get(i) == status);
     }

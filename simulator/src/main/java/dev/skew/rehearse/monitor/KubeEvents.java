@@ -16,7 +16,7 @@ public final class KubeEvents {
   private static final int MAX_EVENTS = 1_000;
   private static final long TIME_TO_LIVE_NANOS = 60 * SimTime.MINUTE;
 
-  /** What an event reports. */
+  /** The cause of an event. */
   public enum Cause {
     NODE_NOT_READY("NodeNotReady", false, "Node %s status is now: NodeNotReady"),
     NODE_READY("NodeReady", false, "Node %s status is now: NodeReady"),
@@ -67,7 +67,7 @@ public final class KubeEvents {
   }
 
   /** The state whose changes are events. */
-  private record Seen(
+  private record ObservedState(
       Status ready,
       Status disk,
       Status memory,
@@ -76,15 +76,15 @@ public final class KubeEvents {
       boolean isProbeFailing,
       boolean isEvicted) {
 
-    static final Seen INITIAL =
-        new Seen(
+    static final ObservedState INITIAL =
+        new ObservedState(
             Status.TRUE, Status.FALSE, Status.FALSE, false, KubePod.State.CREATING, false, false);
 
-    static Seen of(KubeNode node) {
+    static ObservedState of(KubeNode node) {
       KubePod pod = node.pod();
       boolean isProbeFailing =
           pod.state() == KubePod.State.RUNNING && !pod.isContainerReady() && pod.failedProbes() > 0;
-      return new Seen(
+      return new ObservedState(
           node.status(Condition.READY),
           node.status(Condition.DISK_PRESSURE),
           node.status(Condition.MEMORY_PRESSURE),
@@ -95,7 +95,7 @@ public final class KubeEvents {
     }
   }
 
-  private final Map<NodeId, Seen> seen = new HashMap<>(); // never iterated
+  private final Map<NodeId, ObservedState> lastObserved = new HashMap<>(); // never iterated
   private final ArrayDeque<Event> events = new ArrayDeque<>();
 
   /** The events of the last hour, oldest first. */
@@ -104,12 +104,12 @@ public final class KubeEvents {
   }
 
   void observe(KubeNode node, long nowNanos) {
-    Seen now = Seen.of(node);
-    Seen before = seen.getOrDefault(node.id(), Seen.INITIAL);
+    ObservedState now = ObservedState.of(node);
+    ObservedState before = lastObserved.getOrDefault(node.id(), ObservedState.INITIAL);
     if (now.equals(before)) {
       return;
     }
-    seen.put(node.id(), now);
+    lastObserved.put(node.id(), now);
     for (Cause cause : causes(before, now)) {
       if (events.size() == MAX_EVENTS) {
         events.removeFirst();
@@ -118,7 +118,7 @@ public final class KubeEvents {
     }
   }
 
-  private static List<Cause> causes(Seen before, Seen now) {
+  private static List<Cause> causes(ObservedState before, ObservedState now) {
     List<Cause> causes = new ArrayList<>();
     if (now.ready != before.ready) {
       causes.addAll(
@@ -149,6 +149,6 @@ public final class KubeEvents {
   }
 
   long estimatedBytes() {
-    return seen.size() * 80L + events.size() * 40L;
+    return lastObserved.size() * 80L + events.size() * 40L;
   }
 }

@@ -31,8 +31,8 @@ public final class KubeNode {
   /** Its hard eviction thresholds. */
   private static final long MIN_MEMORY_BYTES = 100L << 20;
 
-  private static final double MIN_DISK_SHARE = 0.10;
-  private static final double MIN_INODE_SHARE = 0.05;
+  private static final double MIN_DISK_FRACTION = 0.10;
+  private static final double MIN_INODE_FRACTION = 0.05;
 
   private static final int MAX_PODS = 110;
 
@@ -151,7 +151,7 @@ public final class KubeNode {
         });
   }
 
-  /** A cordon is written to the API server, so it shows at once. */
+  /** A cordon is written to the API server, so it is visible immediately. */
   public boolean isUnschedulable() {
     return cluster.isCordoned(machine.id());
   }
@@ -169,7 +169,7 @@ public final class KubeNode {
     return new Resources(host.spec().cores(), host.spec().memoryBytes(), MAX_PODS);
   }
 
-  /** The capacity less the eviction threshold. */
+  /** The capacity minus the eviction threshold. */
   public Resources allocatable() {
     return new Resources(
         host.spec().cores(), host.spec().memoryBytes() - MIN_MEMORY_BYTES, MAX_PODS);
@@ -182,7 +182,7 @@ public final class KubeNode {
   /** Called at every whole second. */
   void sync(long nowNanos) {
     NodeHandle server = host.server();
-    pod.setWanted(!cluster.isOutside(machine.id()), server, nowNanos);
+    pod.setDesired(!cluster.isOutside(machine.id()), server, nowNanos);
     if (server.isPowered()) {
       boolean isRebooted = server.poweredNanos() != bootNanos;
       bootNanos = server.poweredNanos();
@@ -212,8 +212,8 @@ public final class KubeNode {
       memoryPressureUntilNanos = nowNanos + PRESSURE_HOLD_NANOS;
     }
     Filesystem root = host.storage().filesystems().get(0);
-    if (root.availableBytes() < MIN_DISK_SHARE * root.sizeBytes()
-        || root.freeInodes() < MIN_INODE_SHARE * root.inodes()) {
+    if (root.availableBytes() < MIN_DISK_FRACTION * root.sizeBytes()
+        || root.freeInodes() < MIN_INODE_FRACTION * root.inodes()) {
       diskPressureUntilNanos = nowNanos + PRESSURE_HOLD_NANOS;
     }
   }

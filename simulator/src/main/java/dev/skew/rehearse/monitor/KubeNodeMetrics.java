@@ -1,6 +1,6 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.rehearse.monitor.KubeNode.Condition;
@@ -53,7 +53,7 @@ final class KubeNodeMetrics {
     return taints.values().stream().map(each -> each.with(Labels.NAME, TAINT.name())).toList();
   }
 
-  void collect(Page page, KubeNode state, long createdSeconds) {
+  void collect(MetricWriter page, KubeNode state, long createdSeconds) {
     page.count(CREATED, node, createdSeconds);
     page.flag(ROLE, role, true);
     page.flag(UNSCHEDULABLE, node, state.isUnschedulable());
@@ -63,7 +63,7 @@ final class KubeNodeMetrics {
     collectResources(page, ALLOCATABLE, state.allocatable());
   }
 
-  private void collectResources(Page page, Metric metric, KubeNode.Resources resources) {
+  private void collectResources(MetricWriter page, Metric metric, KubeNode.Resources resources) {
     page.count(metric, cpu, resources.cores());
     page.count(metric, memory, resources.memoryBytes());
     page.count(metric, pods, resources.pods());

@@ -52,7 +52,7 @@ public final class KubePod {
     FAILED("Error", 1),
     KILLED("Error", 137),
     OOM_KILLED("OOMKilled", 137),
-    /** What containerd reports after a reboot. */
+    /** The reason that containerd reports after a reboot. */
     LOST("Unknown", 255);
 
     private final String reason;
@@ -85,10 +85,10 @@ public final class KubePod {
   private @Nullable Termination newest;
   private @Nullable Termination previous;
 
-  /** How many of the machine's processes had ended when the pod was created, and by now. */
-  private int firstLife;
+  /** The server's process incarnation when the pod was created, and now. */
+  private int firstIncarnation;
 
-  private int life;
+  private int incarnation;
 
   KubePod(Topology.Node machine) {
     this.machine = machine;
@@ -152,7 +152,9 @@ public final class KubePod {
   }
 
   public int restarts() {
-    return life - firstLife - (state == State.RUNNING || state == State.CREATING ? 0 : 1);
+    return incarnation
+        - firstIncarnation
+        - (state == State.RUNNING || state == State.CREATING ? 0 : 1);
   }
 
   /** How the container ended, if its state is terminated. */
@@ -178,11 +180,11 @@ public final class KubePod {
   }
 
   /** Creates or removes it when its machine joins or leaves its group. */
-  void setWanted(boolean isWanted, NodeHandle server, long nowNanos) {
-    if (isWanted && !exists) {
+  void setDesired(boolean isDesired, NodeHandle server, long nowNanos) {
+    if (isDesired && !exists) {
       replace(server, nowNanos);
     }
-    exists = isWanted;
+    exists = isDesired;
   }
 
   void onNodeLost() {
@@ -198,13 +200,13 @@ public final class KubePod {
     isNodeLost = false;
     if (deletionNanos.isPresent() || (!isRebooted && isBackOffCanceled(server))) {
       replace(server, nowNanos);
-    } else if (server.life() != life) {
+    } else if (server.life() != incarnation) {
       onExit(server, isRebooted, nowNanos);
     }
     if (!server.isDown()) {
       state = State.RUNNING;
       probe(server, nowNanos);
-    } else if (life != firstLife) {
+    } else if (incarnation != firstIncarnation) {
       state = server.unit().isBackingOff() ? State.BACKING_OFF : State.TERMINATED;
     }
   }
@@ -229,7 +231,7 @@ public final class KubePod {
     } else {
       previous = newest;
       newest = termination;
-      forgetContainer(server);
+      resetContainer(server);
     }
   }
 
@@ -239,12 +241,12 @@ public final class KubePod {
     state = State.CREATING;
     newest = null;
     previous = null;
-    firstLife = server.life();
-    forgetContainer(server);
+    firstIncarnation = server.life();
+    resetContainer(server);
   }
 
-  private void forgetContainer(NodeHandle server) {
-    life = server.life();
+  private void resetContainer(NodeHandle server) {
+    incarnation = server.life();
     isContainerReady = false;
     failedProbes = 0;
   }

@@ -3,8 +3,8 @@ package dev.skew.rehearse.monitor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.observe.exporter.LabelsOnce;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.LabelsCache;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.rehearse.monitor.KubeNode.Status;
@@ -76,7 +76,7 @@ final class KubePodMetrics {
   private final KubeCondition ready;
   private final Labels container;
   private final Labels image;
-  private final LabelsOnce<String> reasons;
+  private final LabelsCache<String> reasons;
 
   KubePodMetrics(KubePod pod) {
     this.pod = pod;
@@ -102,7 +102,7 @@ final class KubePodMetrics {
     Labels own = identity.with("container", pod.container());
     container = own;
     image = own.with("image", pod.image()).with("image_spec", pod.image());
-    reasons = new LabelsOnce<>(reason -> own.with("reason", reason));
+    reasons = new LabelsCache<>(reason -> own.with("reason", reason));
   }
 
   /** Adds the labels of an owner reference. */
@@ -134,7 +134,7 @@ final class KubePodMetrics {
     return series.stream().distinct().toList();
   }
 
-  void collect(Page page, long startSeconds) {
+  void collect(MetricWriter page, long startSeconds) {
     page.flag(INFO, info, true);
     page.flag(OWNER, owner, true);
     page.count(CREATED, identity, startSeconds + createdNanos / SimTime.SECOND);
@@ -148,7 +148,7 @@ final class KubePodMetrics {
     collectContainer(page);
   }
 
-  private void collectContainer(Page page) {
+  private void collectContainer(MetricWriter page) {
     State state = pod.state();
     page.flag(CONTAINER_INFO, image, true);
     page.flag(CONTAINER_READY, container, pod.isContainerReady());

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.MetricSink;
@@ -43,7 +43,7 @@ final class KubeStateMetrics implements Exporter {
 
   @Override
   public void collect(MetricSink sink) {
-    Page page = new Page(sink);
+    MetricWriter page = new MetricWriter(sink);
     for (KubeNode node : api.nodes()) {
       nodes
           .computeIfAbsent(node.id(), id -> new KubeNodeMetrics(id, node.role()))

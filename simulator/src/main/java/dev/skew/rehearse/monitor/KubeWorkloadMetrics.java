@@ -1,7 +1,7 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.observe.exporter.LabelsOnce;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.LabelsCache;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.rehearse.monitor.KubeNode.Status;
@@ -50,8 +50,8 @@ final class KubeWorkloadMetrics {
 
   private final Labels labels;
   private final KubeCondition available;
-  private final LabelsOnce<String> revisions;
-  private final LabelsOnce<String> replicaSets;
+  private final LabelsCache<String> revisions;
+  private final LabelsCache<String> replicaSets;
 
   /** The label {@code kind} holds the name. */
   KubeWorkloadMetrics(String kind, String name) {
@@ -59,13 +59,13 @@ final class KubeWorkloadMetrics {
     Labels own = namespace.with(kind, name);
     labels = own;
     available = new KubeCondition(own.with("condition", "Available"), "status");
-    revisions = new LabelsOnce<>(revision -> own.with("revision", revision));
+    revisions = new LabelsCache<>(revision -> own.with("revision", revision));
     replicaSets =
-        new LabelsOnce<>(
+        new LabelsCache<>(
             set -> KubePodMetrics.ownedBy(namespace.with("replicaset", set), "Deployment", name));
   }
 
-  void collect(Page page, KubeWorkload workload) {
+  void collect(MetricWriter page, KubeWorkload workload) {
     if (workload.isDeployment()) {
       collectDeployment(page, workload);
     } else {
@@ -73,7 +73,7 @@ final class KubeWorkloadMetrics {
     }
   }
 
-  private void collectDeployment(Page page, KubeWorkload deployment) {
+  private void collectDeployment(MetricWriter page, KubeWorkload deployment) {
     page.count(DESIRED, labels, deployment.replicas());
     page.count(REPLICAS, labels, deployment.replicas());
     page.count(READY, labels, deployment.ready());
@@ -87,7 +87,7 @@ final class KubeWorkloadMetrics {
     }
   }
 
-  private void collectStatefulSet(Page page, KubeWorkload set) {
+  private void collectStatefulSet(MetricWriter page, KubeWorkload set) {
     page.count(SET_DESIRED, labels, set.replicas());
     page.count(SET_REPLICAS, labels, set.replicas());
     page.count(SET_READY, labels, set.ready());

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a Kubernetes API server would know of a cluster, for {@code kubectl} and kube-state-metrics.
- * Each machine is a node with one pod of the same name. Kubelets report over a network without
- * faults.
+ * The state of a cluster as a Kubernetes API server would report it, for {@code kubectl} and
+ * kube-state-metrics. Each machine is a node with one pod of the same name. Kubelets report over a
+ * network without faults.
  *
  * <p>It observes the run at whole seconds and never affects it, so all instances for one run agree.
  */
@@ -59,7 +59,7 @@ public final class KubernetesApi implements Onlooker {
     return events;
   }
 
-  /** Spare nodes have none. */
+  /** The existing pods; spare nodes have none. */
   public List<KubePod> pods() {
     return nodes.stream().map(KubeNode::pod).filter(KubePod::exists).toList();
   }

@@ -8,9 +8,9 @@ import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Phases;
 import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleStatus;
-import dev.skew.observe.alert.WrittenSeries;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.exposition.MetricsPage;
 import dev.skew.observe.exposition.TextFormat;
@@ -52,11 +52,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The monitoring system of one run: it scrapes every process into a store of series, and evaluates
- * alert rules over them. What it knows is what a Prometheus beside such a cluster would know.
+ * The monitoring system of one run: it scrapes every process into a time series store and evaluates
+ * alert rules, with the same view as a real Prometheus.
  *
- * <p>When in its interval a target is scraped and a group evaluated is drawn from the run's seed:
- * how soon an alert fires depends on it.
+ * <p>The offsets of scrapes and rule evaluations within their intervals derive from the run's seed,
+ * and affect how soon an alert fires.
  */
 public final class Monitoring implements RunListener {
 
@@ -81,7 +81,7 @@ public final class Monitoring implements RunListener {
     /**
      * Whether the scrape at this time fails.
      *
-     * @param target its default labels, whatever the profile
+     * @param target its default labels, regardless of the profile
      * @param intervalNanos its scrape interval
      */
     boolean fails(Labels target, long atNanos, long intervalNanos);
@@ -168,7 +168,7 @@ public final class Monitoring implements RunListener {
                 .formatted(name, String.join(", ", dropped)));
   }
 
-  /** What the process at this host and port exposes now, whatever the profile. */
+  /** The current metrics page of the process at this host and port, regardless of the profile. */
   public Optional<String> exporterPage(String address) {
     return TelemetryTargets.of(Objects.requireNonNull(cluster, "the run has not started"), true)
         .stream()
@@ -207,7 +207,7 @@ public final class Monitoring implements RunListener {
     subscribers.add(subscriber);
   }
 
-  /** Whether a new instance for this request and these rules would observe the same. */
+  /** Whether a new instance for this request and these rules would be equivalent. */
   boolean isEquivalentTo(RunRequest request, List<RuleGroup> otherGroups) {
     return runSeed == request.seed()
         && dates.startMillis() == request.scenario().start().toEpochMilli()
@@ -216,7 +216,7 @@ public final class Monitoring implements RunListener {
         && (groups.equals(otherGroups) || requestedGroups.equals(otherGroups));
   }
 
-  /** The instance whose rules an onlooker evaluates, if any. */
+  /** The instance whose rules an observer evaluates, if any. */
   static Optional<Monitoring> drivenBy(Onlooker onlooker) {
     return onlooker instanceof Evaluations evaluations
         ? Optional.of(evaluations.owner())
@@ -248,49 +248,49 @@ public final class Monitoring implements RunListener {
     return groups;
   }
 
-  /** Everything that was scraped or recorded so far. */
+  /** All series scraped or recorded so far. */
   public TimeSeriesStore series() {
     return store;
   }
 
   /**
-   * For rules that did not watch the run: they are evaluated when they would have been, over all
-   * that was scraped, and what they write is kept apart.
+   * A setup for evaluating other rules retrospectively, at their regular times over all scraped
+   * data. Their output is stored separately.
    */
   public RuleSetup hindsight() {
-    WrittenSeries series = new WrittenSeries(store);
+    RuleOutputOverlay series = new RuleOutputOverlay(store);
     return new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server());
   }
 
-  /** Answers queries over {@link #series}, as rules are answered. */
+  /** The engine that evaluates the rules, for queries over {@link #series}. */
   public PromqlEngine engine() {
     return setup.engine();
   }
 
-  /** Every rule as it stands, in the order of groups. */
+  /** The current status of every rule, in group order. */
   public List<RuleStatus> rules() {
     return rules.statuses();
   }
 
-  /** Every process that is scraped, in the order of the labels. */
+  /** The status of every scrape target, in label order. */
   public List<TargetStatus> targets() {
     return scraper.targets();
   }
 
-  /** What they all say at this moment, for a monitoring system outside. */
+  /** The current metrics of all targets on one page, for an external monitoring system. */
   public String page(TextFormat format) {
     return MetricsPage.ofAll(manager.targets(), format);
   }
 
-  /** When they are scraped. */
+  /** The scrape schedule. */
   public ScrapeSettings scrapeSettings() {
     return scrapes;
   }
 
   /**
-   * The same as a test of rules takes it.
+   * The scraped data as input for rule unit tests.
    *
-   * @param title of the run, for people
+   * @param title a display name for the run
    */
   public ScrapedRun scrapedRun(String title) {
     return new ScrapedRun(
@@ -302,9 +302,9 @@ public final class Monitoring implements RunListener {
   }
 
   /**
-   * Every alert so far, and whom that has woken.
+   * All alerts so far, with the notifications that the routing sent.
    *
-   * @param atNanos where the run stands
+   * @param atNanos the current virtual time
    */
   public AlertHistory alerts(Routing routing, long atNanos) {
     return alerts(routing, List.of(), atNanos);
@@ -315,23 +315,23 @@ public final class Monitoring implements RunListener {
     return alerts(config.routing().orElseGet(scenario::routing), atNanos);
   }
 
-  /** The same where people do not want to hear of some of them. */
+  /** The same with silences applied. */
   public AlertHistory alerts(Routing routing, List<Silence> silences, long atNanos) {
     return new AlertHistory(
         dates, episodes(), Pager.pages(routing, silences, transitions, millisAt(atNanos)));
   }
 
-  /** Every alert so far, in the order in which they began. */
+  /** All alerts so far, in start order. */
   public List<AlertEpisode> episodes() {
     return AlertEpisode.of(transitions);
   }
 
-  /** Dates of the run. */
+  /** Converts between virtual time and timestamps. */
   RunDates dates() {
     return dates;
   }
 
-  /** The date of an instant of the run, in milliseconds since the epoch. */
+  /** Converts a virtual time to milliseconds since the epoch. */
   public long millisAt(long nanos) {
     return dates.millisAt(nanos);
   }

@@ -14,13 +14,13 @@ import java.util.Optional;
 public final class MonitoringPool {
   private final RunRequest request;
   private final Cluster cluster;
-  private final List<Onlooker> onlookers;
+  private final List<Onlooker> observers;
 
-  /** Starts with the listener's onlookers, whose monitoring systems are shared too. */
-  public MonitoringPool(RunRequest request, Cluster cluster, List<Onlooker> ofListener) {
+  /** Starts with the listener's observers, whose monitoring systems are shared too. */
+  public MonitoringPool(RunRequest request, Cluster cluster, List<Onlooker> listenerObservers) {
     this.request = request;
     this.cluster = cluster;
-    this.onlookers = new ArrayList<>(ofListener);
+    this.observers = new ArrayList<>(listenerObservers);
   }
 
   Monitoring withRules(List<RuleGroup> rules) {
@@ -33,24 +33,24 @@ public final class MonitoringPool {
     return find(request.withScenario(scenario), scenario.model().rules());
   }
 
-  private Monitoring find(RunRequest wanted, List<RuleGroup> rules) {
-    for (Onlooker onlooker : onlookers) {
-      Optional<Monitoring> existing = Monitoring.drivenBy(onlooker);
-      if (existing.isPresent() && existing.get().isEquivalentTo(wanted, rules)) {
+  private Monitoring find(RunRequest runRequest, List<RuleGroup> rules) {
+    for (Onlooker observer : observers) {
+      Optional<Monitoring> existing = Monitoring.drivenBy(observer);
+      if (existing.isPresent() && existing.get().isEquivalentTo(runRequest, rules)) {
         return existing.get();
       }
     }
-    Monitoring created = new Monitoring(wanted, rules);
+    Monitoring created = new Monitoring(runRequest, rules);
     created.restrictTo(List.of());
-    onlookers.addAll(created.onlookers(cluster));
+    observers.addAll(created.onlookers(cluster));
     return created;
   }
 
-  void add(Onlooker onlooker) {
-    onlookers.add(onlooker);
+  void add(Onlooker observer) {
+    observers.add(observer);
   }
 
-  public List<Onlooker> onlookers() {
-    return List.copyOf(onlookers);
+  public List<Onlooker> observers() {
+    return List.copyOf(observers);
   }
 }

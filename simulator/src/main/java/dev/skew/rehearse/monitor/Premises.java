@@ -16,10 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the tools of operators reach while a cluster runs: its machines, and the ways between them.
- * Whoever looks changes nothing.
- */
+/** A read-only view of a running cluster's machines and network, for operator tools. */
 public final class Premises {
 
   private final Cluster cluster;
@@ -36,7 +33,7 @@ public final class Premises {
     this.kubernetes = new KubernetesApi(cluster);
   }
 
-  /** Everything with an address, by node index. */
+  /** All machines, including clients, by node index. */
   public List<Machine> machines() {
     return machines;
   }
@@ -60,15 +57,15 @@ public final class Premises {
     return kubernetes;
   }
 
-  /** The virtual instant at which the run stands. */
+  /** The current virtual time. */
   public long nowNanos() {
     return cluster.queue().nowNanos();
   }
 
   /**
-   * The date that a machine shows, in nanoseconds since the Unix epoch.
+   * A machine's wall-clock time, in nanoseconds since the Unix epoch.
    *
-   * @param node null for one outside, whose clock is right
+   * @param node null for the reference time
    */
   public long dateNanos(@Nullable NodeId node) {
     return clocks.nanosOn(node, cluster.queue().nowNanos());
@@ -80,20 +77,20 @@ public final class Premises {
   }
 
   /**
-   * How long a machine waits for another one's kernel to answer an echo request sent now, in
-   * nanoseconds; empty when nothing comes back.
+   * The round-trip time in nanoseconds of an ICMP echo request sent now; empty if there is no
+   * reply.
    */
   public OptionalLong echoNanos(NodeId from, NodeId to) {
-    Seed chance = new Seed(nowNanos()).fork("echo", from.name() + "->" + to.name());
-    return cluster.network().echoNanos(from, to, chance.random());
+    Seed seed = new Seed(nowNanos()).fork("echo", from.name() + "->" + to.name());
+    return cluster.network().echoNanos(from, to, seed.random());
   }
 
-  /** Whether balancers pass a machine by because an operator wants it. */
+  /** Whether an operator has removed a machine from load balancing. */
   public boolean isCordoned(NodeId node) {
     return cluster.isCordoned(node);
   }
 
-  /** Whether a machine belongs to no group, and has no process therefore. */
+  /** Whether a machine belongs to no group and therefore runs no server process. */
   public boolean isSpare(NodeId node) {
     return cluster.isOutside(node);
   }
@@ -106,12 +103,12 @@ public final class Premises {
     return cluster.scenario().machinery().section(HostSettings.class);
   }
 
-  /** What was logged so far, in the order in which it was taken in. */
+  /** The log records so far, in ingestion order. */
   public List<LogRecord> log() {
     return tables.events().records();
   }
 
-  /** How many lines of a node are no longer in {@link #log}. */
+  /** The number of a node's lines that were dropped from {@link #log}. */
   public long droppedLogLines(String node) {
     return tables.events().droppedOf(node);
   }

@@ -36,7 +36,7 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2) {
               + "|tenant|project|app|application|component|service|tier|pod|container|node)(_name|_id)?");
 
   /** This draft with the settings that would make the selectors match. */
-  ProfileDraft closing(List<Gap> gaps) {
+  ProfileDraft closingGaps(List<Gap> gaps) {
     Map<ScrapeJob, Labels> changed = new TreeMap<>(labels);
     boolean needsPrometheus2 = isPrometheus2;
     for (Gap gap : gaps) {
@@ -77,8 +77,8 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2) {
   }
 
   /**
-   * The jobs that a selector is about. Any program exports {@code up} or gRPC metrics, so for those
-   * the job matcher must name a simulated system.
+   * The jobs that a selector refers to. Any program exports {@code up} or gRPC metrics, so for
+   * those the job matcher must name a simulated system.
    */
   private List<ScrapeJob> jobsOf(VectorSelector selector) {
     List<ScrapeJob> exporting =

@@ -59,7 +59,7 @@ public record ProfileProposal(
         .filter(best -> best.testable() > count(now));
   }
 
-  /** Tries the settings that each untested alert asks for, and keeps those that raise the count. */
+  /** Tries the settings that each untested alert needs, and keeps those that raise the count. */
   private static Optional<ProfileProposal> generate(List<RuleGroup> groups) {
     ProfileDraft draft = ProfileDraft.EMPTY;
     List<RuleCoverage> coverage = coverage(groups, MonitoringProfile.DEFAULT);
@@ -67,7 +67,7 @@ public record ProfileProposal(
     Optional<ProfileProposal> best = Optional.empty();
     for (int i = 0; i < coverage.size() && tried.size() <= MAX_CANDIDATES; i++) {
       ProfileDraft next =
-          coverage.get(i).isTestable() ? draft : draft.closing(coverage.get(i).gaps());
+          coverage.get(i).isTestable() ? draft : draft.closingGaps(coverage.get(i).gaps());
       Optional<MonitoringProfile> profile = tried.add(next) ? next.read() : Optional.empty();
       if (profile.isPresent()) {
         List<RuleCoverage> result = coverage(groups, profile.get());

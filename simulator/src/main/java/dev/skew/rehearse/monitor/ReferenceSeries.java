@@ -67,7 +67,8 @@ public final class ReferenceSeries {
   }
 
   /**
-   * The same with another scrape interval. The default profile says nothing about a user's labels.
+   * The same with another scrape interval. The default profile implies nothing about a user's
+   * labels.
    */
   public static LintContext lintContext(
       List<RuleGroup> groups, MonitoringProfile profile, long scrapeMillis) {
@@ -80,8 +81,8 @@ public final class ReferenceSeries {
     return byJob(profile, metric -> true);
   }
 
-  /** Only the series whose metric, before relabeling, is wanted. */
-  static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> isWanted) {
+  /** Only the series whose metric name, before relabeling, matches the filter. */
+  static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> filter) {
     Scraper scraper = new Scraper(new TimeSeriesStore(1), profile.scrapeSettings(), 0);
     Map<String, List<Labels>> stored = new TreeMap<>();
     for (DiscoveredTarget target : targets()) {
@@ -95,7 +96,7 @@ public final class ReferenceSeries {
                   if (each.metric().equals("up") || each.metric().startsWith("scrape_")) {
                     series.add(
                         resolved.labels().with(Labels.NAME, each.metric())); // never relabeled
-                  } else if (isWanted.test(each.metric())) {
+                  } else if (filter.test(each.metric())) {
                     scraped.add(
                         profile.mode() == Mode.V3
                             ? each
@@ -107,7 +108,7 @@ public final class ReferenceSeries {
                         new ScrapeTarget(
                             resolved.labels(),
                             sink -> {},
-                            () -> Scrapability.AT_ONCE,
+                            () -> ScrapeResponses.IMMEDIATE,
                             Optional.of(resolved.config())),
                         scraped));
               });
@@ -115,7 +116,7 @@ public final class ReferenceSeries {
     return stored;
   }
 
-  /** Those of the reference cluster, and one for each added system. */
+  /** The targets of the reference cluster, and one for each added system. */
   private static List<DiscoveredTarget> targets() {
     List<DiscoveredTarget> targets = new ArrayList<>(DiscoveredTarget.of(SCENARIO.topology()));
     for (ScrapeJob job : ScrapeJob.all()) {

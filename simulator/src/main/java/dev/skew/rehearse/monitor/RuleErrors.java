@@ -20,7 +20,7 @@ public final class RuleErrors implements Onlooker {
 
   private record Failure(long firstNanos, long lastNanos, String message) {}
 
-  /** Must follow the onlookers of the monitoring system. */
+  /** Must be registered after the observers of the monitoring system. */
   public RuleErrors(Monitoring monitoring) {
     this.monitoring = monitoring;
     this.intervalNanos =

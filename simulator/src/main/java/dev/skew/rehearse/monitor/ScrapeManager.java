@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** Drives a scraper and keeps its targets in step with service discovery. */
+/** Drives a scraper and keeps its targets in sync with service discovery. */
 final class ScrapeManager implements Onlooker {
   /** Prometheus applies discovery updates at this interval. */
   private static final long REFRESH_NANOS = 5 * SimTime.SECOND;
@@ -71,7 +71,7 @@ final class ScrapeManager implements Onlooker {
       if (isListed && !listed.get(i)) {
         scraper.add(
             new ScrapeTarget(
-                target.labels(), target.exporter(), () -> answer(target), target.config()),
+                target.labels(), target.exporter(), () -> respond(target), target.config()),
             nowNanos);
       } else if (!isListed && listed.get(i)) {
         scraper.remove(target.identity());
@@ -80,7 +80,7 @@ final class ScrapeManager implements Onlooker {
     }
   }
 
-  private ScrapeAnswer answer(ScrapeTarget target) {
+  private ScrapeAnswer respond(ScrapeTarget target) {
     for (Monitoring.ScrapeFailure failure : failures) {
       if (failure.fails(
           target.identity(), nowNanos, target.config().orElseThrow().intervalNanos())) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what the operators of a cluster would have on record of a run, for those who ask later. */
+/** Records a run's logs and operational tables for later queries. */
 public final class SiteRecorder implements RunListener, Onlooker {
 
   private final Scenario scenario;
@@ -27,7 +27,7 @@ public final class SiteRecorder implements RunListener, Onlooker {
   private long nextNanos = SiteTables.SAMPLE_INTERVAL_NANOS;
 
   /**
-   * @param scenario the one that is run
+   * @param scenario the scenario of the run
    */
   public SiteRecorder(Scenario scenario) {
     this.scenario = scenario;
@@ -79,22 +79,24 @@ public final class SiteRecorder implements RunListener, Onlooker {
     recorded().sample(atNanos);
   }
 
-  /** What is on record so far. */
+  /** The live tables. */
   public List<Table> tables() {
     return recorded().tables();
   }
 
-  /** What is on record now, for whoever asks while the run goes on. */
-  public List<Table> copies() {
+  /** Snapshots of the tables, for queries while the run continues. */
+  public List<Table> snapshots() {
     return recorded().copies();
   }
 
-  /** The tables for a statement: a fresh poll for a status statement, otherwise {@link #copies}. */
+  /**
+   * The tables for a statement: a fresh poll for a status statement, otherwise {@link #snapshots}.
+   */
   public List<Table> tablesFor(String statement) {
-    return recorded().poll(statement, premises().nowNanos()).orElseGet(this::copies);
+    return recorded().poll(statement, premises().nowNanos()).orElseGet(this::snapshots);
   }
 
-  /** The cluster itself, as far as operators' tools reach. */
+  /** The view of the cluster for operator tools. */
   public Premises premises() {
     if (premises == null) {
       throw new IllegalStateException("no run has begun");
@@ -102,12 +104,12 @@ public final class SiteRecorder implements RunListener, Onlooker {
     return premises;
   }
 
-  /** Has somebody told of every line that is logged from now on. */
-  public void follow(Consumer<LogRecord> follower) {
-    recorded().events().follow(follower);
+  /** Subscribes to every line that is logged from now on. */
+  public void follow(Consumer<LogRecord> subscriber) {
+    recorded().events().follow(subscriber);
   }
 
-  /** The date and time at which the run stands, in nanoseconds since the Unix epoch. */
+  /** The current simulated time, in nanoseconds since the Unix epoch. */
   public long nowNanos() {
     if (cluster == null) {
       throw new IllegalStateException("no run has begun");

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * The servers of one job as a list that operators maintain. They rewrite it only when a server that
- * it lacks joins the group, so a removed server stays a target until it is replaced.
+ * The servers of one job as a manually maintained list. It is rewritten only when an unlisted
+ * server joins the group, so a removed server stays a target until it is replaced.
  */
 final class StaticTargets {
 
@@ -22,7 +22,7 @@ final class StaticTargets {
     this.cluster = cluster;
   }
 
-  /** Adds a server of the job. The result tells whether it is on the list. */
+  /** Adds a server of the job, and returns a check for whether it is listed. */
   BooleanSupplier add(NodeId node) {
     servers.add(node);
     return () -> {

@@ -26,15 +26,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What there is to scrape in a cluster, as service discovery would find it.
+ * The scrape targets of a cluster, as service discovery would find them.
  *
- * <p>Monitoring sits on a network of its own: a partition cuts members off from each other and from
- * their clients, and all of them still answer. That is how {@code up} stays 1 in a split brain.
+ * <p>Monitoring uses a separate network, so partitioned members are still scraped and {@code up}
+ * stays 1 in a split brain.
  */
 public final class TelemetryTargets {
 
   private final Cluster cluster;
-  private final boolean inHouse;
+  private final boolean includeCustom;
   private final MonitoringProfile profile;
   private final Map<ScrapeJob, StaticTargets> staticLists = new TreeMap<>();
   private final List<Candidate> candidates = new ArrayList<>();
@@ -42,47 +42,49 @@ public final class TelemetryTargets {
   /** A target, and whether service discovery currently lists it. */
   record Candidate(ScrapeTarget target, BooleanSupplier isListed) {}
 
-  private TelemetryTargets(Cluster cluster, boolean inHouse, MonitoringProfile profile) {
+  private TelemetryTargets(Cluster cluster, boolean includeCustom, MonitoringProfile profile) {
     this.profile = profile;
     this.cluster = cluster;
-    this.inHouse = inHouse;
+    this.includeCustom = includeCustom;
   }
 
   /**
-   * The targets of the present members; who stands by has no process to be scraped.
+   * The targets of the current members; spare nodes have no server to scrape.
    *
-   * @param inHouse whether pages hold the names too that runbooks query and no real exporter has
+   * @param includeCustom whether to include the custom metrics that runbooks query and no real
+   *     exporter has
    */
-  public static List<ScrapeTarget> of(Cluster cluster, boolean inHouse) {
-    return candidates(cluster, inHouse, MonitoringProfile.DEFAULT).stream()
+  public static List<ScrapeTarget> of(Cluster cluster, boolean includeCustom) {
+    return candidates(cluster, includeCustom, MonitoringProfile.DEFAULT).stream()
         .filter(each -> each.isListed().getAsBoolean())
         .map(Candidate::target)
         .toList();
   }
 
   /** All targets that a profile keeps, including those of spare nodes. */
-  static List<Candidate> candidates(Cluster cluster, boolean inHouse, MonitoringProfile profile) {
-    TelemetryTargets found = new TelemetryTargets(cluster, inHouse, profile);
+  static List<Candidate> candidates(
+      Cluster cluster, boolean includeCustom, MonitoringProfile profile) {
+    TelemetryTargets targets = new TelemetryTargets(cluster, includeCustom, profile);
     for (FaultTargets.Member member : cluster.members()) {
       Cluster.Host host = cluster.hostIfMachine(member.id());
       if (host != null) {
-        found.addMachine(host, member);
+        targets.addMachine(host, member);
       }
     }
-    cluster.clientProcesses().forEach(found::addClient);
-    return List.copyOf(found.candidates);
+    cluster.clientProcesses().forEach(targets::addClient);
+    return List.copyOf(targets.candidates);
   }
 
   /** The target of kube-state-metrics, unless the profile drops it. It runs outside the cluster. */
   static List<Candidate> kubeStateMetrics(
       Cluster cluster, KubernetesApi api, MonitoringProfile profile) {
-    TelemetryTargets found = new TelemetryTargets(cluster, false, profile);
-    found.add(
+    TelemetryTargets targets = new TelemetryTargets(cluster, false, profile);
+    targets.add(
         DiscoveredTarget.KUBE_STATE,
         new KubeStateMetrics(api, cluster.scenario()),
-        () -> Scrapability.AT_ONCE,
+        () -> ScrapeResponses.IMMEDIATE,
         () -> true);
-    return found.candidates;
+    return targets.candidates;
   }
 
   private void addMachine(Cluster.Host host, FaultTargets.Member member) {
@@ -95,25 +97,25 @@ public final class TelemetryTargets {
         host,
         ScrapeJob.NODE,
         sink -> agents.forEach(each -> each.collect(sink)),
-        Scrapability::ofMachine);
+        ScrapeResponses::ofMachine);
 
     Deployment system = cluster.deployment(member.role());
     add(
         host,
         ScrapeJob.named(member.role()),
         join(system.exporter(host, clock), system.inHouseExporter(host, clock)),
-        system.hasSidecarExporter() ? Scrapability::ofSidecar : Scrapability::ofProcess);
+        system.hasSidecarExporter() ? ScrapeResponses::ofSidecar : ScrapeResponses::ofProcess);
   }
 
   private void add(
       Cluster.Host host,
       ScrapeJob job,
       Exporter exporter,
-      Function<NodeHandle, ScrapeAnswer> answer) {
+      Function<NodeHandle, ScrapeAnswer> response) {
     add(
         discovered(job, host.id(), 0),
         exporter,
-        () -> answer.apply(host.handle()),
+        () -> response.apply(host.handle()),
         listing(job, host.id()));
   }
 
@@ -149,16 +151,16 @@ public final class TelemetryTargets {
     add(
         discovered(ScrapeJob.CLIENT, client.address(), client.place()),
         exporter,
-        () -> Scrapability.AT_ONCE,
+        () -> ScrapeResponses.IMMEDIATE,
         () -> true);
   }
 
-  /** Two exporters on one page. */
-  private Exporter join(Exporter standard, Exporter own) {
-    return inHouse
+  /** Combines a standard exporter with a custom one, if custom metrics are enabled. */
+  private Exporter join(Exporter standard, Exporter custom) {
+    return includeCustom
         ? sink -> {
           standard.collect(sink);
-          own.collect(sink);
+          custom.collect(sink);
         }
         : standard;
   }

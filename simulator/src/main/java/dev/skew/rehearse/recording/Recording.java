@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A run that can be had again: its scenario, its seed and what was done to it, with checkpoints to
- * compare against.
+ * The inputs that reproduce a run (scenario, seed and commands), with checkpoints to verify a
+ * replay.
  *
- * @param version the version of Skew that made it
- * @param scenarioFile the name of the file that the scenario was read from, for messages
- * @param scenarioText the scenario as it stood in that file
- * @param untilNanos where the run was told to stop; empty for the scenario's own duration
- * @param checkpoints in the order of their instants
- * @param flaw where the recording stops being whole, and why; empty when it is whole to its end
- * @param model under which it ran
+ * @param version the version of Skew that wrote it
+ * @param scenarioFile the scenario's file name, for messages
+ * @param scenarioText the content of that file
+ * @param untilNanos the requested end time; empty for the scenario's own duration
+ * @param checkpoints in time order
+ * @param damage where and why the recording is truncated or corrupt; empty if it is complete
+ * @param model the model under which it ran
  * @param profile the monitoring profile that replaced that of the scenario
  * @param rules the rule files that replaced the built-in rules
  * @param routing the Alertmanager configuration, without credentials
@@ -38,7 +38,7 @@ public record Recording(
     List<TimedCommand> commands,
     OptionalLong untilNanos,
     List<Checkpoint> checkpoints,
-    Optional<String> flaw,
+    Optional<String> damage,
     Model model,
     Optional<SourceText> profile,
     List<SourceText> rules,
@@ -62,7 +62,7 @@ public record Recording(
       List<TimedCommand> commands,
       OptionalLong untilNanos,
       List<Checkpoint> checkpoints,
-      Optional<String> flaw,
+      Optional<String> damage,
       Model model,
       Optional<SourceText> profile,
       List<SourceText> rules,
@@ -76,7 +76,7 @@ public record Recording(
         commands,
         untilNanos,
         checkpoints,
-        flaw,
+        damage,
         model,
         profile,
         rules,
@@ -91,7 +91,7 @@ public record Recording(
         withProfile(isDrill ? DrillTraffic.continued(scenario) : scenario),
         seed,
         commands,
-        flaw.isEmpty() ? untilNanos : OptionalLong.of(wholeUntilNanos()));
+        damage.isEmpty() ? untilNanos : OptionalLong.of(lastCheckpointNanos()));
   }
 
   private Scenario withProfile(Scenario scenario) {
@@ -106,8 +106,8 @@ public record Recording(
     }
   }
 
-  /** The last instant for which there is something to compare; zero when there is none. */
-  public long wholeUntilNanos() {
+  /** The time of the last checkpoint, or 0 if there is none. */
+  public long lastCheckpointNanos() {
     return checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).atNanos();
   }
 }

@@ -1,13 +1,13 @@
 package dev.skew.rehearse.recording;
 
 /**
- * The lines of a recording file, each one JSON object: what it is, the scenario, then commands and
- * checkpoints as they come, and a last line by which one knows that nothing is missing.
+ * The field names of a recording file, which has one JSON object per line: a header, the scenario,
+ * commands and checkpoints in order, and an end marker.
  */
 final class RecordingFormat {
 
-  /** Raised when a reader of the earlier number would misunderstand the file. */
-  static final int NUMBER = 2;
+  /** Incremented when a reader of the previous format would misread the file. */
+  static final int FORMAT_VERSION = 2;
 
   static final String FORMAT = "skew-recording";
   static final String VERSION = "version";

@@ -20,13 +20,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a recording as far as it is whole. What comes after the first line that cannot be
- * understood is left aside, since nothing tells what was lost before it.
+ * Reads the valid prefix of a recording. Everything after the first invalid line is ignored,
+ * because it is unknown what was lost there.
  */
 public final class RecordingReader {
 
-  /** More than this is no recording: a day of virtual time takes a tenth of it. */
-  private static final long CHARACTERS_MAX = 128L * 1024 * 1024;
+  /** The size limit; a day of virtual time takes a tenth of it. */
+  private static final long MAX_CHARACTERS = 128L * 1024 * 1024;
 
   private static final int BYTE_ORDER_MARK = 0xFEFF;
 
@@ -36,18 +36,18 @@ public final class RecordingReader {
   private final BufferedReader in;
   private final List<TimedCommand> commands = new ArrayList<>();
   private final List<Checkpoint> checkpoints = new ArrayList<>();
-  private long charactersLeft = CHARACTERS_MAX;
+  private long charactersLeft = MAX_CHARACTERS;
   private int lineNumber;
-  private @Nullable String flaw;
+  private @Nullable String damage;
 
   private RecordingReader(Reader in) {
     this.in = new BufferedReader(in);
   }
 
   /**
-   * Reads a recording, whole or cut.
+   * Reads a complete or truncated recording.
    *
-   * @throws UnreadableRecordingException when not even its scenario is whole
+   * @throws UnreadableRecordingException if its header or scenario is incomplete
    */
   public static Recording read(Reader in) throws IOException, UnreadableRecordingException {
     return new RecordingReader(in).read();
@@ -60,20 +60,22 @@ public final class RecordingReader {
           "not a Skew recording: line 1 has no recording header");
     }
     int number = header.path(RecordingFormat.FORMAT).asInt();
-    if (number < 1 || number > RecordingFormat.NUMBER) {
+    if (number < 1 || number > RecordingFormat.FORMAT_VERSION) {
       throw new UnreadableRecordingException(
           String.format(
               "written in format %d by version %s; this version reads formats 1 to %d",
-              number, header.path(RecordingFormat.VERSION).asText(), RecordingFormat.NUMBER));
+              number,
+              header.path(RecordingFormat.VERSION).asText(),
+              RecordingFormat.FORMAT_VERSION));
     }
     if (!isText(header, RecordingFormat.VERSION) || !isNumber(header, RecordingFormat.SEED)) {
       throw unreadable("the header must contain version and seed");
     }
-    if (header.has(RecordingFormat.UNTIL) && !isInstant(header, RecordingFormat.UNTIL)) {
+    if (header.has(RecordingFormat.UNTIL) && !isVirtualTime(header, RecordingFormat.UNTIL)) {
       throw unreadable("until must be a virtual time in nanoseconds");
     }
     Model model = model(header);
-    JsonNode scenario = needed("the scenario");
+    JsonNode scenario = requireLine("the scenario");
     if (!isText(scenario, RecordingFormat.SCENARIO_FILE)
         || !isText(scenario, RecordingFormat.SCENARIO_TEXT)) {
       throw unreadable("expected the scenario");
@@ -94,12 +96,12 @@ public final class RecordingReader {
         scenario.path(RecordingFormat.SCENARIO_FILE).asText(),
         scenario.path(RecordingFormat.SCENARIO_TEXT).asText(),
         header.path(RecordingFormat.SEED).asLong(),
-        wholeCommands(),
+        validCommands(),
         header.has(RecordingFormat.UNTIL)
             ? OptionalLong.of(header.path(RecordingFormat.UNTIL).asLong())
             : OptionalLong.empty(),
         checkpoints,
-        Optional.ofNullable(flaw),
+        Optional.ofNullable(damage),
         model,
         profile,
         rules,
@@ -154,21 +156,21 @@ public final class RecordingReader {
 
   private void readHistory() throws IOException {
     boolean ended = false;
-    while (!ended && flaw == null) {
+    while (!ended && damage == null) {
       JsonNode line = next();
       if (line == null) {
-        flaw = flaw == null ? "truncated after line " + lineNumber : flaw;
+        damage = damage == null ? "truncated after line " + lineNumber : damage;
       } else {
         ended = line.path(RecordingFormat.END).asBoolean();
-        if (!ended && !isCommand(line) && !isCheckpoint(line)) {
-          flaw = "line " + lineNumber + ": expected a command or a checkpoint";
+        if (!ended && !readCommand(line) && !readCheckpoint(line)) {
+          damage = "line " + lineNumber + ": expected a command or a checkpoint";
         }
       }
     }
   }
 
-  private boolean isCommand(JsonNode line) {
-    if (!isInstant(line, RecordingFormat.AT) || !isText(line, RecordingFormat.COMMAND)) {
+  private boolean readCommand(JsonNode line) {
+    if (!isVirtualTime(line, RecordingFormat.AT) || !isText(line, RecordingFormat.COMMAND)) {
       return false;
     }
     long atNanos = line.path(RecordingFormat.AT).asLong();
@@ -180,8 +182,8 @@ public final class RecordingReader {
     return true;
   }
 
-  private boolean isCheckpoint(JsonNode line) {
-    if (!isInstant(line, RecordingFormat.AT)
+  private boolean readCheckpoint(JsonNode line) {
+    if (!isVirtualTime(line, RecordingFormat.AT)
         || !isNumber(line, RecordingFormat.EVENTS)
         || !isText(line, RecordingFormat.HASH)) {
       return false;
@@ -198,27 +200,30 @@ public final class RecordingReader {
     return true;
   }
 
-  /** Commands after the last checkpoint may have lost their neighbours: they are left aside. */
-  private List<TimedCommand> wholeCommands() {
-    if (flaw == null) {
+  /**
+   * Drops the commands after the last checkpoint of a damaged recording, which may be incomplete.
+   */
+  private List<TimedCommand> validCommands() {
+    if (damage == null) {
       return commands;
     }
     return commands.stream().filter(command -> command.atNanos() <= lastCheckpointNanos()).toList();
   }
 
-  private JsonNode needed(String what) throws IOException, UnreadableRecordingException {
+  private JsonNode requireLine(String description)
+      throws IOException, UnreadableRecordingException {
     JsonNode line = next();
     if (line == null) {
       throw new UnreadableRecordingException(
           "truncated before the end of "
-              + what
+              + description
               + "; nothing to replay"
-              + (flaw == null ? "" : " (" + flaw + ")"));
+              + (damage == null ? "" : " (" + damage + ")"));
     }
     return line;
   }
 
-  /** The next line, or null at the end of the file or of what can be understood. */
+  /** The next line, or null at the end of the file or at an invalid line. */
   private @Nullable JsonNode next() throws IOException {
     String line = nextLine();
     while (line != null && line.isBlank()) {
@@ -232,9 +237,9 @@ public final class RecordingReader {
       if (node.isObject()) {
         return node;
       }
-      flaw = "line " + lineNumber + ": not a JSON object";
+      damage = "line " + lineNumber + ": not a JSON object";
     } catch (JsonProcessingException e) {
-      flaw = "line " + lineNumber + ": truncated or corrupt";
+      damage = "line " + lineNumber + ": truncated or corrupt";
     }
     return null;
   }
@@ -258,7 +263,7 @@ public final class RecordingReader {
 
   private int nextCharacter() throws IOException {
     if (--charactersLeft < 0) {
-      throw new IOException("larger than " + CHARACTERS_MAX + " characters");
+      throw new IOException("larger than " + MAX_CHARACTERS + " characters");
     }
     return in.read();
   }
@@ -267,7 +272,7 @@ public final class RecordingReader {
     return line.path(field).isIntegralNumber() && line.path(field).canConvertToLong();
   }
 
-  private static boolean isInstant(JsonNode line, String field) {
+  private static boolean isVirtualTime(JsonNode line, String field) {
     return isNumber(line, field) && line.path(field).asLong() >= 0;
   }
 

@@ -13,8 +13,7 @@ import java.io.Writer;
 import java.util.Optional;
 
 /**
- * Writes a recording while the run goes on, line by line, so that whatever ends the run leaves a
- * file that is whole up to there.
+ * Writes a recording line by line during the run, so that an interrupted run leaves a valid prefix.
  */
 public final class RecordingWriter implements RunListener {
 
@@ -27,14 +26,14 @@ public final class RecordingWriter implements RunListener {
   }
 
   /**
-   * Writes what the run is made of.
+   * Writes the inputs of the run.
    *
-   * @param recording its checkpoints and flaw are left aside: those come as the run goes on
+   * @param recording its checkpoints and damage are ignored
    */
   public void begin(Recording recording) {
-    line(
+    writeLine(
         json -> {
-          json.writeNumberField(RecordingFormat.FORMAT, RecordingFormat.NUMBER);
+          json.writeNumberField(RecordingFormat.FORMAT, RecordingFormat.FORMAT_VERSION);
           json.writeStringField(RecordingFormat.VERSION, recording.version());
           json.writeNumberField(RecordingFormat.SEED, recording.seed());
           json.writeNumberField(RecordingFormat.MODEL, recording.model().number());
@@ -45,15 +44,15 @@ public final class RecordingWriter implements RunListener {
             json.writeNumberField(RecordingFormat.UNTIL, recording.untilNanos().getAsLong());
           }
         });
-    line(
+    writeLine(
         json -> {
           json.writeStringField(RecordingFormat.SCENARIO_FILE, recording.scenarioFile());
           json.writeStringField(RecordingFormat.SCENARIO_TEXT, recording.scenarioText());
-          source(json, RecordingFormat.PROFILE, recording.profile());
-          source(json, RecordingFormat.ROUTING, recording.routing());
+          writeSource(json, RecordingFormat.PROFILE, recording.profile());
+          writeSource(json, RecordingFormat.ROUTING, recording.routing());
           if (!recording.rules().isEmpty()) {
             JsonText.objects(
-                json, RecordingFormat.RULES, recording.rules(), RecordingWriter::source);
+                json, RecordingFormat.RULES, recording.rules(), RecordingWriter::writeSource);
           }
           if (!recording.ignoredAlerts().isEmpty()) {
             JsonText.strings(json, RecordingFormat.IGNORED_ALERTS, recording.ignoredAlerts());
@@ -62,9 +61,9 @@ public final class RecordingWriter implements RunListener {
     recording.commands().forEach(this::command);
   }
 
-  /** An operator's act, to be called before the checkpoint that follows it. */
+  /** Writes an operator command; must be called before the checkpoint that follows it. */
   public void command(TimedCommand command) {
-    line(
+    writeLine(
         json -> {
           json.writeNumberField(RecordingFormat.AT, command.atNanos());
           json.writeStringField(RecordingFormat.COMMAND, command.line());
@@ -73,7 +72,7 @@ public final class RecordingWriter implements RunListener {
 
   @Override
   public void onCheckpoint(Checkpoint checkpoint) {
-    line(
+    writeLine(
         json -> {
           json.writeNumberField(RecordingFormat.AT, checkpoint.atNanos());
           json.writeNumberField(RecordingFormat.EVENTS, checkpoint.events());
@@ -81,26 +80,26 @@ public final class RecordingWriter implements RunListener {
         });
   }
 
-  /** The line without which a recording counts as cut. */
+  /** Writes the end marker, without which a recording counts as truncated. */
   public void end() {
-    line(json -> json.writeBooleanField(RecordingFormat.END, true));
+    writeLine(json -> json.writeBooleanField(RecordingFormat.END, true));
   }
 
-  private static void source(JsonGenerator json, String field, Optional<SourceText> file)
+  private static void writeSource(JsonGenerator json, String field, Optional<SourceText> file)
       throws IOException {
     if (file.isPresent()) {
       json.writeObjectFieldStart(field);
-      source(json, file.get());
+      writeSource(json, file.get());
       json.writeEndObject();
     }
   }
 
-  private static void source(JsonGenerator json, SourceText file) throws IOException {
+  private static void writeSource(JsonGenerator json, SourceText file) throws IOException {
     json.writeStringField(RecordingFormat.NAME, file.name());
     json.writeStringField(RecordingFormat.TEXT, file.text());
   }
 
-  private void line(JsonText.Content fields) {
+  private void writeLine(JsonText.Content fields) {
     try {
       JsonGenerator json = JSON.createGenerator(out);
       json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);

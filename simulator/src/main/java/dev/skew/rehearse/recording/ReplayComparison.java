@@ -17,7 +17,7 @@ public final class ReplayComparison implements RunListener {
     this(recording.checkpoints());
   }
 
-  /** Compares with these, in the order of their instants. */
+  /** Compares with these checkpoints, which must be in time order. */
   public ReplayComparison(List<Checkpoint> expected) {
     this.expected = List.copyOf(expected);
   }
@@ -35,17 +35,17 @@ public final class ReplayComparison implements RunListener {
     }
   }
 
-  /** How many checkpoints were reached and equal. */
+  /** The number of checkpoints that matched. */
   public int equalCheckpoints() {
     return compared;
   }
 
-  /** Whether every checkpoint of the recording was reached and equal. */
+  /** Whether every checkpoint of the recording matched. */
   public boolean isEqual() {
     return compared == expected.size();
   }
 
-  /** The first checkpoint at which the two histories differ. */
+  /** The first checkpoint at which the replay diverged. */
   public Optional<Difference> difference() {
     return Optional.ofNullable(difference);
   }

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.recording;
 
-/** A file from which nothing can be replayed; the message is meant for its owner. */
+/** Thrown for a file from which nothing can be replayed; the message is for the user. */
 public final class UnreadableRecordingException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -25,7 +25,7 @@ public final class HtmlPage {
         .execute(values);
   }
 
-  /** Text that means itself, in an element or in an attribute. */
+  /** Escapes text for an element or a double-quoted attribute. */
   public static String escaped(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

@@ -33,7 +33,7 @@ final class MarkdownText {
   /** A paragraph whose only markup is its code spans. */
   static String paragraph(String text) {
     StringBuilder line = new StringBuilder();
-    Span.of(text)
+    TextSpan.of(text)
         .forEach(each -> line.append(each.isCode() ? code(each.text()) : escape(each.text())));
     return line.toString().strip().replaceFirst("^(\\d*)([-+=.)])", "$1\\\\$2");
   }

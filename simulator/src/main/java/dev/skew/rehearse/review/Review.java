@@ -6,8 +6,8 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Page;
 import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.drill.DrillScript.Typed;
-import dev.skew.rehearse.drill.DrillWatch;
+import dev.skew.rehearse.drill.DrillMonitor;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.monitor.AlertSummary;
@@ -25,41 +25,41 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A drill, looked back on.
+ * The debrief of a drill.
  *
- * @param request with everything that was done: whoever runs it has the same history again
- * @param timeline in the order of time
- * @param signs of each fault, in the order of the score's
- * @param worths of each act, in the order of time
- * @param path what the trainees typed
- * @param reference what the drill's reference responder types with the same seed; may be empty
+ * @param request includes all commands, so running it reproduces the drill
+ * @param timeline in time order
+ * @param signals the earliest signal of each fault, in the score's order
+ * @param impacts the impact of each action, in time order
+ * @param path the trainees' shell lines
+ * @param reference the reference responder's shell lines for the same seed; may be empty
  */
 public record Review(
     RunRequest request,
     Report report,
     Score score,
-    List<Moment> timeline,
-    List<Sign> signs,
-    List<Worth> worths,
-    List<Typed> path,
-    List<Typed> reference) {
+    List<Event> timeline,
+    List<EarliestSignal> signals,
+    List<ActionImpact> impacts,
+    List<ShellLine> path,
+    List<ShellLine> reference) {
 
   public Review {
     timeline = List.copyOf(timeline);
-    signs = List.copyOf(signs);
-    worths = List.copyOf(worths);
+    signals = List.copyOf(signals);
+    impacts = List.copyOf(impacts);
     path = List.copyOf(path);
     reference = List.copyOf(reference);
   }
 
   /** The same review with the score that was stored when the drill ended. */
   public Review withScore(Score stored) {
-    return new Review(request, report, stored, timeline, signs, worths, path, reference);
+    return new Review(request, report, stored, timeline, signals, impacts, path, reference);
   }
 
   /** The same review with the path of the reference responder. */
-  public Review withReference(List<Typed> commands) {
-    return new Review(request, report, score, timeline, signs, worths, path, commands);
+  public Review withReference(List<ShellLine> commands) {
+    return new Review(request, report, score, timeline, signals, impacts, path, commands);
   }
 
   /** The drill's own account of the incident, in paragraphs with {@code `code`} spans. */
@@ -67,19 +67,19 @@ public record Review(
     return request.scenario().debrief(request.seed());
   }
 
-  /** Who made a line of the timeline. */
+  /** The source of a timeline entry. */
   public enum Source implements Keyword {
-    /** The scenario, of which nobody on call knew. */
+    /** The scenario and the cluster's events, which responders could not see. */
     TRUTH,
     /** The monitoring system. */
     ALERT,
-    /** The pager of whoever is on call. */
+    /** The on-call pager. */
     PAGE,
-    /** People on call, by words. */
+    /** A responder's claim or hint request. */
     SAID,
-    /** People on call, by deeds. */
+    /** A responder's action. */
     DONE,
-    /** The cluster itself. */
+    /** An invariant violation. */
     CLUSTER;
 
     /** The name shown in reports; {@link #label} is the stable value in JSON. */
@@ -94,23 +94,23 @@ public record Review(
     }
   }
 
-  /** A line of the timeline. */
-  public record Moment(long atNanos, Source source, String text) {}
+  /** An entry of the timeline. */
+  public record Event(long atNanos, Source source, String text) {}
 
   /**
-   * Lives through a drill again and looks at all of it.
+   * Replays and reviews a drill.
    *
-   * @param request with everything that was done
-   * @param log what was said
-   * @param worthOfActs whether to live through it once more for each act, without that act
+   * @param request includes all commands
+   * @param log the claims and hint requests
+   * @param withImpacts whether to replay it once more without each action
    */
   public static Review of(
       SimulationRunner runner,
       RunRequest request,
       DrillLog log,
       List<RuleGroup> rules,
-      boolean worthOfActs) {
-    return of(runner, request, log, AlertingConfig.of(rules), worthOfActs);
+      boolean withImpacts) {
+    return of(runner, request, log, AlertingConfig.of(rules), withImpacts);
   }
 
   /** The same with other routing. */
@@ -119,40 +119,40 @@ public record Review(
       RunRequest request,
       DrillLog log,
       AlertingConfig alerting,
-      boolean worthOfActs) {
-    DrillWatch watch = new DrillWatch(request, log);
-    watch.keepOpenUntil(Long.MAX_VALUE); // the request says where the drill ended
+      boolean withImpacts) {
+    DrillMonitor monitor = new DrillMonitor(request, log);
+    monitor.keepOpenUntil(Long.MAX_VALUE); // the request gives the drill's end time
     Monitoring monitoring = new Monitoring(request, alerting.rules());
-    Report report = runner.run(request, new Listeners(List.of(watch, monitoring, alerting)));
+    Report report = runner.run(request, new Listeners(List.of(monitor, monitoring, alerting)));
     AlertHistory alerts = monitoring.alerts(alerting, report.virtualNanos());
-    Score score = Score.of(watch, report, log);
+    Score score = Score.of(monitor, report, log);
     Set<String> builtIn = RulePack.alertNames(request.scenario().model().rules());
     return new Review(
         request,
         report,
         score,
         timeline(request, report, alerts, score, alerting.routing().isPresent()),
-        watch.faults().stream().map(fault -> Sign.of(fault, alerts, builtIn)).toList(),
-        worthOfActs ? Worth.ofAll(runner, request, log, report, watch) : List.of(),
+        monitor.faults().stream().map(fault -> EarliestSignal.of(fault, alerts, builtIn)).toList(),
+        withImpacts ? ActionImpact.ofAll(runner, request, log, report, monitor) : List.of(),
         log.typed(),
         List.of());
   }
 
-  private static List<Moment> timeline(
+  private static List<Event> timeline(
       RunRequest request, Report report, AlertHistory alerts, Score score, boolean namesReceivers) {
-    List<Moment> all = new ArrayList<>();
+    List<Event> all = new ArrayList<>();
     List<TimedCommand> typed = request.commands();
     for (Report.TimelineEntry each : report.timeline()) {
       if (each.level() != Report.Level.NOTE) {
-        boolean isTyped = typed.stream().anyMatch(command -> isOf(each, command));
+        boolean isTyped = typed.stream().anyMatch(command -> isFromCommand(each, command));
         all.add(
-            new Moment(each.atNanos(), isTyped ? Source.DONE : source(each.level()), each.text()));
+            new Event(each.atNanos(), isTyped ? Source.DONE : source(each.level()), each.text()));
       }
     }
     for (AlertEpisode each : alerts.episodes()) {
       if (each.firedAtMillis().isPresent()) {
         long at = alerts.nanosAt(each.firedAtMillis().getAsLong());
-        all.add(new Moment(at, Source.ALERT, ReviewWords.alert(each) + " firing"));
+        all.add(new Event(at, Source.ALERT, ReviewText.alert(each) + " firing"));
       }
     }
     for (Page each : alerts.pages()) {
@@ -160,32 +160,33 @@ public record Review(
         String names =
             String.join(", ", each.alerts().stream().map(Review::name).distinct().toList());
         all.add(
-            new Moment(
+            new Event(
                 alerts.nanosAt(each.atMillis()),
                 Source.PAGE,
                 namesReceivers ? AlertSummary.of(each) : names));
       }
     }
-    for (Score.Judged each : score.claims()) {
-      String judged = each.isRight() ? " (correct)" : " (incorrect)";
+    for (Score.CheckedClaim each : score.claims()) {
+      String verdict = each.isCorrect() ? " (correct)" : " (incorrect)";
       all.add(
-          new Moment(
+          new Event(
               each.claim().atNanos(),
               Source.SAID,
-              each.claim().who() + ": " + each.claim().line() + judged));
+              each.claim().who() + ": " + each.claim().line() + verdict));
     }
     for (Hints.Hint each : score.hints()) {
-      String text = each.asked().who() + " requested a hint: " + each.text();
-      all.add(new Moment(each.asked().atNanos(), Source.SAID, text));
+      String text = each.request().who() + " requested a hint: " + each.text();
+      all.add(new Event(each.request().atNanos(), Source.SAID, text));
     }
-    all.sort(Comparator.comparingLong(Moment::atNanos));
+    all.sort(Comparator.comparingLong(Event::atNanos));
     return all;
   }
 
-  /** Whether a line of the run's timeline tells of a command, or of one of its steps. */
-  private static boolean isOf(Report.TimelineEntry entry, TimedCommand command) {
-    String done = entry.text().replaceFirst("^(?:ended|over): ", "").replaceFirst(" {2}\\[.*", "");
-    return entry.atNanos() >= command.atNanos() && command.line().contains(done);
+  /** Whether an entry of the run's timeline reports a command or one of its steps. */
+  private static boolean isFromCommand(Report.TimelineEntry entry, TimedCommand command) {
+    String action =
+        entry.text().replaceFirst("^(?:ended|over): ", "").replaceFirst(" {2}\\[.*", "");
+    return entry.atNanos() >= command.atNanos() && command.line().contains(action);
   }
 
   private static Source source(Report.Level level) {

@@ -3,8 +3,8 @@ package dev.skew.rehearse.review;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.drill.DrillScript.Typed;
-import dev.skew.rehearse.drill.Mark;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
+import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.whatif.MeasureDifference;
@@ -14,12 +14,12 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A review for programs. Instants are in seconds since the run began. */
+/** Writes a review as JSON. Times are in seconds since the start of the run. */
 public final class ReviewJson {
 
   private ReviewJson() {}
 
-  /** One object, with a line feed behind it. */
+  /** One object, followed by a line feed. */
   public static String of(Review review) {
     return JsonText.of(
         json -> {
@@ -29,17 +29,17 @@ public final class ReviewJson {
         });
   }
 
-  /** Writes the fields of one object: those of the score, and what is only known afterwards. */
+  /** Writes the fields of one object: those of the score, and those of the debrief. */
   public static void write(JsonGenerator json, Review review) throws IOException {
     json.writeStringField("scenario", review.report().scenario());
     json.writeNumberField("seed", review.report().seed());
     json.writeStringField("traceHash", review.report().traceHash());
     ScoreJson.write(json, review.score());
     JsonText.strings(json, "explanation", review.explanation());
-    JsonText.objects(json, "path", review.path(), ReviewJson::step);
-    JsonText.objects(json, "reference", review.reference(), ReviewJson::step);
+    JsonText.objects(json, "path", review.path(), ReviewJson::writeStep);
+    JsonText.objects(json, "reference", review.reference(), ReviewJson::writeStep);
     json.writeArrayFieldStart("signs");
-    for (Sign each : review.signs()) {
+    for (EarliestSignal each : review.signals()) {
       json.writeStartObject();
       json.writeStringField("entry", each.fault().entry());
       OptionalLong at = each.atNanos();
@@ -49,7 +49,7 @@ public final class ReviewJson {
       json.writeEndObject();
     }
     json.writeEndArray();
-    JsonText.objects(json, "acts", review.worths(), ReviewJson::worth);
+    JsonText.objects(json, "acts", review.impacts(), ReviewJson::writeImpact);
     json.writeArrayFieldStart("criteria");
     for (Criterion each : review.report().criteria()) {
       json.writeStartObject();
@@ -60,7 +60,7 @@ public final class ReviewJson {
     }
     json.writeEndArray();
     json.writeArrayFieldStart("timeline");
-    for (Review.Moment each : review.timeline()) {
+    for (Review.Event each : review.timeline()) {
       json.writeStartObject();
       json.writeNumberField("at", seconds(each.atNanos()));
       json.writeStringField("source", each.source().label());
@@ -70,43 +70,43 @@ public final class ReviewJson {
     json.writeEndArray();
   }
 
-  private static void step(JsonGenerator json, Typed step) throws IOException {
+  private static void writeStep(JsonGenerator json, ShellLine step) throws IOException {
     json.writeNumberField("at", seconds(step.atNanos()));
     json.writeStringField("who", step.who());
     json.writeStringField("command", step.line());
   }
 
-  /** How the drill would have ended without an act. */
-  private static void worth(JsonGenerator json, Worth worth) throws IOException {
-    json.writeNumberField("at", seconds(worth.act().atNanos()));
-    json.writeStringField("command", worth.act().line());
+  /** Writes how the drill would have ended without an action. */
+  private static void writeImpact(JsonGenerator json, ActionImpact impact) throws IOException {
+    json.writeNumberField("at", seconds(impact.action().atNanos()));
+    json.writeStringField("command", impact.action().line());
     json.writeArrayFieldStart("medals");
-    for (Worth.Difference each : worth.medals()) {
+    for (ActionImpact.Difference each : impact.medals()) {
       json.writeStartObject();
-      json.writeStringField("for", each.what());
-      mark(json, "with", each.with());
-      mark(json, "without", each.without());
+      json.writeStringField("for", each.category());
+      writeGrade(json, "with", each.with());
+      writeGrade(json, "without", each.without());
       json.writeEndObject();
     }
     json.writeEndArray();
     json.writeObjectFieldStart("measures");
-    for (MeasureDifference each : worth.measures()) {
+    for (MeasureDifference each : impact.measures()) {
       json.writeObjectFieldStart(each.name());
-      number(json, "with", each.base());
-      number(json, "without", each.forked());
+      writeNumber(json, "with", each.base());
+      writeNumber(json, "without", each.forked());
       json.writeEndObject();
     }
     json.writeEndObject();
   }
 
-  private static void mark(JsonGenerator json, String field, Mark mark) throws IOException {
+  private static void writeGrade(JsonGenerator json, String field, Grade grade) throws IOException {
     json.writeObjectFieldStart(field);
-    json.writeStringField("medal", mark.medal().label());
-    json.writeStringField("evidence", mark.evidence());
+    json.writeStringField("medal", grade.medal().label());
+    json.writeStringField("evidence", grade.evidence());
     json.writeEndObject();
   }
 
-  private static void number(JsonGenerator json, String field, @Nullable Number value)
+  private static void writeNumber(JsonGenerator json, String field, @Nullable Number value)
       throws IOException {
     if (value == null || !Double.isFinite(value.doubleValue())) {
       json.writeNullField(field);

@@ -1,11 +1,11 @@
 package dev.skew.rehearse.review;
 
-import dev.skew.rehearse.drill.DrillScript.Typed;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Score;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A review for a wiki or a pull request. */
+/** Renders a review as Markdown, for a wiki or a pull request. */
 public final class ReviewMarkdown {
 
   private ReviewMarkdown() {}
@@ -16,42 +16,42 @@ public final class ReviewMarkdown {
         .append(MarkdownText.escape(review.report().scenario()))
         .append(": ");
     text.append(review.score().medal().label()).append("\n\n");
-    text.append(MarkdownText.escape(ReviewWords.summary(review.score())))
+    text.append(MarkdownText.escape(ReviewText.summary(review.score())))
         .append("\n\n## Scorecard\n\n");
     row(text, "Category", "Medal", "Evidence");
     row(text, "---", "---", "---");
-    for (Score.Earned each : review.score().earned()) {
+    for (Score.CategoryGrade each : review.score().earned()) {
       row(text, each.label(), each.mark().medal().label(), each.mark().evidence());
     }
     outcome(text, review);
     paths(text, review);
-    if (!review.signs().isEmpty()) {
+    if (!review.signals().isEmpty()) {
       text.append("\n## Earliest signals\n\n");
       row(text, "Fault", "Active after", "Alert", "First check");
       row(text, "---", "---", "---", "---");
-      for (Sign each : review.signs()) {
+      for (EarliestSignal each : review.signals()) {
         row(
             text,
             each.fault().what().label(),
-            ReviewWords.delay(each),
-            ReviewWords.alert(each),
+            ReviewText.delay(each),
+            ReviewText.alert(each),
             each.fault().where());
       }
     }
-    if (!review.worths().isEmpty()) {
+    if (!review.impacts().isEmpty()) {
       text.append(
           "\n## Impact of operator actions\n\nThe same period simulated again without each action:\n\n");
     }
-    for (Worth each : review.worths()) {
-      text.append("- ").append(ReviewWords.clock(each.act().atNanos())).append(' ');
-      text.append(MarkdownText.code(each.act().line())).append(": ");
-      text.append(MarkdownText.escape(String.join("; ", ReviewWords.without(each)))).append('\n');
+    for (ActionImpact each : review.impacts()) {
+      text.append("- ").append(ReviewText.formatTime(each.action().atNanos())).append(' ');
+      text.append(MarkdownText.code(each.action().line())).append(": ");
+      text.append(MarkdownText.escape(String.join("; ", ReviewText.without(each)))).append('\n');
     }
     text.append("\n## Timeline\n\n");
     row(text, "Time", "Source", "Event");
     row(text, "---", "---", "---");
-    for (Review.Moment each : review.timeline()) {
-      row(text, ReviewWords.clock(each.atNanos()), each.source().title(), each.text());
+    for (Review.Event each : review.timeline()) {
+      row(text, ReviewText.formatTime(each.atNanos()), each.source().title(), each.text());
     }
     text.append("\nSeed ").append(review.report().seed()).append(", trace hash `");
     return text.append(review.report().traceHash()).append("`.\n").toString();
@@ -59,11 +59,11 @@ public final class ReviewMarkdown {
 
   private static void outcome(StringBuilder text, Review review) {
     List<String> figures =
-        ReviewWords.figures(review.score()).stream()
+        ReviewText.figures(review.score()).stream()
             .map(each -> each.label() + ": " + each.value())
             .toList();
     list(text, "Outcome", figures);
-    list(text, "Still wrong at the end", ReviewWords.remaining(review.score()));
+    list(text, "Still wrong at the end", ReviewText.remaining(review.score()));
     if (!review.explanation().isEmpty()) {
       text.append("\n## What happened\n");
     }
@@ -80,7 +80,7 @@ public final class ReviewMarkdown {
   }
 
   private static void paths(StringBuilder text, Review review) {
-    List<List<Typed>> paths =
+    List<List<ShellLine>> paths =
         review.reference().isEmpty()
             ? List.of(review.path())
             : List.of(review.path(), review.reference());
@@ -93,10 +93,10 @@ public final class ReviewMarkdown {
     text.append("| --- | --- ".repeat(paths.size())).append("|\n");
     for (int i = 0; i < rows; i++) {
       List<String> cells = new ArrayList<>();
-      for (List<Typed> path : paths) {
-        Typed step = i < path.size() ? path.get(i) : null;
-        cells.add(step == null ? "" : ReviewWords.clock(step.atNanos()));
-        cells.add(step == null ? "" : ReviewWords.who(step, path) + step.line());
+      for (List<ShellLine> path : paths) {
+        ShellLine step = i < path.size() ? path.get(i) : null;
+        cells.add(step == null ? "" : ReviewText.formatTime(step.atNanos()));
+        cells.add(step == null ? "" : ReviewText.participantPrefix(step, path) + step.line());
       }
       row(text, cells.toArray(String[]::new));
     }

@@ -3,7 +3,7 @@ package dev.skew.rehearse.review;
 import static java.util.Map.entry;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.drill.DrillScript.Typed;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.simulation.Criterion;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A review as a page that needs nothing from elsewhere, and prints well. */
+/** Renders a review as a self-contained, printable HTML page. */
 public final class ReviewPage {
 
   private static final int ROW_HEIGHT = 26;
@@ -21,7 +21,6 @@ public final class ReviewPage {
 
   private ReviewPage() {}
 
-  /** The whole page. */
   public static String of(Review review) {
     Report report = review.report();
     Score score = review.score();
@@ -29,23 +28,23 @@ public final class ReviewPage {
         Map.ofEntries(
             entry("report", report),
             entry("score", score),
-            entry("summary", ReviewWords.summary(score)),
-            entry("figures", ReviewWords.figures(score)),
-            entry("remaining", ReviewWords.remaining(score)),
+            entry("summary", ReviewText.summary(score)),
+            entry("figures", ReviewText.figures(score)),
+            entry("remaining", ReviewText.remaining(score)),
             entry("explanation", review.explanation().stream().map(ReviewPage::spans).toList()),
             entry("paths", paths(review)),
             entry("bars", bars(score, (double) report.virtualNanos())),
             entry("barsHeight", ROW_HEIGHT * Math.max(1, score.faults().size())),
-            entry("signs", review.signs().stream().map(ReviewPage::sign).toList()),
-            entry("actions", review.worths().stream().map(ReviewPage::action).toList()),
+            entry("signs", review.signals().stream().map(ReviewPage::signal).toList()),
+            entry("actions", review.impacts().stream().map(ReviewPage::action).toList()),
             entry("criteria", report.criteria().stream().map(ReviewPage::criterion).toList()),
-            entry("timeline", review.timeline().stream().map(ReviewPage::moment).toList()));
+            entry("timeline", review.timeline().stream().map(ReviewPage::event).toList()));
     return HtmlPage.report(
         "Debrief of " + report.scenario(), ReviewPage.class, "review.mustache", values);
   }
 
   private static Map<String, Object> spans(String paragraph) {
-    return Map.of("spans", Span.of(paragraph));
+    return Map.of("spans", TextSpan.of(paragraph));
   }
 
   private static List<Map<String, Object>> paths(Review review) {
@@ -55,25 +54,25 @@ public final class ReviewPage {
     return List.of(path("Trainee", review.path()), path("Reference responder", review.reference()));
   }
 
-  private static Map<String, Object> path(String title, List<Typed> path) {
+  private static Map<String, Object> path(String title, List<ShellLine> path) {
     return Map.of("title", title, "steps", path.stream().map(each -> step(each, path)).toList());
   }
 
-  private static Map<String, String> step(Typed step, List<Typed> path) {
+  private static Map<String, String> step(ShellLine step, List<ShellLine> path) {
     return Map.of(
-        "time", ReviewWords.clock(step.atNanos()),
-        "who", ReviewWords.who(step, path),
+        "time", ReviewText.formatTime(step.atNanos()),
+        "who", ReviewText.participantPrefix(step, path),
         "command", step.line());
   }
 
   /** The duration and detection time of each fault, along the whole run. */
   private static List<Map<String, Object>> bars(Score score, double endNanos) {
     List<Map<String, Object>> bars = new ArrayList<>();
-    for (Score.OfFault each : score.faults()) {
+    for (Score.FaultScore each : score.faults()) {
       HiddenFault fault = each.fault();
-      double from = fault.beganNanos() / endNanos * WIDTH;
+      double from = fault.startNanos() / endNanos * WIDTH;
       double to = Math.min(1, fault.resolvedNanos() / endNanos) * WIDTH;
-      double detectedNanos = fault.beganNanos() + each.detection().value() * SimTime.SECOND;
+      double detectedNanos = fault.startNanos() + each.detection().value() * SimTime.SECOND;
       bars.add(
           Map.of(
               "label", fault.what().label(),
@@ -90,16 +89,21 @@ public final class ReviewPage {
     return String.format(Locale.ROOT, "%.1f", value);
   }
 
-  private static Map<String, Object> sign(Sign sign) {
+  private static Map<String, Object> signal(EarliestSignal signal) {
     return Map.of(
-        "fault", sign.fault(), "delay", ReviewWords.delay(sign), "alert", ReviewWords.alert(sign));
+        "fault",
+        signal.fault(),
+        "delay",
+        ReviewText.delay(signal),
+        "alert",
+        ReviewText.alert(signal));
   }
 
-  private static Map<String, Object> action(Worth worth) {
+  private static Map<String, Object> action(ActionImpact impact) {
     return Map.of(
-        "time", ReviewWords.clock(worth.act().atNanos()),
-        "command", worth.act().line(),
-        "outcomes", ReviewWords.without(worth));
+        "time", ReviewText.formatTime(impact.action().atNanos()),
+        "command", impact.action().line(),
+        "outcomes", ReviewText.without(impact));
   }
 
   private static Map<String, Object> criterion(Criterion criterion) {
@@ -107,8 +111,8 @@ public final class ReviewPage {
     return Map.of("title", criterion.title(), "judgement", judgement, "detail", criterion.detail());
   }
 
-  private static Map<String, Object> moment(Review.Moment moment) {
-    String time = ReviewWords.clock(moment.atNanos());
-    return Map.of("time", time, "source", moment.source(), "text", moment.text());
+  private static Map<String, Object> event(Review.Event event) {
+    String time = ReviewText.formatTime(event.atNanos());
+    return Map.of("time", time, "source", event.source(), "text", event.text());
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What is read after a drill: everything that happened on one timeline, the medals with their
- * reasons, and what each act was worth. The same for a page, for Markdown and for programs.
+ * Drill debriefs: a combined timeline, the medals with their reasons, and the impact of each
+ * action, as HTML, Markdown or JSON.
  */
 @NullMarked
 package dev.skew.rehearse.review;

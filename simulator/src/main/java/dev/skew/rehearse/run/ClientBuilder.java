@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Puts a scenario's workloads on its client addresses, in equal parts. */
+/** Distributes a scenario's workloads evenly over its client nodes. */
 final class ClientBuilder {
 
   private final Scenario scenario;
@@ -55,17 +55,17 @@ final class ClientBuilder {
   private void spawn(Workload workload, Topology.Node node, ClientHost host) {
     WorkloadTarget target = target(workload);
     Deployment system = cluster.deployment(target.role());
-    int place = host.nextPlace();
+    int slot = host.nextIndex();
     NodeId self = WorkloadScope.clientId(workload.name(), node.id());
     String name = self.name();
     ClientCounters counters = new ClientCounters();
     cluster.addClientProcess(
         new ClientProcess(
-            node.id(), place, workload.name(), target.destination(scenario), counters));
+            node.id(), slot, workload.name(), target.destination(scenario), counters));
     ClientSetup setup =
         new ClientSetup(
             self,
-            profile(workload, sharers(workload)),
+            profile(workload, clientCount(workload)),
             seed.fork("workload", workload.name()),
             cluster.queue(),
             cluster.history(target.name()),
@@ -75,16 +75,16 @@ final class ClientBuilder {
                     host.port(system.protocol()),
                     target.name(),
                     cluster.queue(),
-                    () -> host.client(place)),
+                    () -> host.client(slot)),
             system.endpoints(node, configured(system.entryPoints(), node)),
             counters);
     ActorRef<ClientActor.Command> client =
         cluster.actors().spawn(ClientActor.create(setup, cluster.actors()), "client-" + name);
     host.bind(cluster.actors().target(client));
     cluster.addClient(workload.name(), client);
-    at(workload.start().toNanos(), client, new ClientActor.Start());
+    scheduleAt(workload.start().toNanos(), client, new ClientActor.Start());
     if (workload.stop() != null) {
-      at(workload.stop().toNanos(), client, new ClientActor.Stop());
+      scheduleAt(workload.stop().toNanos(), client, new ClientActor.Stop());
     }
   }
 
@@ -92,12 +92,13 @@ final class ClientBuilder {
     return WorkloadTarget.named(workload.targetName());
   }
 
-  private void at(long nanos, ActorRef<ClientActor.Command> client, ClientActor.Command command) {
+  private void scheduleAt(
+      long nanos, ActorRef<ClientActor.Command> client, ClientActor.Command command) {
     cluster.queue().schedule(nanos, cluster.actors().target(client), command);
   }
 
-  /** On how many addresses a workload runs. */
-  private int sharers(Workload workload) {
+  /** The number of client nodes that run a workload. */
+  private int clientCount(Workload workload) {
     int count = 0;
     for (Topology.Node node : scenario.topology().withRole(Topology.CLIENT)) {
       if (workload.region() == null || workload.region().equals(node.region())) {
@@ -107,11 +108,11 @@ final class ClientBuilder {
     return count;
   }
 
-  private WorkloadProfile profile(Workload workload, int sharers) {
+  private WorkloadProfile profile(Workload workload, int clientCount) {
     Workload.Requests requests = workload.requests();
     return new WorkloadProfile(
         workload.name(),
-        arrival(workload.arrival(), sharers),
+        arrival(workload.arrival(), clientCount),
         new KeySpace(
             workload.keys().prefix(), workload.keys().count(), skew(workload.keys().skew())),
         mix(workload.mix()),
@@ -125,10 +126,10 @@ final class ClientBuilder {
             requests.critical()));
   }
 
-  private static Arrival arrival(Workload.Arrival arrival, int sharers) {
-    int sessions = Math.max(1, arrival.sessions() / sharers);
+  private static Arrival arrival(Workload.Arrival arrival, int clientCount) {
+    int sessions = Math.max(1, arrival.sessions() / clientCount);
     if (arrival instanceof Workload.Arrival.Open open) {
-      return new Arrival.OpenLoop(open.perSecond() / sharers, sessions);
+      return new Arrival.OpenLoop(open.perSecond() / clientCount, sessions);
     }
     if (arrival instanceof Workload.Arrival.Closed closed) {
       return new Arrival.ClosedLoop(sessions, closed.think().toNanos(), closed.pace().toNanos());

@@ -22,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Builds a cluster as a scenario describes it; nothing moves until its machines are started. */
+/** Builds the cluster of a scenario without starting its machines. */
 final class ClusterBuilder {
 
   private final Scenario scenario;
@@ -33,14 +33,14 @@ final class ClusterBuilder {
     this.cluster = cluster;
   }
 
-  /** Builds everything on a queue at time 0, and nothing but the actors' own start has run. */
+  /** Builds the cluster at time 0; only the actors' setup has run when it returns. */
   static Cluster build(
       Scenario scenario, Seed seed, EventQueue queue, Trace trace, VirtualActorSystem actors) {
     return new ClusterBuilder(new Cluster(scenario, seed, actors, queue, trace)).build();
   }
 
   private Cluster build() {
-    linkUp();
+    configureLinks();
     for (SystemFactory system : Plugins.of(SystemFactory.class)) {
       if (system.isDeployedIn(scenario)) {
         cluster.add(system.deploy(cluster));
@@ -60,8 +60,8 @@ final class ClusterBuilder {
     return cluster;
   }
 
-  /** Gives every pair whose link is not the standard one a profile of its own. */
-  private void linkUp() {
+  /** Attaches the nodes to the network, and sets a profile for each non-default link. */
+  private void configureLinks() {
     List<Topology.Node> nodes = scenario.topology().nodes();
     for (Topology.Node node : nodes) {
       cluster

@@ -15,7 +15,7 @@ public final class DrillTraffic {
 
   /**
    * Removes the stop time of the workloads that stop last on each target. A workload that stops
-   * while others go on is part of the incident, and keeps its stop time. Lost writes do not stop
+   * while others continue is part of the incident, and keeps its stop time. Lost writes do not stop
    * the run, because a correct repair, such as restoring a snapshot, can lose some.
    */
   public static Scenario continued(Scenario scenario) {

@@ -8,9 +8,9 @@ import dev.skew.kernel.Trace;
 import dev.skew.kernel.pekko.VirtualActorSystem;
 import dev.skew.rehearse.measure.Observers;
 import dev.skew.rehearse.meter.Verdicts;
+import dev.skew.rehearse.monitor.AutoRemediator;
 import dev.skew.rehearse.monitor.MonitoringPool;
-import dev.skew.rehearse.monitor.RemedyDesk;
-import dev.skew.rehearse.monitor.TelemetryWatch;
+import dev.skew.rehearse.monitor.TelemetryMeters;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;
@@ -49,16 +49,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * One run of a scenario, from the first boot to the report. It moves when it is told to, as far as
- * it is told, and anybody may act on it wherever it stands. How far each step goes and who watches
- * changes nothing: what a run tells depends on its request and on what was done at which instant.
+ * One run of a scenario, from the first boot to the report. The caller advances it and may issue
+ * commands at any point. The result depends only on the request and the timed commands, not on step
+ * sizes or observers.
  *
- * <p>Used by one thread at a time.
+ * <p>Not thread-safe.
  */
 public final class Run implements AutoCloseable {
 
-  /** How many violations a report holds; the others are counted. */
-  private static final int MOST_VIOLATIONS = 50;
+  /** The number of violations that a report lists; the rest are only counted. */
+  private static final int MAX_VIOLATIONS = 50;
 
   private static final String COMMAND_PREFIX = "command-";
 
@@ -69,29 +69,29 @@ public final class Run implements AutoCloseable {
   private final RunListener listener;
   private final Verdicts verdicts = new Verdicts();
   private final Observers observers;
-  private final Stops stops;
+  private final StopSchedule stops;
   private final Nemesis nemesis;
   private final TimelineWriter timeline = new TimelineWriter();
   private final Set<Invariant> tolerated = EnumSet.noneOf(Invariant.class);
   private final List<ViolationReport> violations = new ArrayList<>();
-  private final List<Judged> judged = new ArrayList<>();
+  private final List<CheckedTarget> checkedTargets = new ArrayList<>();
 
-  /** Those whose replicas come together by and by. */
-  private final List<Judged> converging;
+  /** The targets whose replicas are eventually consistent. */
+  private final List<CheckedTarget> converging;
 
   private long endNanos;
   private long nowNanos;
   private long stopNanos;
   private int performed;
   private long violationCount;
-  private boolean broken;
+  private boolean violated;
   private boolean disturbed;
   private long healedNanos = -1;
 
   /**
-   * Builds the cluster of a request and starts its nodes; no time has passed then.
+   * Builds the cluster of a request and starts its nodes at time 0.
    *
-   * @param listener watches from the first instant on
+   * @param listener observes the run from the start
    */
   public static Run begin(RunRequest request, RunListener listener) {
     EventQueue queue = new EventQueue();
@@ -119,9 +119,9 @@ public final class Run implements AutoCloseable {
     this.listener = listener;
     this.endNanos = request.untilNanos().orElse(scenario.duration().toNanos());
     this.nemesis =
-        new Nemesis(cluster.queue(), cluster.trace(), seed, new FaultPort(cluster, seed));
+        new Nemesis(cluster.queue(), cluster.trace(), seed, new ClusterFaultTargets(cluster, seed));
     cluster.readInjectionsFrom(nemesis::active);
-    TelemetryWatch telemetry = new TelemetryWatch(request, listener, timeline);
+    TelemetryMeters telemetry = new TelemetryMeters(request, listener, timeline);
     this.observers = new Observers(cluster, nemesis, scenario, verdicts, telemetry);
     for (Expectation expectation : scenario.expect()) {
       if (expectation.probe() instanceof Probe.OfInvariant probe
@@ -130,37 +130,38 @@ public final class Run implements AutoCloseable {
       }
     }
     for (Deployment system : cluster.deployments()) {
-      system.checks().ifPresent(checks -> system.attach(judge(system, checks)));
+      system.checks().ifPresent(checks -> system.attach(addChecks(system, checks)));
     }
     this.converging =
-        judged.stream()
+        checkedTargets.stream()
             .filter(each -> !each.options().includes(CheckKind.LINEARIZABILITY))
             .toList();
-    watch();
+    subscribeObservers();
     MonitoringPool monitoring = new MonitoringPool(request, cluster, listener.onlookers(cluster));
-    new RemedyDesk(request, cluster, nemesis).attach(monitoring);
+    new AutoRemediator(request, cluster, nemesis).attach(monitoring);
     telemetry.attach(monitoring);
-    this.stops = new Stops(endNanos, observers.edges(), monitoring.onlookers());
+    this.stops = new StopSchedule(endNanos, observers.spanBoundaries(), monitoring.observers());
   }
 
   /**
-   * A store of any kind and who judges it.
+   * A workload target and its checkers.
    *
-   * @param view what is there in the end
+   * @param view the stored data, for final and convergence checks
    */
-  private record Judged(String target, CheckOptions options, CheckSuite checks, StoreView view) {}
+  private record CheckedTarget(
+      String target, CheckOptions options, CheckSuite checks, StoreView view) {}
 
-  private CheckSuite judge(Deployment system, Deployment.Checks wanted) {
+  private CheckSuite addChecks(Deployment system, Deployment.Checks spec) {
     String target = system.system().target().orElseThrow().name();
     RetentionSettings retention = scenario.machinery().retention();
     CheckSuite checks =
         new CheckSuite(
-            wanted.options(),
+            spec.options(),
             retention.writeDigests(),
             retention.acknowledgedWrites(),
             violation -> onViolation(target, violation));
     verdicts.add(target, checks);
-    judged.add(new Judged(target, wanted.options(), checks, wanted.data()));
+    checkedTargets.add(new CheckedTarget(target, spec.options(), checks, spec.data()));
     return checks;
   }
 
@@ -173,32 +174,32 @@ public final class Run implements AutoCloseable {
         host.actor().tell(new NodeActor.Start());
       }
     }
-    observers.onEdge(0);
+    observers.onSpanBoundary(0);
     performDue(0);
   }
 
-  /** The virtual instant at which the run stands; everything due by then has happened. */
+  /** The current virtual time; all events due by then have run. */
   public long nowNanos() {
     return nowNanos;
   }
 
-  /** Where the run ends, unless an invariant is violated or its listener ends it before. */
+  /** The end time, unless an invariant is violated or the listener ends the run earlier. */
   public long endNanos() {
     return endNanos;
   }
 
-  /** Whether nothing more will happen: the end was reached, or a promise broken before. */
-  public boolean isOver() {
-    return broken || nowNanos >= endNanos;
+  /** Whether the run has reached its end or stopped at an invariant violation. */
+  public boolean isFinished() {
+    return violated || nowNanos >= endNanos;
   }
 
   /**
-   * Moves the run to an instant, or to its end if that comes first.
+   * Advances to a time, or to the end of the run if that is earlier.
    *
    * @param nanos not before {@link #nowNanos}
    */
   public void advanceTo(long nanos) {
-    while (nowNanos < nanos && !isOver()) {
+    while (nowNanos < nanos && !isFinished()) {
       long stop = stops.after(stopNanos);
       long next = Math.min(Math.min(stop, nanos), nextCommandNanos());
       if (!runUntil(next)) {
@@ -206,8 +207,8 @@ public final class Run implements AutoCloseable {
       }
       if (next == stop) {
         stopNanos = stop;
-        look(stop);
-        stops.show(stop);
+        onStop(stop);
+        stops.notifyObservers(stop);
         if (stop % Checkpoint.INTERVAL_NANOS == 0 && listener.endsRun(stop)) {
           endNanos = stop;
         }
@@ -217,29 +218,29 @@ public final class Run implements AutoCloseable {
   }
 
   /**
-   * Does what an operator typed, at the instant where the run stands.
+   * Executes an operator command at the current time.
    *
-   * @return the name under which the trace tells what came of it
-   * @throws FaultSyntaxException when nobody could understand the line; nothing has happened then
+   * @return the command's ID in the trace
+   * @throws FaultSyntaxException if the line is invalid, in which case it has no effect
    */
   public String perform(String line) throws FaultSyntaxException {
-    check(!isOver(), "a run that is over at %d ns was asked to %s", nowNanos, line);
+    check(!isFinished(), "the run ended at %d ns and cannot execute %s", nowNanos, line);
     FaultGrammar.parse(line);
     commands.add(performed, new TimedCommand(nowNanos, line));
-    return carryOut(line);
+    return execute(line);
   }
 
-  /** What operators did, and then what they are to do, in the order of time. */
+  /** The executed commands followed by the scheduled ones, in time order. */
   public List<TimedCommand> commands() {
     return List.copyOf(commands);
   }
 
-  /** How many of the commands have been given. */
+  /** The number of commands executed so far. */
   public int performedCount() {
     return performed;
   }
 
-  private String carryOut(String line) throws FaultSyntaxException {
+  private String execute(String line) throws FaultSyntaxException {
     FaultScript script = FaultGrammar.parse(line);
     String id = commandId(performed++);
     cluster.queue().schedule(nowNanos, payload -> nemesis.inject(id, script), null);
@@ -262,19 +263,19 @@ public final class Run implements AutoCloseable {
   }
 
   private void performDue(long atNanos) {
-    while (nextCommandNanos() == atNanos && !isOver()) {
+    while (nextCommandNanos() == atNanos && !isFinished()) {
       String line = commands.get(performed).line();
       try {
-        carryOut(line);
+        execute(line);
       } catch (FaultSyntaxException e) {
-        // whoever takes commands in has parsed them before, and told who typed them what is wrong
+        // callers validate commands and report errors before they create the request
         throw new IllegalArgumentException(line + ": " + e.getMessage(), e);
       }
     }
   }
 
-  private void watch() {
-    for (Judged each : judged) {
+  private void subscribeObservers() {
+    for (CheckedTarget each : checkedTargets) {
       cluster.history(each.target()).observe(each.checks());
     }
     WorkloadTarget.all().forEach(each -> cluster.history(each.name()).observe(observers));
@@ -282,23 +283,23 @@ public final class Run implements AutoCloseable {
     cluster.deployments().forEach(each -> each.narrate(timeline));
     observers.listenTo(cluster.trace());
     listener.traceListener().ifPresent(cluster.trace()::listen);
-    if (observers.followSteps()) {
+    if (observers.observesSteps()) {
       cluster.deployments().forEach(each -> cluster.observe(each.members(), observers));
     }
   }
 
-  private void look(long atNanos) {
-    boolean second = atNanos % Checkpoint.INTERVAL_NANOS == 0;
-    if (second) {
+  private void onStop(long atNanos) {
+    boolean isWholeSecond = atNanos % Checkpoint.INTERVAL_NANOS == 0;
+    if (isWholeSecond) {
       cluster.operatingSystems().forEach(OperatingSystem::onSecond);
     }
-    if (second || atNanos == endNanos) {
+    if (isWholeSecond || atNanos == endNanos) {
       observers.onSample(atNanos);
-      followDisturbance(atNanos);
+      trackConvergence(atNanos);
       cluster.deployments().forEach(Deployment::compact);
     }
-    observers.onEdge(atNanos);
-    if (second || atNanos == endNanos) {
+    observers.onSpanBoundary(atNanos);
+    if (isWholeSecond || atNanos == endNanos) {
       checkpoint(atNanos);
     }
   }
@@ -308,21 +309,21 @@ public final class Run implements AutoCloseable {
         new Checkpoint(atNanos, cluster.trace().eventCount(), cluster.trace().hash()));
   }
 
-  private void followDisturbance(long atNanos) {
+  private void trackConvergence(long atNanos) {
     if (converging.isEmpty()) {
       return;
     }
     long faultNanos = observers.recovery().lastFaultNanos();
-    boolean nowDisturbed = nemesis.isDisturbing();
+    boolean nowDisturbed = nemesis.isDisrupting();
     if (nowDisturbed && !disturbed) {
       converging.forEach(each -> each.checks().onDisturbed(atNanos));
     } else if (!nowDisturbed && faultNanos > healedNanos) {
-      // Also after a fault that was over before anybody looked, or that was done at once.
+      // This also covers a one-time fault, or one that ended between two samples.
       healedNanos = faultNanos;
       converging.forEach(each -> each.checks().onHealed(faultNanos));
     }
     disturbed = nowDisturbed;
-    for (Judged each : converging) {
+    for (CheckedTarget each : converging) {
       if (each.checks().awaitsConvergence()) {
         each.checks().lookAt(atNanos, each.view());
       }
@@ -333,12 +334,12 @@ public final class Run implements AutoCloseable {
     Invariant invariant = invariant(violation);
     verdicts.onViolation(invariant);
     if (!invariant.isAlwaysJudged() && !isNamed(invariant, target)) {
-      return; // a guarantee that nobody asked for: counted, not listed
+      return; // an optional invariant that no expectation names is counted but not listed
     }
     boolean fatal = isFatal(invariant);
-    timeline.violated(violation);
+    timeline.onViolation(violation);
     violationCount++;
-    if (violations.size() < MOST_VIOLATIONS) {
+    if (violations.size() < MAX_VIOLATIONS) {
       violations.add(
           new ViolationReport(
               violation.atNanos(),
@@ -346,26 +347,27 @@ public final class Run implements AutoCloseable {
               violation.evidence().isEmpty()
                   ? violation.detail()
                   : violation.detail() + "\n" + violation.evidence(),
-              fatal && !broken ? LastEvents.of(cluster.trace()) : List.of()));
+              fatal && !violated ? LastEvents.of(cluster.trace()) : List.of()));
     }
     if (fatal) {
-      broken = true;
+      violated = true;
       cluster.actors().halt();
     }
   }
 
-  /** A broken promise ends the run, unless the scenario expects it or leaves it open. */
+  /** A violation ends the run, unless the scenario expects or tolerates it. */
   private boolean isFatal(Invariant invariant) {
     return !tolerated.contains(invariant) && invariant.isAlwaysJudged();
   }
 
-  /** Whether the scenario says anything of an invariant where one kind of store is concerned. */
+  /** Whether an expectation names an invariant for a target. */
   private boolean isNamed(Invariant invariant, String target) {
     for (Expectation expectation : scenario.expect()) {
-      Optional<String> about = scenario.workload(expectation.workload()).map(Workload::targetName);
+      Optional<String> expectedTarget =
+          scenario.workload(expectation.workload()).map(Workload::targetName);
       if (expectation.probe() instanceof Probe.OfInvariant probe
           && probe.invariant() == invariant
-          && about.orElse(target).equals(target)) {
+          && expectedTarget.orElse(target).equals(target)) {
         return true;
       }
     }
@@ -381,14 +383,16 @@ public final class Run implements AutoCloseable {
     throw new AssertionError("no invariant " + violation.invariant());
   }
 
-  /** Judges the run as it stands; to be called once, when it is over or nobody wants more of it. */
+  /**
+   * Evaluates the run in its current state; call it once, when the run is finished or abandoned.
+   */
   public Report report() {
     long atNanos = cluster.queue().nowNanos();
-    boolean stopped = broken;
+    boolean stopped = violated;
     if (!stopped) {
-      judged.forEach(each -> each.checks().finish(atNanos, each.view()));
+      checkedTargets.forEach(each -> each.checks().finish(atNanos, each.view()));
     }
-    List<Report.ExpectationResult> results = observers.judge(stopped, atNanos);
+    List<Report.ExpectationResult> results = observers.evaluate(stopped, atNanos);
     boolean met = results.stream().noneMatch(Report.ExpectationResult::failsTheRun);
     Map<String, Number> measures = observers.measures(atNanos);
     for (CheckReport report : verdicts.all()) {
@@ -404,7 +408,7 @@ public final class Run implements AutoCloseable {
     return new Report(
         scenario.name(),
         request.seed(),
-        met && !broken ? Report.Verdict.PASSED : Report.Verdict.FAILED,
+        met && !violated ? Report.Verdict.PASSED : Report.Verdict.FAILED,
         cluster.trace().hash(),
         atNanos,
         cluster.trace().eventCount(),
@@ -418,7 +422,7 @@ public final class Run implements AutoCloseable {
         scenario.model());
   }
 
-  /** How the trace names the commands of an operator, which are counted from 0. */
+  /** The trace ID of the operator command with this index. */
   public static String commandId(int number) {
     return COMMAND_PREFIX + number;
   }
@@ -437,11 +441,11 @@ public final class Run implements AutoCloseable {
     cluster.actors().close();
   }
 
-  /** Estimated heap of everything that grows in this run and its onlookers. */
+  /** Estimated heap usage of everything that grows in this run and its observers. */
   public long estimatedBytes() {
     return cluster.estimatedBytes()
         + observers.estimatedBytes()
         + stops.estimatedBytes()
-        + judged.stream().mapToLong(each -> each.checks().estimatedBytes()).sum();
+        + checkedTargets.stream().mapToLong(each -> each.checks().estimatedBytes()).sum();
   }
 }

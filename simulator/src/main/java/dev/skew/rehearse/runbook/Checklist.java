@@ -4,38 +4,38 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * How far people are with a runbook.
+ * The responders' progress through a runbook.
  *
- * @param isCalledFor whether one of its alerts fires
- * @param items one for each step, in their order
+ * @param isTriggered whether one of its alerts is firing
+ * @param items one per step, in order
  */
-public record Checklist(Runbook runbook, boolean isCalledFor, List<Item> items) {
+public record Checklist(Runbook runbook, boolean isTriggered, List<Item> items) {
 
   public Checklist {
     items = List.copyOf(items);
   }
 
-  /** How it stands with a step. */
+  /** The state of a step. */
   public enum State {
     DONE,
-    /** Somebody has acted, and what must follow from it cannot be seen yet. */
+    /** The action was taken, but its effect is not yet visible. */
     BEGUN,
-    /** To be done now. */
+    /** The step to do now. */
     NEXT,
     OPEN,
-    /** Another answer was chosen. */
+    /** Another branch was chosen. */
     NOT_NEEDED
   }
 
   /**
-   * A step and how it stands with it.
+   * A step and its state.
    *
-   * @param sinceNanos the virtual instant since which it is done or begun
-   * @param problem why nobody can tell whether it is; empty where that is not so
+   * @param sinceNanos the virtual time at which it was completed or started
+   * @param problem why its state cannot be determined; otherwise empty
    */
   public record Item(Step step, State state, OptionalLong sinceNanos, String problem) {
 
-    Item as(State other) {
+    Item withState(State other) {
       return new Item(step, other, sinceNanos, problem);
     }
   }

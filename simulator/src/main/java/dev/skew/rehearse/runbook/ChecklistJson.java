@@ -7,17 +7,17 @@ import dev.skew.rehearse.runbook.Checklist.Item;
 import java.io.IOException;
 import java.util.Locale;
 
-/** Runbooks and how far people are with them, for programs. Times are virtual seconds. */
+/** Writes runbooks and their progress as JSON. Times are virtual seconds. */
 public final class ChecklistJson {
 
   private ChecklistJson() {}
 
-  /** Writes the fields of one object: what there is. */
+  /** Writes the fields of one object: the list of runbooks. */
   public static void write(JsonGenerator json, Checklists checklists) throws IOException {
     json.writeArrayFieldStart("runbooks");
     for (Runbook each : checklists.runbooks()) {
       json.writeStartObject();
-      writeHead(json, each, checklists.isCalledFor(each));
+      writeSummary(json, each, checklists.isTriggered(each));
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -26,7 +26,7 @@ public final class ChecklistJson {
   /** Writes the fields of one object: a runbook with its steps. */
   public static void write(JsonGenerator json, Checklist checklist) throws IOException {
     Runbook runbook = checklist.runbook();
-    writeHead(json, runbook, checklist.isCalledFor());
+    writeSummary(json, runbook, checklist.isTriggered());
     json.writeStringField("contact", runbook.contact());
     json.writeStringField("escalation", runbook.escalation());
     json.writeArrayFieldStart("steps");
@@ -39,12 +39,12 @@ public final class ChecklistJson {
     json.writeEndArray();
   }
 
-  private static void writeHead(JsonGenerator json, Runbook runbook, boolean isCalledFor)
+  private static void writeSummary(JsonGenerator json, Runbook runbook, boolean isTriggered)
       throws IOException {
     json.writeStringField("name", runbook.name());
     json.writeStringField("symptom", runbook.symptom());
     JsonText.strings(json, "alerts", runbook.alerts());
-    json.writeBooleanField("calledFor", isCalledFor);
+    json.writeBooleanField("calledFor", isTriggered);
   }
 
   private static void writeItem(JsonGenerator json, Item item) throws IOException {

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Runbooks and how far people are with them, for a terminal. */
+/** Formats runbooks and their progress for a terminal. */
 public final class ChecklistText {
 
   private static final Pattern VARIABLE = Pattern.compile("\\$([A-Z][A-Z_]+)\\b");
 
   private ChecklistText() {}
 
-  /** What there is, with a mark at those to which alerts point. */
+  /** The list of runbooks, with a mark on those whose alerts are firing. */
   public static String of(Checklists checklists) {
     StringBuilder text = new StringBuilder();
     for (Runbook each : checklists.runbooks()) {
-      String mark = checklists.isCalledFor(each) ? "!" : " ";
+      String mark = checklists.isTriggered(each) ? "!" : " ";
       text.append("%s %-22s %s\n".formatted(mark, each.name(), each.symptom()));
     }
     return text.toString();
@@ -61,13 +61,14 @@ public final class ChecklistText {
   private static void append(StringBuilder text, String runbook, int number, Item item) {
     Step step = item.step();
     String answer = step.answer().isEmpty() ? "" : "(" + step.answer() + ") ";
-    String since = item.sinceNanos().isPresent() ? "  " + clock(item.sinceNanos().getAsLong()) : "";
+    String since =
+        item.sinceNanos().isPresent() ? "  " + formatTime(item.sinceNanos().getAsLong()) : "";
     text.append("%s %2d  %s%s%s\n".formatted(mark(item), number, answer, step.task(), since));
-    boolean isBegun = item.state() == Checklist.State.BEGUN;
-    if (isBegun || item.state() == Checklist.State.NEXT) {
+    boolean isStarted = item.state() == Checklist.State.BEGUN;
+    if (isStarted || item.state() == Checklist.State.NEXT) {
       line(text, step.why());
       line(text, step.command().isEmpty() ? "" : "$ " + step.command());
-      line(text, isBegun ? "action taken; waiting for verification" : "");
+      line(text, isStarted ? "action taken; waiting for verification" : "");
       line(text, step.done().isEmpty() ? "$ runbook " + runbook + " done " + number : "");
     }
     line(text, item.problem());
@@ -84,7 +85,7 @@ public final class ChecklistText {
   }
 
   /** Minutes and seconds into the run. */
-  private static String clock(long nanos) {
+  private static String formatTime(long nanos) {
     long seconds = nanos / SimTime.SECOND;
     return "%d:%02d".formatted(seconds / 60, seconds % 60);
   }

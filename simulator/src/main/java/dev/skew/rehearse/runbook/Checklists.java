@@ -4,7 +4,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.SiteRecorder;
-import dev.skew.rehearse.runbook.Evidence.TypedLine;
+import dev.skew.rehearse.runbook.ConditionEvaluator.TypedLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,38 +12,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The runbooks of a run, and how far people are with them. Used by the thread of the run alone;
- * whoever looks changes nothing.
+ * The runbooks of a run and the progress through them. Confined to the run's thread; reading does
+ * not affect the run.
  */
 public final class Checklists {
 
-  /** Lines that are remembered; who typed more has done little else. */
-  private static final int MOST_LINES = 10_000;
+  /** The maximum number of shell lines that are kept. */
+  private static final int MAX_LINES = 10_000;
 
   private final List<Runbook> runbooks;
   private final SiteRecorder site;
   private final Monitoring monitoring;
   private final List<TypedLine> typed = new ArrayList<>();
   private final List<Tick> ticks = new ArrayList<>();
-  private final Evidence evidence;
+  private final ConditionEvaluator evaluator;
 
   /**
-   * @param site follows the run
-   * @param monitoring does so too, with the alert rules that point to runbooks
+   * @param site records the run
+   * @param monitoring monitors the run, with the alert rules that refer to runbooks
    */
   public Checklists(List<Runbook> runbooks, SiteRecorder site, Monitoring monitoring) {
     this.runbooks = RunbookPack.adapted(runbooks, monitoring);
     this.site = site;
     this.monitoring = monitoring;
-    this.evidence = new Evidence(site, monitoring, typed);
+    this.evaluator = new ConditionEvaluator(site, monitoring, typed);
   }
 
   public List<Runbook> runbooks() {
     return runbooks;
   }
 
-  /** Whether one of a runbook's alerts fires. */
-  public boolean isCalledFor(Runbook runbook) {
+  /** Whether one of a runbook's alerts is firing. */
+  public boolean isTriggered(Runbook runbook) {
     Set<String> firing =
         monitoring.episodes().stream()
             .filter(each -> each.state() == AlertState.FIRING)
@@ -52,7 +52,7 @@ public final class Checklists {
     return runbook.alerts().stream().anyMatch(firing::contains);
   }
 
-  /** How far people are with a runbook; empty for a name that none has. */
+  /** The progress through a runbook; empty for an unknown name. */
   public Optional<Checklist> of(String name) {
     return runbooks.stream()
         .filter(each -> each.name().equals(name))
@@ -61,22 +61,22 @@ public final class Checklists {
             runbook ->
                 new Checklist(
                     runbook,
-                    isCalledFor(runbook),
-                    new Progress(runbook, evidence, ticksOf(name)).items()));
+                    isTriggered(runbook),
+                    new RunbookProgress(runbook, evaluator, ticksOf(name)).items()));
   }
 
   private List<Tick> ticksOf(String name) {
     return ticks.stream().filter(each -> each.runbook().equals(name)).toList();
   }
 
-  /** Somebody typed a line in a shell. */
-  public void typed(String line) {
-    if (typed.size() < MOST_LINES) {
+  /** Records a line typed in a shell. */
+  public void onTyped(String line) {
+    if (typed.size() < MAX_LINES) {
       typed.add(new TypedLine(site.premises().nowNanos(), line));
     }
   }
 
-  /** Somebody ticked a step by hand. */
+  /** Records a step that was checked off manually. */
   public void tick(Tick tick) {
     ticks.add(tick);
   }

@@ -3,47 +3,48 @@ package dev.skew.rehearse.runbook;
 import dev.skew.observe.promql.Expr;
 import java.util.Arrays;
 
-/** Something that somebody on call can see, and by which a step is known to be done. */
+/** A condition, observable by a responder, that marks a step as done. */
 public sealed interface Condition {
 
-  /** Whether it is something that people do, and not what comes of it. */
-  default boolean isDeed() {
-    return this instanceof Did || this instanceof Typed;
+  /** Whether it is a responder's action rather than an effect. */
+  default boolean isAction() {
+    return this instanceof Performed || this instanceof Typed;
   }
 
   /**
-   * Somebody acted, and the audit log has it.
+   * An operator action appears in the audit log.
    *
-   * @param act as {@code chaos writes freeze}; of its flags, those that matter
+   * @param action a command such as {@code chaos writes freeze}, with only the flags that must
+   *     match
    */
-  record Did(String act) implements Condition {
+  record Performed(String action) implements Condition {
 
-    /** Whether a line of the audit log is about it, which may have more flags. */
-    boolean isIn(String line) {
-      String[] parts = act.split(" (?=--)");
-      String whole = line + " ";
-      return whole.startsWith(parts[0] + " ")
-          && Arrays.stream(parts).allMatch(each -> whole.contains(each + " "));
+    /** Whether an audit log line, which may have more flags, matches the action. */
+    boolean matches(String line) {
+      String[] parts = action.split(" (?=--)");
+      String padded = line + " ";
+      return padded.startsWith(parts[0] + " ")
+          && Arrays.stream(parts).allMatch(each -> padded.contains(each + " "));
     }
   }
 
   /**
-   * Somebody typed it in a shell.
+   * A line was typed in a shell.
    *
-   * @param words a part of the line, whatever its case
+   * @param text a substring of the line, ignoring case
    */
-  record Typed(String words) implements Condition {}
+  record Typed(String text) implements Condition {}
 
-  /** An expression yields something, as that of an alert that is active. */
+  /** A PromQL expression returns a non-empty result, like that of an active alert. */
   record Promql(Expr expression) implements Condition {}
 
   /**
-   * A query is answered with a date: since when it is so. What it has answered once, stays.
+   * A SQL query returns the time since which the condition holds. The first result is kept.
    *
-   * @param query may have one {@code ?}, for the date of the act, or of the step before
+   * @param query may have one {@code ?}, for the time of the action or of the previous step
    */
   record Sql(String query) implements Condition {}
 
-  /** An alert that has fired does not fire any more. */
+  /** An alert that fired has resolved. */
   record Resolved(String alert) implements Condition {}
 }

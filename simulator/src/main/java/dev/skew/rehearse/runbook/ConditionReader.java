@@ -12,7 +12,7 @@ import dev.skew.observe.promql.ValueType;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads by what a step is known to be done. */
+/** Parses the {@code done} conditions of a step. */
 final class ConditionReader {
 
   private final PromqlEngine promql = new PromqlEngine(PromqlOptions.of(Mode.V3));
@@ -48,7 +48,7 @@ final class ConditionReader {
       return null;
     }
     return switch (kind) {
-      case "did" -> did(value, text);
+      case "did" -> performed(value, text);
       case "typed" -> new Condition.Typed(text);
       case "promql" -> promql(value);
       case "sql" -> new Condition.Sql(text);
@@ -56,9 +56,9 @@ final class ConditionReader {
     };
   }
 
-  private static Condition did(YamlValue value, String text) {
-    Condition.Did act = new Condition.Did(text.replaceAll("\\s+", " "));
-    String[] parts = act.act().split(" (?=--)");
+  private static Condition performed(YamlValue value, String text) {
+    Condition.Performed action = new Condition.Performed(text.replaceAll("\\s+", " "));
+    String[] parts = action.action().split(" (?=--)");
     String help = FaultGrammar.help(parts[0].replaceFirst("^chaos ?", ""));
     if (!help.startsWith("Usage: " + parts[0] + " FLAGS")
         && !help.startsWith("Usage: " + parts[0] + "\n")) {
@@ -66,38 +66,41 @@ final class ConditionReader {
           "must be an operator action listed by chaos --help, such as chaos writes"
               + " freeze, got "
               + text);
-      return act;
+      return action;
     }
     for (String flag : List.of(parts).subList(1, parts.length)) {
       if (!help.contains("\n  " + flag.replaceFirst(" .*", "") + " ")) {
         value.reject("has a flag that " + parts[0] + " --help does not list: " + flag);
-        return act;
+        return action;
       }
     }
-    audited(act.act())
-        .filter(line -> !act.isIn(line))
+    auditMessage(action.action())
+        .filter(line -> !action.matches(line))
         .ifPresent(
             line ->
                 value.reject(
                     line.isEmpty()
                         ? "must be an operator action, not a fault injection"
                         : "must match the audit log entry, which omits default values: " + line));
-    return act;
+    return action;
   }
 
-  /** What the audit log says of an act; empty text for nothing, none where flags are missing. */
-  private static Optional<String> audited(String act) {
-    Given everywhere = new Given(FaultGrammar.selector("all"), null);
-    return Stream.of(Given.NOTHING, everywhere)
-        .flatMap(given -> command(act, given).stream())
+  /**
+   * The audit log message for an action; an empty string if it is not logged, and absent if
+   * required flags are missing.
+   */
+  private static Optional<String> auditMessage(String action) {
+    LineContext allNodes = new LineContext(FaultGrammar.selector("all"), null);
+    return Stream.of(LineContext.EMPTY, allNodes)
+        .flatMap(given -> command(action, given).stream())
         .findFirst()
         .map(command -> new FaultEvent.Injected("", command, List.of()))
         .map(event -> OperatorLines.of(event).map(LogLine::message).orElse(""));
   }
 
-  private static Optional<FaultCommand> command(String act, Given given) {
+  private static Optional<FaultCommand> command(String action, LineContext given) {
     try {
-      return Optional.of(FaultGrammar.parse(act, given).steps().get(0).command());
+      return Optional.of(FaultGrammar.parse(action, given).steps().get(0).command());
     } catch (FaultSyntaxException e) {
       return Optional.empty();
     }

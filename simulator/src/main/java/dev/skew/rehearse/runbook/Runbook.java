@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What to do when something has gone wrong.
+ * The procedure for one kind of incident.
  *
- * @param name by which it is called up, as {@code split-brain}
- * @param symptom what somebody sees who needs it
- * @param alerts names of those that point to it
- * @param contact who knows more; may be empty
- * @param escalation whom to wake if that does not help; may be empty
- * @param steps in their order
+ * @param name its identifier, such as {@code split-brain}
+ * @param symptom the symptom that it addresses
+ * @param alerts the names of the alerts that refer to it
+ * @param contact the expert to consult; may be empty
+ * @param escalation the contact to page if that does not help; may be empty
+ * @param steps in order
  */
 public record Runbook(
     String name,
@@ -29,19 +29,19 @@ public record Runbook(
   }
 
   /**
-   * Reads a runbook's file.
+   * Parses a runbook file.
    *
-   * @param file as problems show it
-   * @param complaints says what is wrong with a line of the shell, if anything is
+   * @param file its name, for messages
+   * @param commandValidator returns the error in a shell line, if any
    * @throws BadFileException with every problem
    */
   public static Runbook read(
-      String file, String text, Function<String, Optional<String>> complaints)
+      String file, String text, Function<String, Optional<String>> commandValidator)
       throws BadFileException {
-    return new RunbookReader(file, complaints).read(text);
+    return new RunbookReader(file, commandValidator).read(text);
   }
 
-  /** The answers among which somebody chooses when they choose this one; none for no answer. */
+  /** The choices of the step that offers this answer; empty if no step does. */
   List<String> choicesWith(String answer) {
     return steps.stream()
         .map(Step::choices)

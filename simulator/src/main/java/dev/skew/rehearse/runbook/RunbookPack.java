@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/** The runbooks that come with the program. */
+/** The built-in runbooks. */
 public final class RunbookPack {
 
   private static final List<String> NAMES =
@@ -49,19 +49,19 @@ public final class RunbookPack {
           "duplicate-writes",
           "timeout-chain");
 
-  /** By directory. Reading them takes a while, and not every start needs them. */
-  private static final Map<String, List<Runbook>> SHIPPED = new ConcurrentHashMap<>();
+  /** By directory; loaded on first use because parsing is slow. */
+  private static final Map<String, List<Runbook>> BUILT_IN = new ConcurrentHashMap<>();
 
   private RunbookPack() {}
 
-  /** All of them, what hurts most first. */
+  /** All built-in runbooks, most severe first. */
   public static List<Runbook> standard() {
     return of(Model.DEFAULT);
   }
 
-  /** Those of a model. A frozen model lacks the runbooks that were added after its release. */
+  /** The runbooks of a model. A frozen model lacks those that were added after its release. */
   public static List<Runbook> of(Model model) {
-    return SHIPPED.computeIfAbsent(
+    return BUILT_IN.computeIfAbsent(
         model.trainingDirectory(),
         directory ->
             NAMES.stream()
@@ -70,10 +70,10 @@ public final class RunbookPack {
                 .toList());
   }
 
-  /** With a team's own before them, or in the place of a shipped one of the same name. */
-  public static List<Runbook> standardWith(List<Runbook> own) {
+  /** The team's runbooks followed by the built-in ones, which they replace by name. */
+  public static List<Runbook> standardWith(List<Runbook> custom) {
     Map<String, Runbook> all = new LinkedHashMap<>();
-    own.forEach(each -> all.put(each.name(), each));
+    custom.forEach(each -> all.put(each.name(), each));
     standard().forEach(each -> all.putIfAbsent(each.name(), each));
     return List.copyOf(all.values());
   }
@@ -111,7 +111,7 @@ public final class RunbookPack {
       String text = BundledText.read(RunbookPack.class, model.trainingDirectory() + file);
       return Runbook.read(file, adapt.apply(text), line -> Optional.empty());
     } catch (BadFileException e) {
-      throw new IllegalStateException("a shipped runbook is wrong: " + e.getMessage(), e);
+      throw new IllegalStateException("invalid built-in runbook: " + e.getMessage(), e);
     }
   }
 }

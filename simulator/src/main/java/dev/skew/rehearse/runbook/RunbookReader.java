@@ -1,8 +1,8 @@
 package dev.skew.rehearse.runbook;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a runbook's file; reports everything that is wrong with it at once. */
+/** Parses a runbook file and reports all its errors at once. */
 final class RunbookReader {
 
   private static final YamlTree.Kind KIND =
@@ -25,13 +25,13 @@ final class RunbookReader {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
 
   private final Problems problems;
-  private final Function<String, Optional<String>> complaints;
+  private final Function<String, Optional<String>> commandValidator;
   private final ConditionReader conditions = new ConditionReader();
   private final Set<String> answers = new LinkedHashSet<>();
 
-  RunbookReader(String file, Function<String, Optional<String>> complaints) {
+  RunbookReader(String file, Function<String, Optional<String>> commandValidator) {
     this.problems = new Problems(file);
-    this.complaints = complaints;
+    this.commandValidator = commandValidator;
   }
 
   Runbook read(String text) throws BadFileException {
@@ -44,7 +44,7 @@ final class RunbookReader {
   private Runbook runbook(YamlValue file) {
     Map<String, YamlValue> fields =
         file.fields("runbook", "symptom", "alerts", "contact", "escalation", "steps");
-    String name = needed(file, fields, "runbook", "a name such as split-brain");
+    String name = required(file, fields, "runbook", "a name such as split-brain");
     YamlValue named = fields.get("runbook");
     if (named != null && !NAME.matcher(name).matches()) {
       named.reject(
@@ -54,14 +54,14 @@ final class RunbookReader {
     }
     return new Runbook(
         name,
-        needed(file, fields, "symptom", "a short description of the problem"),
+        required(file, fields, "symptom", "a short description of the problem"),
         texts(fields.get("alerts")),
         text(fields, "contact"),
         text(fields, "escalation"),
         steps(file, fields.get("steps")));
   }
 
-  private static String needed(
+  private static String required(
       YamlValue map, Map<String, YamlValue> fields, String key, String meaning) {
     String text = text(fields, key);
     if (text.isEmpty()) {
@@ -81,15 +81,17 @@ final class RunbookReader {
 
   private List<Step> steps(YamlValue file, @Nullable YamlValue list) {
     List<Step> steps = new ArrayList<>();
-    boolean isBegun = false;
+    boolean hasCondition = false;
     for (YamlValue each : list == null ? List.<YamlValue>of() : list.items()) {
       Step step = step(each);
-      if (!isBegun && step.isAwaited() && step.done().stream().noneMatch(Condition::isDeed)) {
+      if (!hasCondition
+          && step.isBlocking()
+          && step.done().stream().noneMatch(Condition::isAction)) {
         each.reject(
             "is the first step with a done condition and requires did or typed; otherwise a"
                 + " healthy cluster would complete it before the incident");
       }
-      isBegun |= !step.done().isEmpty();
+      hasCondition |= !step.done().isEmpty();
       steps.add(step);
     }
     if (steps.isEmpty()) {
@@ -112,10 +114,10 @@ final class RunbookReader {
       condition.reject(
           "must be a choice from an earlier step, got "
               + condition.text()
-              + (answers.isEmpty() ? "" : Nearest.hint(condition.text(), answers)));
+              + (answers.isEmpty() ? "" : Suggestions.hint(condition.text(), answers)));
     }
     return new Step(
-        needed(step, fields, "do", "a short instruction"),
+        required(step, fields, "do", "a short instruction"),
         text(fields, "why"),
         command(fields.get("run")),
         conditions.all(fields.get("done")),
@@ -126,9 +128,9 @@ final class RunbookReader {
   private String command(@Nullable YamlValue run) {
     String line = run == null ? "" : run.text().strip();
     if (run != null) {
-      complaints
+      commandValidator
           .apply(line)
-          .ifPresent(complaint -> run.reject("is not a valid shell command: " + complaint));
+          .ifPresent(error -> run.reject("is not a valid shell command: " + error));
     }
     return line;
   }

@@ -3,14 +3,14 @@ package dev.skew.rehearse.runbook;
 import java.util.List;
 
 /**
- * Something to do.
+ * A step of a runbook.
  *
- * @param task in a few words
- * @param why may be empty
- * @param command a line of the shell that does it; may be empty
- * @param done what is so once it is done, all at the same time; none where somebody has to say it
- * @param choices the answers to the question that the task is; none where it is no question
- * @param answer the answer after which the step is needed; empty where it always is
+ * @param task a short instruction
+ * @param why the rationale; may be empty
+ * @param command the shell line that performs it; may be empty
+ * @param done the conditions that must hold together; empty if it is checked off manually
+ * @param choices the possible answers if the task is a question; otherwise empty
+ * @param answer the answer for which the step is needed; empty if it always is
  */
 public record Step(
     String task,
@@ -25,18 +25,18 @@ public record Step(
     choices = List.copyOf(choices);
   }
 
-  /** Whether it is done by looking, which leaves nothing behind by which others could tell. */
-  boolean isLook() {
+  /** Whether it only requires typing a command, and changes nothing. */
+  boolean isInspection() {
     return !done.isEmpty() && done.stream().allMatch(Condition.Typed.class::isInstance);
   }
 
-  /** What somebody does who begins with it. */
-  List<Condition> deeds() {
-    return done.stream().filter(Condition::isDeed).toList();
+  /** The conditions that are responder actions. */
+  List<Condition> actions() {
+    return done.stream().filter(Condition::isAction).toList();
   }
 
-  /** Whether steps after it tick only when it is ticked. */
-  boolean isAwaited() {
-    return !done.isEmpty() && !isLook();
+  /** Whether later steps can complete only after it. */
+  boolean isBlocking() {
+    return !done.isEmpty() && !isInspection();
   }
 }

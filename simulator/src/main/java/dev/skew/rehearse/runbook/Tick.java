@@ -1,10 +1,10 @@
 package dev.skew.rehearse.runbook;
 
 /**
- * Somebody ticked a step by hand.
+ * A manual check-off of a step.
  *
  * @param runbook its name
- * @param step counted from 1; 0 to begin anew, with no step ticked
- * @param atNanos the virtual instant
+ * @param step counted from 1; 0 resets the checklist
+ * @param atNanos the virtual time
  */
 public record Tick(String runbook, int step, long atNanos) {}

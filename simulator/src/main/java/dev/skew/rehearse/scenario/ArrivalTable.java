@@ -6,7 +6,7 @@ import java.time.Duration;
 /** The fields of a workload's {@code open} and {@code closed}. */
 final class ArrivalTable {
 
-  private static final Duration LONG = Duration.ofDays(31);
+  private static final Duration MAX_DURATION = Duration.ofDays(31);
   private static final Shape<Integer> SESSIONS = Scalars.count(1, 100_000);
 
   private static final Field<Arrival.Open, Double> RATE =
@@ -42,12 +42,12 @@ final class ArrivalTable {
           .with(CLOSED_SESSIONS)
           .field(
               "think",
-              Scalars.duration(Duration.ZERO, LONG),
+              Scalars.duration(Duration.ZERO, MAX_DURATION),
               Arrival.Closed::think,
               "Mean think time between a response and the next operation.")
           .field(
               "pace",
-              Scalars.duration(Duration.ZERO, LONG),
+              Scalars.duration(Duration.ZERO, MAX_DURATION),
               Arrival.Closed::pace,
               "Minimum interval between operation starts in a session.")
           .makeRecord();

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Which services there are and who calls whom; the defaults are those of the libraries that each
- * part is taken from, and every protection is off.
+ * The services and the calls between them. Defaults follow the libraries that each feature models,
+ * with every protection disabled.
  *
- * @param services the first is the one that users ask
- * @param deadlines whether a call tells how much time is left for it
- * @param cancellation whether a caller that gives up says so
+ * @param services the first is the entry point for users
+ * @param deadlines whether calls propagate their remaining time
+ * @param cancellation whether a caller cancels a call that it abandons
  */
 public record CallGraph(
     List<Service> services, List<Call> edges, boolean deadlines, boolean cancellation) {
@@ -33,12 +33,12 @@ public record CallGraph(
   /**
    * One service.
    *
-   * @param concurrency requests that an instance has in hand at a time
-   * @param queue requests that may wait
-   * @param work how long its own part of a request takes
+   * @param concurrency the requests that an instance processes at once
+   * @param queue the maximum number of waiting requests
+   * @param work its own processing time per request
    * @param stateful whether writes take effect here
-   * @param idempotency whether it does no write twice
-   * @param measuresLatencyWith by what it knows which instances of its callees are fast
+   * @param idempotency whether it deduplicates writes
+   * @param measuresLatencyWith the clock by which it ranks the instances of its callees
    */
   public record Service(
       String name,
@@ -55,7 +55,7 @@ public record CallGraph(
             "",
             200,
             1_000,
-            Times.micros(2_000),
+            Distributions.micros(2_000),
             Shedding.DEFAULT,
             false,
             false,
@@ -64,30 +64,30 @@ public record CallGraph(
 
   /** How a caller measures its callees' latencies. */
   public enum LatencyMeter implements Labelled.ByName {
-    /** Not at all: instances are asked in turn. */
+    /** No measurement; instances are called round-robin. */
     NOTHING,
-    /** As the difference of two readings of the time of day. */
+    /** As the difference of two wall-clock readings. */
     WALL_CLOCK,
     MONOTONIC
   }
 
-  /** By what load is shed. */
+  /** The load shedding policy. */
   public enum ShedPolicy implements Labelled.ByName {
     NONE,
-    /** What is not critical, once so many wait. */
+    /** Sheds non-critical requests once the queue reaches a limit. */
     QUEUE_LENGTH,
-    /** What has waited too long (controlled delay). */
+    /** Sheds requests that have waited too long (controlled delay). */
     CODEL,
-    /** Whatever is not critical. */
+    /** Sheds all non-critical requests. */
     NON_CRITICAL
   }
 
   /**
-   * What a service turns away although its queue has room.
+   * The rejection of requests before the queue is full.
    *
-   * @param limit by queue length, how many may wait
-   * @param target by controlled delay, how long a request may wait while a queue stands
-   * @param interval by controlled delay, after how long a queue counts as standing
+   * @param limit the queue length limit, for {@code QUEUE_LENGTH}
+   * @param target the maximum wait in a standing queue, for {@code CODEL}
+   * @param interval the time after which a queue counts as standing, for {@code CODEL}
    */
   public record Shedding(ShedPolicy by, int limit, Duration target, Duration interval) {
 
@@ -96,11 +96,11 @@ public record CallGraph(
   }
 
   /**
-   * How one service calls another.
+   * The calls from one service to another.
    *
-   * @param share of the caller's requests that need the callee
+   * @param share the fraction of the caller's requests that need the callee
    * @param optional whether a request succeeds without it
-   * @param concurrency most calls of one instance under way at a time, 0 for no limit
+   * @param concurrency the maximum calls in flight per instance; 0 for no limit
    */
   public record Call(
       String from,
@@ -154,7 +154,7 @@ public record CallGraph(
           OutlierDetection.DEFAULT);
     }
 
-    /** The same between two other services. */
+    /** A copy between two other services. */
     public Call between(String caller, String callee) {
       return new Call(
           caller,
@@ -170,7 +170,7 @@ public record CallGraph(
           outlierDetection);
     }
 
-    /** The same for a share of the requests. */
+    /** A copy for another fraction of the requests. */
     public Call forShare(double other) {
       return new Call(
           from,
@@ -188,12 +188,12 @@ public record CallGraph(
   }
 
   /**
-   * How often and when a caller tries again.
+   * A retry policy.
    *
    * @param attempts retries after the first attempt
-   * @param base bound of the pause before the first retry, doubled before each further one
-   * @param cap where the doubling ends
-   * @param jitter whether the pause is drawn between zero and its bound
+   * @param base the backoff before the first retry, doubled for each further one
+   * @param cap the maximum backoff
+   * @param jitter whether the delay is drawn between zero and the backoff
    */
   public record Retry(int attempts, Duration base, Duration cap, boolean jitter) {
 
@@ -202,10 +202,10 @@ public record CallGraph(
   }
 
   /**
-   * Which share of its requests a caller may retry.
+   * A retry budget, as a fraction of the caller's requests.
    *
-   * @param minPerSecond retries that each instance may send however few requests it has
-   * @param ttl how long a request counts
+   * @param minPerSecond the retries that each instance may send regardless of its request rate
+   * @param ttl how long a request counts toward the budget
    */
   public record Budget(boolean enabled, double share, double minPerSecond, Duration ttl) {
 
@@ -213,13 +213,13 @@ public record CallGraph(
   }
 
   /**
-   * When a caller stops calling.
+   * A circuit breaker.
    *
-   * @param window of how many of the last calls the share is taken
-   * @param minimumCalls fewer say nothing
-   * @param failures share from which on it opens
-   * @param open for how long
-   * @param trials calls let through then
+   * @param window the number of recent calls over which the failure rate is computed
+   * @param minimumCalls the calls needed before it can open
+   * @param failures the failure rate at which it opens
+   * @param open how long it stays open
+   * @param trials the calls permitted while half-open
    */
   public record Breaker(
       boolean enabled, int window, int minimumCalls, double failures, Duration open, int trials) {
@@ -229,10 +229,10 @@ public record CallGraph(
   }
 
   /**
-   * When a caller stops choosing a failing instance.
+   * The ejection of failing instances from load balancing.
    *
    * @param ejection the length of a first ejection
-   * @param maxEjected the share of the instances that may be ejected at once
+   * @param maxEjected the fraction of the instances that may be ejected at once
    */
   public record OutlierDetection(
       boolean enabled, int consecutiveErrors, Duration ejection, double maxEjected) {
@@ -241,19 +241,19 @@ public record CallGraph(
         new OutlierDetection(false, 5, Duration.ofSeconds(30), 0.1);
   }
 
-  /** What a caller keeps of what it has read. */
+  /** A caller's cache of read results. */
   public record Cache(CacheMode mode, Duration ttl, int capacity, boolean deleteOnError) {
 
     public static final Cache DEFAULT =
         new Cache(CacheMode.OFF, Duration.ofSeconds(60), 100_000, false);
   }
 
-  /** What a cache is used for. */
+  /** When cached entries are served. */
   public enum CacheMode implements Labelled.ByName {
     OFF,
-    /** While entries live. */
+    /** Until their TTL expires. */
     ON,
-    /** Whatever their age. */
+    /** Regardless of their age. */
     STALE
   }
 }

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What the nodes' clocks are like.
+ * The settings of the nodes' clocks.
  *
- * @param standard for every node that has none of its own
- * @param byNode by node name, complete: what a file leaves out is filled in from {@code standard}
+ * @param standard the default for nodes without an override
+ * @param byNode complete settings by node name, with omitted values taken from {@code standard}
  */
 public record ClockSettings(Clock standard, Map<String, Clock> byNode) {
 
@@ -21,7 +21,7 @@ public record ClockSettings(Clock standard, Map<String, Clock> byNode) {
       new ClockSettings(new Clock(Duration.ZERO, 0, Walk.NONE, Ntp.MODEL_1), Map.of());
 
   public ClockSettings {
-    byNode = Tables.copy(byNode);
+    byNode = OrderedMaps.copy(byNode);
   }
 
   public Clock of(String node) {
@@ -40,8 +40,8 @@ public record ClockSettings(Clock standard, Map<String, Clock> byNode) {
   /**
    * One clock.
    *
-   * @param offset ahead of true time at the start
-   * @param driftPpm microseconds gained in a second
+   * @param offset the initial offset from true time; positive is ahead
+   * @param driftPpm microseconds gained per second
    */
   public record Clock(Duration offset, double driftPpm, Walk walk, Ntp ntp) {
 
@@ -49,11 +49,11 @@ public record ClockSettings(Clock standard, Map<String, Clock> byNode) {
   }
 
   /**
-   * How the drift wanders.
+   * A random walk of the drift rate.
    *
-   * @param interval from one step to the next, zero for no walk
-   * @param stepPpm standard deviation of a step
-   * @param boundPpm the walk stays within plus and minus this
+   * @param interval the time between steps; zero for no walk
+   * @param stepPpm the standard deviation of a step
+   * @param boundPpm the maximum absolute value of the walk
    */
   public record Walk(Duration interval, double stepPpm, double boundPpm) {
 
@@ -61,12 +61,12 @@ public record ClockSettings(Clock standard, Map<String, Clock> byNode) {
   }
 
   /**
-   * What disciplines a clock.
+   * The NTP daemon of a node.
    *
-   * @param minPoll shortest time between two questions to a server, a power of two of seconds
-   * @param maxPoll longest time, a power of two of seconds
+   * @param minPoll the shortest poll interval, a power of two in seconds
+   * @param maxPoll the longest poll interval, a power of two in seconds
    * @param chrony applies if the daemon is chrony
-   * @param stoppable whether stopping ntpd ends its process, or only keeps its packets from servers
+   * @param stoppable whether stopping ntpd ends its process, or only blocks its packets to servers
    * @param strictSelection whether ntpd selects by distance and a one-time step needs a majority
    */
   public record Ntp(
@@ -106,12 +106,12 @@ public record ClockSettings(Clock standard, Map<String, Clock> byNode) {
       this(enabled, minPoll, maxPoll, servers, Daemon.NTPD, ChronySettings.DEFAULT, true, true);
     }
 
-    /** The shortest poll interval as ntpd has it: the exponent of seconds. */
+    /** The shortest poll interval in log2 seconds, as in ntpd. */
     public int minPollExponent() {
       return Long.numberOfTrailingZeros(minPoll.toSeconds());
     }
 
-    /** The longest poll interval as ntpd has it: the exponent of seconds. */
+    /** The longest poll interval in log2 seconds, as in ntpd. */
     public int maxPollExponent() {
       return Long.numberOfTrailingZeros(maxPoll.toSeconds());
     }
@@ -124,9 +124,9 @@ public record ClockSettings(Clock standard, Map<String, Clock> byNode) {
   }
 
   /**
-   * A time server; of the same name, it is the same server for all nodes.
+   * An NTP server, shared by all nodes that list its name.
    *
-   * @param error by which its time is ahead of the truth
+   * @param error its offset from true time; positive is ahead
    */
   public record Server(String name, int stratum, Duration error) {}
 }

@@ -142,8 +142,8 @@ final class ClockTable {
               "ntpd prefers the closest server, and a one-time step needs a majority. If false"
                   + " (model 1), ntpd keeps its server if it can, and a step uses the first one.")
           .check(ClockTable::checkDaemon, DAEMON, CHRONY_DIRECTIVES)
-          .check(values -> refuseOddPoll(values, MIN_POLL), MIN_POLL)
-          .check(values -> refuseOddPoll(values, MAX_POLL), MAX_POLL)
+          .check(values -> checkPowerOfTwo(values, MIN_POLL), MIN_POLL)
+          .check(values -> checkPowerOfTwo(values, MAX_POLL), MAX_POLL)
           .check(ClockTable::checkPolls, MIN_POLL, MAX_POLL)
           .makeRecord();
 
@@ -163,14 +163,14 @@ final class ClockTable {
           .field("ntp", NTP, Clock::ntp, "NTP daemon.")
           .makeRecord();
 
-  private static final Field<ClockSettings, Clock> STANDARD_CLOCK =
+  private static final Field<ClockSettings, Clock> DEFAULT_CLOCK =
       Field.of("default", CLOCK, ClockSettings::standard, "Defaults for all nodes.");
-  private static final Field<ClockSettings, Map<String, Clock>> OWN_CLOCKS =
+  private static final Field<ClockSettings, Map<String, Clock>> BY_NODE =
       Field.of("byNode", Shapes.byNode(CLOCK), ClockSettings::byNode, "Per-node overrides.")
-          .inheriting(values -> Map.of("", values.get(STANDARD_CLOCK)));
+          .inheriting(values -> Map.of("", values.get(DEFAULT_CLOCK)));
   static final ObjectShape<ClockSettings> CLOCKS =
       ObjectShape.of("clocks", ClockSettings.DEFAULT, "Clock offset, drift and NTP settings.")
-          .with(STANDARD_CLOCK, OWN_CLOCKS)
+          .with(DEFAULT_CLOCK, BY_NODE)
           .makeRecord();
 
   private ClockTable() {}
@@ -187,7 +187,7 @@ final class ClockTable {
     }
   }
 
-  private static void refuseOddPoll(Values values, Field<Ntp, Duration> poll) {
+  private static void checkPowerOfTwo(Values values, Field<Ntp, Duration> poll) {
     long seconds = values.get(poll).toSeconds();
     if (Long.bitCount(seconds) != 1 || !values.get(poll).equals(Duration.ofSeconds(seconds))) {
       values.reject(

@@ -4,7 +4,7 @@ import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import dev.skew.world.fault.grammar.FaultGrammar;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Verb;
@@ -15,7 +15,7 @@ import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** A field that holds a command line: each mistake is shown where it stands in the line. */
+/** A field that holds a command line; each error is reported at its column. */
 final class CommandField {
 
   /** Text, for which the schema suggests every declared command. */
@@ -48,8 +48,8 @@ final class CommandField {
 
   private CommandField() {}
 
-  /** Reads the command and reports what is wrong with it, or cannot be done in this scenario. */
-  static void check(Values values, Field<?, String> field, Given given) {
+  /** Reports syntax errors in the command, and commands that this scenario cannot run. */
+  static void check(Values values, Field<?, String> field, LineContext given) {
     try {
       FaultScript script = FaultGrammar.parse(values.get(field), given);
       values
@@ -58,27 +58,28 @@ final class CommandField {
               names ->
                   Feasibility.refusals(script, names)
                       .forEach(reason -> values.reject(field, reason)));
-    } catch (FaultSyntaxException wrong) {
-      for (Mistake mistake : wrong.mistakes()) {
-        int column = column(values.where(field), mistake.offset());
-        values.reject(field, column, mistake.message());
+    } catch (FaultSyntaxException e) {
+      for (Mistake error : e.mistakes()) {
+        int column = column(values.nodeOrRecord(field), error.offset());
+        values.reject(field, column, error.message());
       }
     }
   }
 
-  /** A command in which nothing was wrong. */
-  static FaultScript parsed(String line, Given given) {
+  /** Parses a command that has already been validated. */
+  static FaultScript parsed(String line, LineContext given) {
     try {
       return FaultGrammar.parse(line, given);
-    } catch (FaultSyntaxException impossible) {
-      throw new AssertionError("made only of a command that could be read", impossible);
+    } catch (FaultSyntaxException e) {
+      throw new AssertionError("the command was already validated", e);
     }
   }
 
   /**
-   * Columns from a scalar's mark to a character of its text; 0 when the file has it otherwise.
+   * The columns from a scalar's start mark to a character of its value; 0 if escapes or line breaks
+   * make it unknown.
    *
-   * @param offset of the character in the text
+   * @param offset the character's index in the value
    */
   static int column(Node node, int offset) {
     if (!(node instanceof ScalarNode scalar)) {

@@ -3,26 +3,27 @@ package dev.skew.rehearse.scenario;
 import java.time.Duration;
 
 /**
- * How the consensus group works; the defaults are etcd 3.4's, with periodic compaction.
+ * The settings of the consensus group; the defaults are etcd 3.4's, with periodic compaction.
  *
- * @param release of the nodes that have no version 3.x
- * @param tick the unit in which timers count, by the node's own clock
- * @param heartbeat from one heartbeat to the next, a whole number of ticks
- * @param election shortest election timeout, a whole number of ticks; each is drawn from [1, 2) of
- *     it
- * @param requestTimeout after which a server gives a client's request up
+ * @param release the release of the nodes that have no version 3.x
+ * @param tick the timer resolution, by the node's own clock
+ * @param heartbeat the heartbeat interval, a whole number of ticks
+ * @param election the shortest election timeout, a whole number of ticks; each is drawn from [1, 2)
+ *     times this
+ * @param requestTimeout the server-side timeout of client requests
  * @param snapshotCount applied entries between two snapshots
- * @param catchUpEntries entries kept behind a snapshot for followers that lag
- * @param voteEvidence whether members remove one that voted twice in a term, which no etcd does
+ * @param catchUpEntries entries kept behind a snapshot for lagging followers
+ * @param voteEvidence whether members remove one that voted twice in a term, which real etcd does
+ *     not do
  * @param preVoteByVersion whether members of 3.5 and later use pre-vote even if {@code preVote} is
  *     false
  * @param raftOnly whether members have only Raft, keys and leases, and ignore their node's version
  * @param watchers clients that watch all keys during the whole run
  * @param certificateExpiry from the start of the run until the members' certificates expire; zero
  *     for no TLS
- * @param configFile whether members start by {@code /etc/default/etcd}; without it, they always
- *     have the flags that let them join
- * @param initialClusterState what that file says at first
+ * @param configFile whether members read their flags from {@code /etc/default/etcd}; otherwise they
+ *     always have the flags that let them join
+ * @param initialClusterState the initial value in that file
  * @param dataOwnership whether a member fails to start unless the user etcd owns its data directory
  * @param clientFailover whether clients skip the members to which they have no connection
  * @param serverDetails whether every call of etcdctl counts in the metrics, and members treat their
@@ -201,11 +202,11 @@ public record ConsensusSettings(
   }
 
   /**
-   * What no one should switch on, except to see what happens.
+   * Unsafe options, for demonstrating failures.
    *
-   * @param leaseReads a leader answers linearizable reads from its lease, trusting its clock
-   * @param votesNotPersisted a node forgets at a crash for whom it voted
-   * @param fsyncSkipped a node says that entries are on disk before they are
+   * @param leaseReads a leader serves linearizable reads from its lease, trusting its clock
+   * @param votesNotPersisted a node loses its vote in a crash
+   * @param fsyncSkipped a node acknowledges entries before they are on disk
    */
   public record Unsafe(boolean leaseReads, boolean votesNotPersisted, boolean fsyncSkipped) {
 
@@ -216,7 +217,7 @@ public record ConsensusSettings(
    * The database of each member.
    *
    * @param autoCompaction how much history is retained; zero for all
-   * @param initialBytes live data at the start, besides the keys of workloads
+   * @param initialBytes live data at the start, in addition to the keys of workloads
    */
   public record Backend(long quotaBytes, Duration autoCompaction, long initialBytes) {
 

@@ -1,8 +1,8 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.relabel.RelabelConfig;
@@ -150,8 +150,8 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
               if (index < 0) {
                 throw new IllegalArgumentException(
                     "unknown placeholder "
-                        + Nodes.shorten(match.group())
-                        + Nearest.hint(match.group(1), PLACEHOLDERS));
+                        + YamlNodes.shorten(match.group())
+                        + Suggestions.hint(match.group(1), PLACEHOLDERS));
               }
               return Matcher.quoteReplacement(values.get(index));
             });
@@ -170,14 +170,14 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
     return duration(text, "timeout", 1);
   }
 
-  private static Duration duration(String text, String what, long minMillis) {
+  private static Duration duration(String text, String setting, long minMillis) {
     String message =
         "the %s must be a duration such as 30s, from %s to %s, got \"%s\""
             .formatted(
-                what,
+                setting,
                 Durations.format(minMillis),
                 Durations.format(MAX_MILLIS),
-                Nodes.shorten(text));
+                YamlNodes.shorten(text));
     long millis;
     try {
       millis = Durations.parse(text);

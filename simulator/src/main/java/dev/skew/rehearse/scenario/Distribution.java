@@ -3,20 +3,20 @@ package dev.skew.rehearse.scenario;
 import java.time.Duration;
 import java.util.List;
 
-/** How a length of time is distributed, in tc-netem's terms; never below zero. */
+/** A distribution of non-negative durations, in tc-netem's terms. */
 public sealed interface Distribution {
 
-  /** Always the same. */
+  /** A fixed duration. */
   record Constant(Duration value) implements Distribution {}
 
   /**
-   * Around a mean.
+   * A distribution around a mean.
    *
-   * @param jitter half width of the uniform shape, the deviation of the others
+   * @param jitter the half-width for the uniform shape, otherwise the standard deviation
    */
   record Spread(Shape shape, Duration mean, Duration jitter) implements Distribution {}
 
-  /** One of these values, each as likely as the others. */
+  /** A uniform choice among samples. */
   record Empirical(List<Duration> samples) implements Distribution {
 
     public Empirical {
@@ -24,7 +24,7 @@ public sealed interface Distribution {
     }
   }
 
-  /** What a spread looks like. */
+  /** The type of a spread. */
   enum Shape implements Labelled.ByName {
     UNIFORM,
     NORMAL,

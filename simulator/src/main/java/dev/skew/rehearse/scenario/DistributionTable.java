@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How a file writes a distribution of times: {@code 5ms}, or a map. */
+/** The syntax of a distribution of durations: {@code 5ms}, or a map. */
 public final class DistributionTable {
 
-  /** The fields of the map, all there are. */
+  /** The fields of the map form. */
   private record Parts(
       Optional<Duration> mean,
       Optional<Duration> jitter,
@@ -18,12 +18,12 @@ public final class DistributionTable {
       Optional<List<Duration>> samples,
       Optional<Percentiles> percentiles) {}
 
-  static final long LONGEST_NANOS = 3_600_000_000_000L;
+  static final long MAX_NANOS = 3_600_000_000_000L;
 
-  private static final Duration LONGEST = Duration.ofNanos(LONGEST_NANOS);
+  private static final Duration MAX_DURATION = Duration.ofNanos(MAX_NANOS);
 
   private static final Shape<Duration> POSITIVE =
-      Scalars.duration(Duration.ofNanos(1_000), LONGEST);
+      Scalars.duration(Duration.ofNanos(1_000), MAX_DURATION);
   private static final Field<Percentiles, Optional<Duration>> P10 =
       Field.of("p10", Shapes.optional(POSITIVE), Percentiles::p10, "10th percentile.");
   private static final Field<Percentiles, Duration> P50 =
@@ -38,7 +38,7 @@ public final class DistributionTable {
       ObjectShape.of(
               "percentiles",
               new Percentiles(
-                  Optional.empty(), LONGEST, Optional.empty(), LONGEST, Optional.empty()),
+                  Optional.empty(), MAX_DURATION, Optional.empty(), MAX_DURATION, Optional.empty()),
               "Percentiles of a duration. Values between and beyond them are interpolated.")
           .with(P10, P50, P90, P99, P999)
           .check(DistributionTable::checkOrder, P10, P50, P90, P99, P999)
@@ -47,13 +47,13 @@ public final class DistributionTable {
   private static final Field<Parts, Optional<Duration>> MEAN =
       Field.of(
           "mean",
-          Shapes.optional(Scalars.duration(Duration.ZERO, LONGEST)),
+          Shapes.optional(Scalars.duration(Duration.ZERO, MAX_DURATION)),
           Parts::mean,
           "Mean duration.");
   private static final Field<Parts, Optional<Duration>> JITTER =
       Field.of(
           "jitter",
-          Shapes.optional(Scalars.duration(Duration.ZERO, LONGEST)),
+          Shapes.optional(Scalars.duration(Duration.ZERO, MAX_DURATION)),
           Parts::jitter,
           "Half-width for uniform; standard deviation otherwise. Requires mean.");
   private static final Field<Parts, Distribution.Shape> SHAPE =
@@ -65,7 +65,7 @@ public final class DistributionTable {
   private static final Field<Parts, Optional<List<Duration>>> SAMPLES =
       Field.of(
           "samples",
-          Shapes.optional(Shapes.list(Scalars.duration(Duration.ZERO, LONGEST), 1, 100_000)),
+          Shapes.optional(Shapes.list(Scalars.duration(Duration.ZERO, MAX_DURATION), 1, 100_000)),
           Parts::samples,
           "Measured values to sample uniformly.");
 
@@ -87,13 +87,13 @@ public final class DistributionTable {
               "A random duration, in tc-netem terms. Set one of mean, samples and percentiles.")
           .with(MEAN, JITTER, SHAPE, SAMPLES, PERCENTILES)
           .oneOf(MEAN, SAMPLES, PERCENTILES)
-          .together(JITTER, MEAN)
+          .requires(JITTER, MEAN)
           .check(DistributionTable::check, SHAPE, MEAN)
           .makeRecord();
 
   public static final Shape<Distribution> DISTRIBUTION =
       new EitherShape<>(
-          Scalars.duration(Duration.ZERO, LONGEST),
+          Scalars.duration(Duration.ZERO, MAX_DURATION),
           PARTS,
           Constant::new,
           DistributionTable::of,

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  * <p>Only the level, title, briefing and runbook may be shown before the drill has ended.
  *
  * @param level from 1 to {@link #LEVELS}; empty for a drill outside a course
- * @param runbook name of the runbook for the page
- * @param pages names of the alerts that fit the incident
+ * @param runbook the name of the runbook for the page
+ * @param pages the names of the alerts expected for the incident
  * @param debrief lessons that hold for every cause
  * @param detection whether lists show it as a detection exercise
  */
@@ -32,9 +32,9 @@ public record DrillPart(
   /**
    * Two of the three hints about a fault; the third, its nodes, is derived from the run.
    *
-   * @param fault id of its entry in the timeline; empty for every fault that has no clue of its own
-   * @param where to look first
-   * @param what it is
+   * @param fault the ID of its timeline entry; empty for all faults without their own hints
+   * @param where the first hint: where to look
+   * @param what the second hint: the type of fault
    */
   public record Clue(String fault, String where, String what) {}
 

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The fields of what makes a scenario a drill. */
+/** The fields of {@code drill}. */
 final class DrillTable {
 
   private static final Field<Clue, String> WHERE =
@@ -14,7 +14,7 @@ final class DrillTable {
   private static final Field<Clue, String> WHAT =
       Field.required("what", Scalars.text(300), Clue::what, "Second hint: the type of fault.");
 
-  private static final ObjectShape<Clue> CLUE =
+  private static final ObjectShape<Clue> HINT =
       ObjectShape.of(
               "drill-hint",
               new Clue("", "", ""),
@@ -55,7 +55,7 @@ final class DrillTable {
   static final ObjectShape<DrillPart> DRILL =
       ObjectShape.of("drill", new DrillPart(List.of()), "Drill settings.")
           .field(
-              "hints", Shapes.list(CLUE, 0, 100), DrillPart::hints, "Custom hints for the trainee.")
+              "hints", Shapes.list(HINT, 0, 100), DrillPart::hints, "Custom hints for the trainee.")
           .field(
               "level",
               Shapes.optional(Scalars.count(1, DrillPart.LEVELS)),
@@ -88,12 +88,12 @@ final class DrillTable {
               Scalars.BOOLEAN,
               DrillPart::detection,
               "Lists the drill as a detection exercise: every fault heals alone.")
-          .check(DrillTable::refuseTwinCauses, CAUSES)
+          .check(DrillTable::rejectDuplicateCauses, CAUSES)
           .makeRecord();
 
   private DrillTable() {}
 
-  private static void refuseTwinCauses(Values values) {
+  private static void rejectDuplicateCauses(Values values) {
     Set<String> names = new HashSet<>();
     for (Cause cause : values.get(CAUSES)) {
       if (!names.add(cause.name())) {

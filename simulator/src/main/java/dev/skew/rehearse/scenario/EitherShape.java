@@ -9,11 +9,11 @@ import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * A value that is short in the simple case and a map in the others.
+ * A value with a short scalar form and a full map form.
  *
- * @param fromShort what the short form means
- * @param fromMap what the map means
- * @param toShort the short form of a value, empty where it has none
+ * @param fromShort converts the short form
+ * @param fromMap converts the map form
+ * @param toShort the short form of a value; empty if it has none
  */
 record EitherShape<S, M, T>(
     Shape<S> simple,

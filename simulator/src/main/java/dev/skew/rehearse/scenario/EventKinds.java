@@ -1,7 +1,7 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,22 +12,22 @@ import java.util.TreeMap;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * The kinds of trace events and the fields of each. A name that no event has would count none, and
- * an expectation of none could never fail.
+ * The kinds of trace events and their fields. Expectations are validated against them, because a
+ * misspelled name would always count zero events.
  */
 final class EventKinds {
 
-  /** A line for each kind: its name, and the names of its fields. */
+  /** One line per kind: its name, and the names of its fields. */
   static final String FILE = "events.txt";
 
-  /** Fields that hold the name of a node in whatever event has them. */
+  /** Fields whose value is always a node name. */
   private static final Set<String> NODES = Set.of("node", "peer", "source", "donor");
 
   private static final Map<String, List<String>> FIELDS = read();
 
   private EventKinds() {}
 
-  /** The names of fields by kind, in the order of the alphabet. */
+  /** The field names by kind, in alphabetical order. */
   static Map<String, List<String>> fields() {
     return FIELDS;
   }
@@ -41,15 +41,15 @@ final class EventKinds {
     List<String> known = FIELDS.get(kind);
     if (known == null) {
       Place place = values.place().child(event.key());
-      place.unknown(values.where(event), "event", kind, FIELDS.keySet());
+      place.unknown(values.nodeOrRecord(event), "event", kind, FIELDS.keySet());
       return;
     }
-    Node map = values.where(where);
+    Node map = values.nodeOrRecord(where);
     values
         .get(where)
         .forEach(
             (field, value) -> {
-              Place place = values.place().child(where.key()).child(Nodes.shorten(field));
+              Place place = values.place().child(where.key()).child(YamlNodes.shorten(field));
               if (!known.contains(field)) {
                 place.unknown(map, "field", field, known);
               } else if (NODES.contains(field)) {

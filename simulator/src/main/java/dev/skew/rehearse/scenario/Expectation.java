@@ -5,25 +5,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that must come true.
+ * A condition that a run must meet.
  *
- * @param span the part of the run that it is about
- * @param seeds in how many runs of a sweep it must come true
- * @param workload only what this workload saw, or null for all
- * @param comment why, for the reader of a report; may be empty
+ * @param span the part of the run that it covers
+ * @param seeds the runs of a sweep that must meet it
+ * @param workload the workload to which it is limited, or null for all
+ * @param comment an explanation for the report; may be empty
  */
 public record Expectation(
     Probe probe, Span span, Seeds seeds, @Nullable String workload, String comment) {
 
-  /** What is looked at. */
+  /** The subject of an expectation. */
   public sealed interface Probe {
 
-    /** What has a number. */
+    /** A numeric probe that is compared with a threshold. */
     sealed interface Compared extends Probe {
       Condition condition();
     }
 
-    /** A number that the truth yields. */
+    /** A ground-truth measure. */
     record OfMeasure(MeasureType type, Condition condition) implements Compared {
 
       public OfMeasure(Measure measure, Condition condition) {
@@ -37,38 +37,38 @@ public record Expectation(
     }
 
     /**
-     * How many trace events there were.
+     * The number of matching trace events.
      *
-     * @param kind of trace event, as {@code leader-elected}
-     * @param where values that their fields must have, by name
+     * @param kind the event kind, such as {@code leader-elected}
+     * @param where the required field values, by name
      */
     record OfEvent(String kind, Map<String, String> where, Condition condition)
         implements Compared {
 
       public OfEvent {
-        where = Tables.copy(where);
+        where = OrderedMaps.copy(where);
       }
     }
 
     /**
-     * How many times an alert began to fire; several of its name at a time are one incident.
+     * The number of times an alert started firing; overlapping firings count once.
      *
      * @param alert the name of a rule
      */
     record OfAlert(String alert, Condition condition) implements Compared {}
 
     /**
-     * What was scraped.
+     * A query over scraped metrics.
      *
-     * @param expression in PromQL; every series that it yields must satisfy the condition
+     * @param expression in PromQL; every series that it returns must satisfy the condition
      */
     record OfMetric(String expression, Condition condition) implements Compared {}
 
-    /** A property that checkers judge. */
+    /** An invariant that checkers evaluate. */
     record OfInvariant(Invariant invariant, Verdict verdict) implements Probe {}
   }
 
-  /** A comparison with a number, in the unit of what is compared (seconds for durations). */
+  /** A comparison with a threshold, in the unit of the probe (seconds for durations). */
   public record Condition(Comparator comparator, double value) {
 
     public boolean holds(double measured) {
@@ -83,7 +83,7 @@ public record Expectation(
     }
   }
 
-  /** How two numbers are compared. */
+  /** A comparison operator. */
   public enum Comparator implements Labelled {
     EQUAL("equal"),
     NOT_EQUAL("not-equal"),
@@ -105,31 +105,31 @@ public record Expectation(
   }
 
   /**
-   * When.
+   * The evaluation window.
    *
-   * @param start from here, counted from the run's start
-   * @param end up to here, or null for the end of the run
+   * @param start measured from the start of the run
+   * @param end null for the end of the run
    */
   public record Span(Duration start, @Nullable Duration end, Edge edge) {
 
     public static final Span WHOLE = new Span(Duration.ZERO, null, Edge.END);
   }
 
-  /** When within a span it must hold. */
+  /** When within the window the condition must hold. */
   public enum Edge implements Labelled.ByName {
-    /** At its end, over all of it: what has been counted by then. */
+    /** At its end, for the value accumulated over the window. */
     END,
-    /** At some instant of it. */
+    /** At some time in it. */
     ANY,
-    /** At every instant of it. */
+    /** Throughout it. */
     ALWAYS
   }
 
-  /** In how many runs. */
+  /** The runs of a sweep that must meet an expectation. */
   public enum Seeds implements Labelled {
-    /** In each: a run where it fails has failed. */
+    /** Every run; one that misses it fails. */
     EVERY("every-seed"),
-    /** In at least one of a sweep: how a scenario says that what it does can go wrong. */
+    /** At least one run of a sweep, to show that a failure is possible. */
     SOME("some-seed");
 
     private final String label;
@@ -144,12 +144,12 @@ public record Expectation(
     }
   }
 
-  /** What checkers must say of a property. */
+  /** The expected result for an invariant. */
   public enum Verdict implements Labelled.ByName {
     HOLDS,
     /** It is violated; a violation then does not stop the run. */
     VIOLATED,
-    /** Either will do; a violation then does not stop the run. */
+    /** Either result is accepted; a violation then does not stop the run. */
     OPEN
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.scenario.Expectation.Edge;
@@ -17,10 +17,9 @@ import java.util.Optional;
 /** The fields of an expectation. */
 final class ExpectationTable {
 
-  private static final Shape<Duration> INSTANT =
-      Scalars.duration(Duration.ZERO, Duration.ofDays(31));
+  private static final Shape<Duration> TIME = Scalars.duration(Duration.ZERO, Duration.ofDays(31));
 
-  /** The fields of an expectation as a file has them. */
+  /** The raw fields of an expectation. */
   private record Parts(
       Optional<MeasureType> measure,
       Optional<String> event,
@@ -113,11 +112,11 @@ final class ExpectationTable {
       Field.of(
           "where", new WhereShape(), Parts::where, "Count only events with these field values.");
   private static final Field<Parts, Duration> START =
-      Field.of("start", INSTANT, Parts::start, "Start of the evaluation window.");
+      Field.of("start", TIME, Parts::start, "Start of the evaluation window.");
   private static final Field<Parts, Optional<Duration>> END =
       Field.of(
           "end",
-          Shapes.optional(INSTANT),
+          Shapes.optional(TIME),
           Parts::end,
           "End of the evaluation window (default: end of the run).");
   private static final Field<Parts, Edge> EDGE =
@@ -173,14 +172,14 @@ final class ExpectationTable {
               WORKLOAD,
               COMMENT)
           .oneOf(MEASURE, EVENT, ALERT, METRIC, INVARIANT)
-          .together(MEASURE, COMPARATOR)
-          .together(MEASURE, VALUE)
-          .together(METRIC, COMPARATOR)
-          .together(METRIC, VALUE)
-          .together(COMPARATOR, VALUE)
-          .together(VALUE, COMPARATOR)
-          .together(VERDICT, INVARIANT)
-          .together(WHERE, EVENT)
+          .requires(MEASURE, COMPARATOR)
+          .requires(MEASURE, VALUE)
+          .requires(METRIC, COMPARATOR)
+          .requires(METRIC, VALUE)
+          .requires(COMPARATOR, VALUE)
+          .requires(VALUE, COMPARATOR)
+          .requires(VERDICT, INVARIANT)
+          .requires(WHERE, EVENT)
           .check(ExpectationTable::checkKinds, INVARIANT, COMPARATOR)
           .check(values -> EventKinds.check(values, EVENT, WHERE), EVENT, WHERE)
           .check(ExpectationTable::checkEdge, EDGE, CONTINUOUS)
@@ -259,11 +258,11 @@ final class ExpectationTable {
             value -> {
               try {
                 number(value, unit);
-              } catch (IllegalArgumentException wrong) {
+              } catch (IllegalArgumentException e) {
                 values.reject(
                     VALUE,
                     "must be a %s such as %s, got %s"
-                        .formatted(unit.noun(), unit.example(), Nodes.shorten(value)));
+                        .formatted(unit.noun(), unit.example(), YamlNodes.shorten(value)));
               }
             });
   }
@@ -280,7 +279,8 @@ final class ExpectationTable {
                 place.later(
                     names -> {
                       if (!names.workloads().isEmpty() && !names.workloads().contains(name)) {
-                        place.unknown(values.where(WORKLOAD), "workload", name, names.workloads());
+                        place.unknown(
+                            values.nodeOrRecord(WORKLOAD), "workload", name, names.workloads());
                       }
                     }));
   }
@@ -325,7 +325,7 @@ final class ExpectationTable {
       case DURATION -> Quantities.duration(text).toNanos() / 1e9;
       case SHARE -> Quantities.share(text);
       case RATE -> Quantities.frequency(text);
-      // Double reads 5d as 5.0.
+      // Double.parseDouble would read 5d as 5.0.
       case FACTOR -> new BigDecimal(text).doubleValue();
     };
   }

@@ -4,13 +4,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of a record as a file has it.
+ * A field of a record in a scenario file.
  *
- * @param get where a record keeps it: what is absent in a file is taken from the base record
- * @param required whether it must be there
- * @param inherits the base for reading it, from the fields read before it; null for {@code get} of
- *     the base record
- * @param doc what it is, one sentence for the reference
+ * @param get reads it from a record; an omitted field takes the base record's value
+ * @param required whether it must be present
+ * @param inherits computes its base value from the fields read before it; null to use {@code get}
+ *     on the base record
+ * @param doc one sentence for the reference
  */
 public record Field<T, V>(
     String key,
@@ -20,23 +20,23 @@ public record Field<T, V>(
     @Nullable Function<Values, V> inherits,
     String doc) {
 
-  /** A field that may be absent. */
+  /** An optional field. */
   public static <T, V> Field<T, V> of(String key, Shape<V> shape, Function<T, V> get, String doc) {
     return new Field<>(key, shape, get, false, null, doc);
   }
 
-  /** A field that must be there. */
+  /** A required field. */
   public static <T, V> Field<T, V> required(
       String key, Shape<V> shape, Function<T, V> get, String doc) {
     return new Field<>(key, shape, get, true, null, doc);
   }
 
-  /** The same field, filled in from what other fields of the same record say. */
+  /** A copy whose base value comes from other fields of the same record. */
   public Field<T, V> inheriting(Function<Values, V> base) {
     return new Field<>(key, shape, get, required, base, doc);
   }
 
-  /** The same field of a record that contains this one's. */
+  /** The same field, accessed through an enclosing record. */
   public <U> Field<U, V> in(Function<U, T> part) {
     return new Field<>(key, shape, part.andThen(get), required, inherits, doc);
   }

@@ -21,7 +21,7 @@ public record HostSettings(
       new HostSettings(HostSpec.PASSIVE, Map.of(), false, EscalationPolicy.DEFAULT);
 
   public HostSettings {
-    byNode = Tables.copy(byNode);
+    byNode = OrderedMaps.copy(byNode);
   }
 
   public HostSpec of(String node) {

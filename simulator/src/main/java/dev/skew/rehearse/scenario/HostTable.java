@@ -79,11 +79,11 @@ final class HostTable {
           .field("restart", RESTART, HostSpec::restart, "Restart policy of the server's unit.")
           .makeRecord();
 
-  private static final Field<HostSettings, HostSpec> STANDARD =
+  private static final Field<HostSettings, HostSpec> DEFAULT_HOST =
       Field.of("default", HOST, HostSettings::standard, "Defaults for all hosts.");
   private static final Field<HostSettings, Map<String, HostSpec>> BY_NODE =
       Field.of("byNode", Shapes.byNode(HOST), HostSettings::byNode, "Per-node overrides.")
-          .inheriting(values -> Map.of("", values.get(STANDARD)));
+          .inheriting(values -> Map.of("", values.get(DEFAULT_HOST)));
 
   private static final Shape<Duration> WAIT =
       Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(1));
@@ -108,7 +108,7 @@ final class HostTable {
       new Section<>(
           "hosts",
           ObjectShape.of("hosts", HostSettings.DEFAULT, DOC)
-              .with(STANDARD, BY_NODE)
+              .with(DEFAULT_HOST, BY_NODE)
               .field(
                   "causes",
                   Scalars.BOOLEAN,

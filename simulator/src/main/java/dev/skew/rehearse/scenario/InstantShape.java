@@ -1,7 +1,7 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nodes;
 import dev.skew.kernel.text.Timestamp;
+import dev.skew.kernel.text.YamlNodes;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** A timestamp in any usual spelling that has a time zone. */
+/** A timestamp with a time zone, in any common format. */
 record InstantShape() implements Shape<Instant> {
 
-  /** For editors. Only the reader knows all spellings. */
+  /** An approximate pattern for editors; only the reader validates all formats. */
   private static final String HAS_TIME =
       "[0-9][:hT][0-9]|[0-9] ?([aApP]\\.?[mM]|Z|UTC|GMT)|^[0-9]{9}";
 
@@ -33,7 +33,7 @@ record InstantShape() implements Shape<Instant> {
     } catch (DateTimeException e) {
       reason = ", which " + e.getMessage();
     }
-    place.problem(node, "must be " + description() + ", got " + Nodes.kind(node) + reason);
+    place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node) + reason);
     return null;
   }
 

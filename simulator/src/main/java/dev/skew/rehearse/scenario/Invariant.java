@@ -1,8 +1,8 @@
 package dev.skew.rehearse.scenario;
 
 /**
- * What checkers judge with yes or no, during the run or after it. Those that any correct system
- * keeps are judged in every run, whether a scenario names them or not.
+ * A property that checkers verify during or after a run. Those that every correct system keeps are
+ * checked in every run, even if the scenario does not name them.
  */
 public enum Invariant implements Labelled.ByName {
   ONE_LEADER_PER_TERM(true, "no term has two leaders"),
@@ -21,21 +21,21 @@ public enum Invariant implements Labelled.ByName {
   MONOTONIC_WRITES(false, "a session's writes take effect in the order they were issued"),
   CONVERGENCE(false, "all replicas of a key converge after faults end");
 
-  private final boolean alwaysJudged;
+  private final boolean alwaysChecked;
   private final String meaning;
 
-  Invariant(boolean alwaysJudged, String meaning) {
+  Invariant(boolean alwaysChecked, String meaning) {
 
-    this.alwaysJudged = alwaysJudged;
+    this.alwaysChecked = alwaysChecked;
     this.meaning = meaning;
   }
 
-  /** Whether a run fails by it without being asked. */
+  /** Whether a violation fails a run even without an expectation. */
   public boolean isAlwaysJudged() {
-    return alwaysJudged;
+    return alwaysChecked;
   }
 
-  /** What it says, in a few words. */
+  /** A short description. */
   public String meaning() {
     return meaning;
   }

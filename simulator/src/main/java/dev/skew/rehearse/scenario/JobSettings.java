@@ -60,7 +60,7 @@ public record JobSettings(
         name, Optional.empty(), Optional.empty(), Optional.empty(), Map.of(), List.of(), List.of());
   }
 
-  /** kube-state-metrics describes other objects than itself, so its labels are honored. */
+  /** A job's defaults. kube-state-metrics describes other objects, so its labels are honored. */
   static JobSettings defaultsOf(ScrapeJob job) {
     Optional<Boolean> honor = Optional.of(job.equals(ScrapeJob.KUBE_STATE));
     return new JobSettings(

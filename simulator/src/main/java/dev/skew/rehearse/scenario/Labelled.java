@@ -2,7 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Keyword;
 
-/** Something with a name that scenario files use. */
+/** A value with a name that scenario files use. */
 public interface Labelled {
 
   /** The name, in kebab-case. */

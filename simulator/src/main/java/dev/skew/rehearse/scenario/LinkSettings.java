@@ -5,14 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What links are like. The most particular rule wins, whole: a rule for nodes, then the rule for
- * clients, then one for regions, then the standard; what a rule in the file leaves out is filled in
- * from the standard.
+ * The settings of network links. The most specific rule applies in full: nodes, then clients, then
+ * regions, then the default. Values that a rule omits come from the default.
  *
- * @param client between a client and any node; null when clients have no rule of their own
- * @param betweenRegions in the order of the file
- * @param betweenNodes in the order of the file
- * @param congestionControl of every machine's kernel
+ * @param client between a client and any node; null if clients have no rule of their own
+ * @param betweenRegions in file order
+ * @param betweenNodes in file order
+ * @param congestionControl the algorithm of all machines
  */
 public record LinkSettings(
     Link standard,
@@ -29,13 +28,13 @@ public record LinkSettings(
     betweenNodes = List.copyOf(betweenNodes);
   }
 
-  /** How senders of a stream answer losses ({@code net.ipv4.tcp_congestion_control}). */
+  /** The TCP congestion control algorithm ({@code net.ipv4.tcp_congestion_control}). */
   public enum CongestionControl implements Labelled.ByName {
     CUBIC,
     BBR
   }
 
-  /** Whether all links are alike, so that nobody need look at a million pairs of nodes. */
+  /** Whether all links are the same, so that callers can skip the scan of all node pairs. */
   public boolean isUniform() {
     return client == null && betweenRegions.isEmpty() && betweenNodes.isEmpty();
   }
@@ -43,35 +42,36 @@ public record LinkSettings(
   /** The link from one node to another. */
   public Link between(Topology.Node from, Topology.Node to) {
     for (NodeRule rule : betweenNodes) {
-      if (rule.fits(from.id().name(), to.id().name())) {
+      if (rule.matches(from.id().name(), to.id().name())) {
         return rule.link();
       }
     }
-    boolean asks = from.roleName().equals(Topology.CLIENT) || to.roleName().equals(Topology.CLIENT);
-    if (asks && client != null) {
+    boolean involvesClient =
+        from.roleName().equals(Topology.CLIENT) || to.roleName().equals(Topology.CLIENT);
+    if (involvesClient && client != null) {
       return client;
     }
     for (RegionRule rule : betweenRegions) {
-      if (rule.fits(from.region(), to.region())) {
+      if (rule.matches(from.region(), to.region())) {
         return rule.link();
       }
     }
     return standard;
   }
 
-  /** For links from one region to another, and back unless {@code oneWay}. */
+  /** A rule for links from one region to another, and back unless {@code oneWay}. */
   public record RegionRule(Region from, Region to, boolean oneWay, Link link) {
 
-    boolean fits(Region source, Region target) {
+    boolean matches(Region source, Region target) {
       return (from.equals(source) && to.equals(target))
           || (!oneWay && from.equals(target) && to.equals(source));
     }
   }
 
-  /** For links from one node to another, and back unless {@code oneWay}. */
+  /** A rule for links from one node to another, and back unless {@code oneWay}. */
   public record NodeRule(String from, String to, boolean oneWay, Link link) {
 
-    boolean fits(String source, String target) {
+    boolean matches(String source, String target) {
       return (from.equals(source) && to.equals(target))
           || (!oneWay && from.equals(target) && to.equals(source));
     }
@@ -80,11 +80,12 @@ public record LinkSettings(
   /**
    * One direction of a link, in tc-netem's terms.
    *
-   * @param latency one way
-   * @param jitterCorrelation of one packet's latency with that of the one before, in [0, 1)
-   * @param duplicate fraction of packets that arrive twice
-   * @param corrupt fraction of packets that arrive with a flipped bit
-   * @param fifo whether packets keep their order whatever their latency
+   * @param latency the one-way latency
+   * @param jitterCorrelation the correlation between the latencies of consecutive packets, in [0,
+   *     1)
+   * @param duplicate the fraction of packets that arrive twice
+   * @param corrupt the fraction of packets that arrive with a flipped bit
+   * @param fifo whether packets keep their order regardless of latency
    */
   public record Link(
       Distribution latency,
@@ -97,15 +98,23 @@ public record LinkSettings(
       boolean fifo) {
 
     public static final Link DEFAULT =
-        new Link(Times.micros(500), 0, Loss.NONE, 0, Reorder.NONE, 0, Bandwidth.UNLIMITED, false);
+        new Link(
+            Distributions.micros(500),
+            0,
+            Loss.NONE,
+            0,
+            Reorder.NONE,
+            0,
+            Bandwidth.UNLIMITED,
+            false);
   }
 
   /**
-   * Which packets vanish.
+   * Packet loss.
    *
-   * @param probability fraction lost in the long run
-   * @param correlation of one packet's fate with the one before, in [0, 1)
-   * @param burst mean number lost in a row (Gilbert-Elliott); 1 for none
+   * @param probability the long-run loss ratio
+   * @param correlation the correlation between consecutive losses, in [0, 1)
+   * @param burst the mean number of consecutive losses (Gilbert-Elliott); 1 for no bursts
    */
   public record Loss(double probability, double correlation, double burst) {
 
@@ -113,9 +122,9 @@ public record LinkSettings(
   }
 
   /**
-   * Which packets are sent at once, ahead of those whose latency still runs.
+   * Packet reordering: selected packets skip the latency and overtake earlier ones.
    *
-   * @param gap every so many packets one may be
+   * @param gap every nth packet is eligible
    */
   public record Reorder(double probability, int gap) {
 
@@ -123,10 +132,10 @@ public record LinkSettings(
   }
 
   /**
-   * How much a link carries.
+   * A bandwidth limit.
    *
    * @param bitsPerSecond 0 for no limit
-   * @param queueBytes that wait before packets are dropped
+   * @param queueBytes the queue size above which packets are dropped
    */
   public record Bandwidth(long bitsPerSecond, long queueBytes) {
 

@@ -77,7 +77,7 @@ final class LinkTable {
           new EitherShape<>(
               Scalars.SHARE,
               LOSS_MAP,
-              share -> new Loss(share, 0, 1),
+              fraction -> new Loss(fraction, 0, 1),
               Function.identity(),
               loss -> Optional.of(loss.probability())),
           Link::loss,
@@ -90,7 +90,7 @@ final class LinkTable {
           new EitherShape<>(
               Scalars.SHARE,
               REORDER_MAP,
-              share -> new Reorder(share, 1),
+              fraction -> new Reorder(fraction, 1),
               Function.identity(),
               reorder -> Optional.of(reorder.probability())),
           Link::reorder,
@@ -106,7 +106,7 @@ final class LinkTable {
               BANDWIDTH_MAP,
               rate -> new Bandwidth(rate, Bandwidth.UNLIMITED.queueBytes()),
               Function.identity(),
-              width -> Optional.of(width.bitsPerSecond()).filter(rate -> rate > 0)),
+              bandwidth -> Optional.of(bandwidth.bitsPerSecond()).filter(rate -> rate > 0)),
           Link::bandwidth,
           "Bandwidth limit (default: unlimited).");
   private static final Field<Link, Boolean> FIFO =
@@ -120,7 +120,7 @@ final class LinkTable {
               ObjectShape.of("link", Link.DEFAULT, "One direction of a link."), Function.identity())
           .make(LinkTable::link);
 
-  private static final Region SOMEWHERE = new Region("somewhere");
+  private static final Region PLACEHOLDER_REGION = new Region("somewhere");
 
   private static final Field<RegionRule, Region> FROM_REGION =
       Field.required("from", NodeNames.REGION, RegionRule::from, "Source region.");
@@ -133,7 +133,7 @@ final class LinkTable {
       withLink(
               ObjectShape.of(
                       "region-link",
-                      new RegionRule(SOMEWHERE, SOMEWHERE, false, Link.DEFAULT),
+                      new RegionRule(PLACEHOLDER_REGION, PLACEHOLDER_REGION, false, Link.DEFAULT),
                       "Links between two regions. Omitted keys inherit from links.default.")
                   .with(FROM_REGION, TO_REGION, REGION_ONE_WAY),
               RegionRule::link)
@@ -168,7 +168,7 @@ final class LinkTable {
                       values.get(NODE_ONE_WAY),
                       link(values)));
 
-  private static final Field<LinkSettings, Link> STANDARD =
+  private static final Field<LinkSettings, Link> DEFAULT_LINK =
       Field.of("default", LINK, LinkSettings::standard, "Defaults for all links.");
   private static final Field<LinkSettings, Optional<Link>> CLIENTS =
       Field.<LinkSettings, Optional<Link>>of(
@@ -176,7 +176,7 @@ final class LinkTable {
               Shapes.optional(LINK),
               settings -> Optional.ofNullable(settings.client()),
               "Links between clients and other nodes.")
-          .inheriting(values -> Optional.of(values.get(STANDARD)));
+          .inheriting(values -> Optional.of(values.get(DEFAULT_LINK)));
   private static final Field<LinkSettings, List<RegionRule>> BETWEEN_REGIONS =
       Field.of(
               "betweenRegions",
@@ -184,14 +184,20 @@ final class LinkTable {
               LinkSettings::betweenRegions,
               "Overrides for region pairs.")
           .inheriting(
-              values -> List.of(new RegionRule(SOMEWHERE, SOMEWHERE, false, values.get(STANDARD))));
+              values ->
+                  List.of(
+                      new RegionRule(
+                          PLACEHOLDER_REGION,
+                          PLACEHOLDER_REGION,
+                          false,
+                          values.get(DEFAULT_LINK))));
   private static final Field<LinkSettings, List<NodeRule>> BETWEEN_NODES =
       Field.of(
               "betweenNodes",
               Shapes.list(NODE_RULE, 0, 10_000),
               LinkSettings::betweenNodes,
               "Overrides for node pairs.")
-          .inheriting(values -> List.of(new NodeRule("", "", false, values.get(STANDARD))));
+          .inheriting(values -> List.of(new NodeRule("", "", false, values.get(DEFAULT_LINK))));
 
   private static final Field<LinkSettings, CongestionControl> CONGESTION_CONTROL =
       Field.of(
@@ -206,11 +212,11 @@ final class LinkTable {
               LinkSettings.DEFAULT,
               "Network links. Precedence, highest first: betweenNodes, clients, betweenRegions,"
                   + " default.")
-          .with(STANDARD, CLIENTS, BETWEEN_REGIONS, BETWEEN_NODES, CONGESTION_CONTROL)
+          .with(DEFAULT_LINK, CLIENTS, BETWEEN_REGIONS, BETWEEN_NODES, CONGESTION_CONTROL)
           .make(
               values ->
                   new LinkSettings(
-                      values.get(STANDARD),
+                      values.get(DEFAULT_LINK),
                       values.orNull(CLIENTS),
                       values.get(BETWEEN_REGIONS),
                       values.get(BETWEEN_NODES),

@@ -113,12 +113,12 @@ final class MachineTables {
           Shapes.choice(Profile.values()),
           NodeSettings::profile,
           "Named defaults for the other keys. Model 1 defaults to constant.");
-  private static final Field<NodeSettings, Machine> STANDARD_MACHINE =
+  private static final Field<NodeSettings, Machine> DEFAULT_MACHINE =
       Field.of("default", MACHINE, NodeSettings::standard, "Defaults for all nodes.")
           .inheriting(values -> ofProfile(values).standard());
-  private static final Field<NodeSettings, Map<String, Machine>> OWN_MACHINES =
+  private static final Field<NodeSettings, Map<String, Machine>> BY_NODE =
       Field.of("byNode", Shapes.byNode(MACHINE), NodeSettings::byNode, "Per-node overrides.")
-          .inheriting(values -> Map.of("", standard(values)));
+          .inheriting(values -> Map.of("", defaultMachine(values)));
   private static final Field<NodeSettings, Optional<SharedHost>> HOST =
       Field.of(
           "sharedHost",
@@ -127,12 +127,12 @@ final class MachineTables {
           "Run all servers on one host, as the lab profile does.");
   static final ObjectShape<NodeSettings> NODES =
       ObjectShape.of("nodes", NodeSettings.DEFAULT, "CPU and disk settings.")
-          .with(PROFILE, STANDARD_MACHINE, OWN_MACHINES, HOST)
+          .with(PROFILE, DEFAULT_MACHINE, BY_NODE, HOST)
           .make(
               values ->
                   new NodeSettings(
-                      standard(values),
-                      values.get(OWN_MACHINES),
+                      defaultMachine(values),
+                      values.get(BY_NODE),
                       values.get(PROFILE),
                       values.isGiven(HOST) ? values.get(HOST) : ofProfile(values).sharedHost()));
 
@@ -160,9 +160,9 @@ final class MachineTables {
     return values.get(PROFILE).settings();
   }
 
-  private static Machine standard(Values values) {
-    return values.isGiven(STANDARD_MACHINE)
-        ? values.get(STANDARD_MACHINE)
+  private static Machine defaultMachine(Values values) {
+    return values.isGiven(DEFAULT_MACHINE)
+        ? values.get(DEFAULT_MACHINE)
         : ofProfile(values).standard();
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ record MapShape<K, V>(Shape<K> key, Shape<V> value) implements Shape<Map<K, V>> 
   @Override
   public @Nullable Map<K, V> read(Node node, Place place, @Nullable Map<K, V> base) {
     if (!(node instanceof MappingNode mapping)) {
-      place.problem(node, "must be " + description() + ", got " + Nodes.kind(node));
+      place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node));
       return null;
     }
     if (mapping.getValue().size() > MAX_ENTRIES) {
@@ -25,7 +25,7 @@ record MapShape<K, V>(Shape<K> key, Shape<V> value) implements Shape<Map<K, V>> 
     }
     Map<K, V> entries = new LinkedHashMap<>();
     for (NodeTuple tuple : mapping.getValue()) {
-      Place own = place.child(Nodes.kind(tuple.getKeyNode()));
+      Place own = place.child(YamlNodes.describe(tuple.getKeyNode()));
       K name = key.read(tuple.getKeyNode(), own, null);
       V read = value.read(tuple.getValueNode(), own, null);
       if (name != null && read != null && entries.putIfAbsent(name, read) != null) {

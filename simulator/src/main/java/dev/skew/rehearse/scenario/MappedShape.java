@@ -6,14 +6,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** A record whose fields in a file differ from those that the program wants. */
+/** A record that is converted to another type after it is read. */
 public record MappedShape<P, T>(ObjectShape<P> map, Function<P, T> make) implements Shape<T> {
 
   @Override
   public @Nullable T read(Node node, Place place, @Nullable T base) {
     int before = place.problemCount();
     P read = map.read(node, place, null);
-    // What is wrong may be what the record cannot be made without.
+    // An invalid field may be one that the conversion needs.
     return read == null || place.problemCount() > before ? null : make.apply(read);
   }
 

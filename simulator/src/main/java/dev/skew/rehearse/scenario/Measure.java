@@ -2,7 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Keyword;
 
-/** What can be measured of a run, from outside, by those who see everything. */
+/** The built-in ground-truth measures of a run, taken by an external observer. */
 public enum Measure implements MeasureType, Labelled.ByName {
   ACKNOWLEDGED_WRITES_LOST(
       Unit.COUNT,
@@ -172,15 +172,15 @@ public enum Measure implements MeasureType, Labelled.ByName {
     return meaning;
   }
 
-  /** What a measure's value is written in. */
+  /** The unit of a measure's value. */
   public enum Unit implements Keyword {
     /** A whole number. */
     COUNT("3"),
-    /** Seconds within, {@code 250ms} in a file. */
+    /** Seconds internally, {@code 250ms} in a file. */
     DURATION("250ms"),
-    /** A ratio within, {@code 40%} in a file. */
+    /** A fraction internally, {@code 40%} in a file. */
     SHARE("99.9%"),
-    /** How often a second, {@code 200/s} in a file. */
+    /** A rate per second, {@code 200/s} in a file. */
     RATE("200/s"),
     /** A plain number. */
     FACTOR("1.5");
@@ -191,7 +191,7 @@ public enum Measure implements MeasureType, Labelled.ByName {
       this.example = example;
     }
 
-    /** How a value looks in a file. */
+    /** An example value in file syntax. */
     public String example() {
       return example;
     }

@@ -9,7 +9,7 @@ public interface MeasureType extends Labelled {
 
   Measure.Unit unit();
 
-  /** What it counts, in a few words. */
+  /** A short description. */
   String meaning();
 
   static MeasureType of(String label, Measure.Unit unit, String meaning) {

@@ -10,7 +10,7 @@ import dev.skew.rehearse.scenario.Scenario.Machinery;
 import java.util.List;
 
 /**
- * The versions of the simulation model, and the only table of what differs between them.
+ * The versions of the simulation model, and the only table of their differences.
  *
  * <p>A released model is frozen: the same scenario, seed and commands give the same trace hash in
  * every later version of Skew. To change behavior, add a setting and give it its former value in
@@ -107,7 +107,9 @@ public enum Model {
     };
   }
 
-  /** Whether a job keeps the targets of removed servers, unless the monitoring profile decides. */
+  /**
+   * Whether a job keeps the targets of removed servers, unless the monitoring profile overrides it.
+   */
   public boolean hasStaticTargets(ScrapeJob job) {
     return switch (this) {
       case V1, V2 -> false;
@@ -152,7 +154,7 @@ public enum Model {
     return machinery;
   }
 
-  /** The built-in alert rules. Auto-remediation follows them, so they affect the history. */
+  /** The built-in alert rules. They trigger auto-remediation, so they affect the trace. */
   public List<RuleGroup> rules() {
     return switch (this) {
       case V1 -> RulesV1.GROUPS;

@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * How Prometheus is configured for a run. A profile never affects the trace hash.
+ * The Prometheus configuration of a run. A profile never affects the trace hash.
  *
- * @param evaluationInterval of rule groups and subqueries that specify none
+ * @param evaluationInterval the default for rule groups and subqueries
  * @param global the settings of all jobs
- * @param jobs what differs for single jobs
+ * @param jobs the per-job overrides
  * @param source the file that it was read from; empty if the scenario file determines the profile
  */
 public record MonitoringProfile(

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a file declares, against which the rest of it is checked.
+ * The names that a file declares, against which its references are checked.
  *
- * @param certain false when the topology itself has problems: a name that is missing may then be
- *     missing for that reason, and reporting it would lead astray
- * @param duration of the run
+ * @param certain false if the topology has errors; unknown names are then not reported, as they may
+ *     be follow-on errors
+ * @param duration the duration of the run
  * @param regions their names
- * @param workloads their names, empty when not all could be read
+ * @param workloads their names; empty if not all could be read
  * @param members nodes and clients as node selectors see them
  * @param sections the settings of systems and clocks that could be read
- * @param model whose built-in rules apply
+ * @param model determines the built-in rules
  */
 public record Names(
     boolean certain,
@@ -46,7 +46,9 @@ public record Names(
         scenario.model());
   }
 
-  /** Which node leads makes no difference to whether a selection is possible. */
+  /**
+   * Returns any candidate, because the actual leader does not affect whether a selector is valid.
+   */
   @Override
   public Optional<NodeId> leader() {
     return SystemSchema.all().stream()
@@ -80,7 +82,7 @@ public record Names(
     if (nodes().contains(name)) {
       return true;
     }
-    // With a broken topology, only what no count could make right is wrong.
+    // With an invalid topology, accept any name that some node count could produce.
     return !certain && name.matches("[a-z][a-z0-9-]*-[0-9]+");
   }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** The shapes of names that stand for something else in the file; checked once all is read. */
+/** The shapes of node and region references, which are checked after the whole file is read. */
 final class NodeNames {
 
   static final Shape<String> NODE = new NodeShape();

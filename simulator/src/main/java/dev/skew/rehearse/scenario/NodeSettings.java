@@ -7,10 +7,10 @@ import java.util.Optional;
 /**
  * The timing of the machines. {@code docs/fidelity.md} gives the origin of each profile's values.
  *
- * @param standard for every node that has none of its own
- * @param byNode by node name, complete: what a file leaves out is filled in from {@code standard}
- * @param profile supplied the values that the file leaves out
- * @param sharedHost runs all machines; empty if each has its own processor and disk
+ * @param standard the default for nodes without an override
+ * @param byNode complete settings by node name, with omitted values taken from {@code standard}
+ * @param profile the source of the values that the file omits
+ * @param sharedHost the host of all machines; empty if each has its own CPU and disk
  */
 public record NodeSettings(
     Machine standard,
@@ -24,10 +24,10 @@ public record NodeSettings(
   static final NodeSettings MODEL_1 = Profile.CONSTANT.settings();
 
   public NodeSettings {
-    byNode = Tables.copy(byNode);
+    byNode = OrderedMaps.copy(byNode);
   }
 
-  /** Machines with their own processors and disks. */
+  /** Machines with their own CPUs and disks. */
   public NodeSettings(Machine standard, Map<String, Machine> byNode) {
     this(standard, byNode, Profile.TYPICAL, Optional.empty());
   }
@@ -65,11 +65,11 @@ public record NodeSettings(
   /**
    * One machine.
    *
-   * @param service how long a message keeps it busy
-   * @param queueBound messages that wait before more are refused
-   * @param boot how long a process takes from its start until it serves
-   * @param wakeUp from the arrival of a message at an idle process until the process runs
-   * @param handOver how long a request takes to pass from one thread of the server to another
+   * @param service the processing time per message
+   * @param queueBound the queue length above which messages are dropped
+   * @param boot the startup time of a process
+   * @param wakeUp the scheduling delay of a message that arrives at an idle process
+   * @param handOver the time to pass a request between threads of the server
    */
   public record Machine(
       Distribution service,
@@ -86,7 +86,7 @@ public record NodeSettings(
 
     public static final Machine DEFAULT =
         new Machine(
-            Times.micros(20),
+            Distributions.micros(20),
             10_000,
             RECORDED_BOOT,
             Disk.DEFAULT,
@@ -95,51 +95,51 @@ public record NodeSettings(
 
     private static final Machine CONSTANT =
         new Machine(
-            Times.micros(20),
+            Distributions.micros(20),
             10_000,
-            Times.micros(35_000),
-            new Disk(Times.micros(10), Times.micros(330), 0));
+            Distributions.micros(35_000),
+            new Disk(Distributions.micros(10), Distributions.micros(330), 0));
 
-    /** The shared host accounts for waking up. */
+    /** The shared host models the scheduling delay. */
     private static final Machine LAB =
         new Machine(
-            Times.lognormalMicros(62, 25),
+            Distributions.lognormalMicros(62, 25),
             100_000,
             RECORDED_BOOT,
-            new Disk(Times.micros(30), Times.lognormalMicros(300, 110), 0),
-            Times.micros(0),
+            new Disk(Distributions.micros(30), Distributions.lognormalMicros(300, 110), 0),
+            Distributions.micros(0),
             Duration.ofNanos(80_000));
 
     /** A machine without scheduling delays. */
     public Machine(Distribution service, int queueBound, Distribution boot, Disk disk) {
-      this(service, queueBound, boot, disk, Times.micros(0), Duration.ZERO);
+      this(service, queueBound, boot, disk, Distributions.micros(0), Duration.ZERO);
     }
   }
 
   /**
    * A disk with a write-ahead log.
    *
-   * @param append how long it takes to hand a record to the kernel
-   * @param fsync how long it takes until what was handed over is safe
-   * @param capacityBytes after which it is full, 0 for no limit
+   * @param append the latency of a buffered write
+   * @param fsync the latency of an fsync
+   * @param capacityBytes 0 for no limit
    */
   public record Disk(Distribution append, Distribution fsync, long capacityBytes) {
 
     public static final Disk DEFAULT =
-        new Disk(Times.micros(30), Percentiles.micros(250, 330, 440, 600, 1_500), 0);
+        new Disk(Distributions.micros(30), Percentiles.micros(250, 330, 440, 600, 1_500), 0);
   }
 
   /**
    * A host whose cores and disk all machines share, as containers do.
    *
-   * @param loadAverage of the host, of which the machines account for 1
+   * @param loadAverage the host's load average, of which the machines account for 1
    * @param coldFactor the additional cost of work after a long sleep, as a multiple of its cost
    * @param coldAfter the sleep after which half of that applies
-   * @param stallInterval mean time between stalls of all cores
-   * @param contention the share of wake-ups that wait when other work occupies every core
-   * @param contentionWait how long those wait on average
-   * @param speedVariation standard deviation of the logarithm of the host's speed between runs
-   * @param gateway added to each client request and each reply
+   * @param stallInterval the mean time between stalls of all cores
+   * @param contention the fraction of wake-ups that wait when other work occupies every core
+   * @param contentionWait the mean length of that wait
+   * @param speedVariation the standard deviation of the logarithm of the host's speed between runs
+   * @param gateway the latency added to each client request and each reply
    */
   public record SharedHost(
       int cores,
@@ -164,14 +164,14 @@ public record NodeSettings(
             0.04,
             Duration.ofNanos(300_000),
             0.107,
-            Times.lognormalMicros(190, 65));
+            Distributions.lognormalMicros(190, 65));
 
-    /** The share of the cores that other work occupies. */
+    /** The fraction of the cores that other work occupies. */
     public double occupancy() {
       return occupancy(loadAverage, cores);
     }
 
-    /** The share of a host's cores that other work occupies at a load average. */
+    /** The fraction of a host's cores that other work occupies at a load average. */
     public static double occupancy(double loadAverage, int cores) {
       return Math.max(0, Math.min(1, (loadAverage - 1) / cores));
     }

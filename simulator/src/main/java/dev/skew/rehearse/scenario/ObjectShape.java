@@ -1,8 +1,8 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.Checks;
-import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.world.plugin.Plugins;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** A record: a table of fields, and how they become one. */
+/** The shape of a record: its fields, their checks and a factory. */
 public final class ObjectShape<T> implements Shape<T> {
 
   private final String name;
@@ -29,7 +29,7 @@ public final class ObjectShape<T> implements Shape<T> {
   private final List<Field<T, ?>> fields;
   private final List<List<String>> alternatives;
   private final Map<String, String> reserved;
-  private final Map<String, List<String>> companions;
+  private final Map<String, List<String>> dependencies;
   private final List<Check> checks;
   private final Function<Values, T> make;
 
@@ -40,16 +40,16 @@ public final class ObjectShape<T> implements Shape<T> {
     this.fields = Plugins.unique("key", List.copyOf(builder.fields), Field::key);
     this.alternatives = List.copyOf(builder.alternatives);
     this.reserved = new LinkedHashMap<>(builder.reserved);
-    this.companions = new LinkedHashMap<>(builder.companions);
+    this.dependencies = new LinkedHashMap<>(builder.dependencies);
     this.checks = List.copyOf(builder.checks);
     this.make = make;
   }
 
   /**
-   * Begins a shape.
+   * Creates a builder.
    *
-   * @param name of its schema and its section in the reference, in kebab-case
-   * @param template from which absent fields are filled in where nothing else is said
+   * @param name the kebab-case name of its schema and reference section
+   * @param template the default values of omitted fields
    */
   public static <T> Builder<T> of(String name, T template, String doc) {
     return new Builder<>(name, template, doc);
@@ -77,10 +77,10 @@ public final class ObjectShape<T> implements Shape<T> {
     return values == null ? null : make(values);
   }
 
-  /** Reads the fields and looks at them beside each other; null when there are none. */
+  /** Reads the fields and runs the cross-field checks; null if the node is not a map. */
   @Nullable Values readFields(Node node, Place place, @Nullable T base) {
     if (!(node instanceof MappingNode mapping)) {
-      place.problem(node, "must be " + description() + ", got " + Nodes.kind(node));
+      place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node));
       return null;
     }
     Values values = new Values(node, place);
@@ -88,17 +88,17 @@ public final class ObjectShape<T> implements Shape<T> {
     for (Field<T, ?> field : fields) {
       readField(field, values, base == null ? template : base);
     }
-    refuseAlternatives(values);
-    refuseLonely(values);
+    checkAlternatives(values);
+    checkDependencies(values);
     for (Check check : checks) {
-      if (check.needs().stream().allMatch(values::isSound)) {
-        check.fit().accept(values);
+      if (check.inputs().stream().allMatch(values::isValid)) {
+        check.validator().accept(values);
       }
     }
     return values;
   }
 
-  /** Makes the record, unless something that it needs is missing. */
+  /** Creates the record, or returns null if a field has no value. */
   @Nullable T make(Values values) {
     return values.isComplete(fields) ? make.apply(values) : null;
   }
@@ -108,7 +108,8 @@ public final class ObjectShape<T> implements Shape<T> {
     for (NodeTuple tuple : mapping.getValue()) {
       if (!(tuple.getKeyNode() instanceof ScalarNode scalar)) {
         place.problem(
-            tuple.getKeyNode(), "a key must be a name, got " + Nodes.kind(tuple.getKeyNode()));
+            tuple.getKeyNode(),
+            "a key must be a name, got " + YamlNodes.describe(tuple.getKeyNode()));
         continue;
       }
       String key = scalar.getValue();
@@ -116,23 +117,25 @@ public final class ObjectShape<T> implements Shape<T> {
         place.child(key).problem(scalar, "duplicate key; remove one");
       } else if (reserved.containsKey(key)) {
         place.child(key).problem(scalar, "is not supported; " + reserved.get(key));
-        alternatives.forEach(group -> group.forEach(values::meant));
+        alternatives.forEach(group -> group.forEach(values::markReported));
       } else if (keys.contains(key)) {
         values.putNode(key, tuple.getValueNode());
-      } else if (isCutOff(mapping, tuple)) {
+      } else if (isSplitAtComma(mapping, tuple)) {
         place.problem(
             scalar,
             "a comma ends a value inside braces; quote the value that continues with "
-                + Nodes.shorten(key));
+                + YamlNodes.shorten(key));
       } else {
-        place.child(Nodes.shorten(key)).problem(scalar, "unknown key" + Nearest.hint(key, keys));
-        Nearest.of(key, keys).ifPresent(values::meant);
+        place
+            .child(YamlNodes.shorten(key))
+            .problem(scalar, "unknown key" + Suggestions.hint(key, keys));
+        Suggestions.closest(key, keys).ifPresent(values::markReported);
       }
     }
   }
 
   /** In {@code {nodes: a,b}} YAML sees a key {@code b} without a value. */
-  private static boolean isCutOff(MappingNode mapping, NodeTuple tuple) {
+  private static boolean isSplitAtComma(MappingNode mapping, NodeTuple tuple) {
     return mapping.getFlowStyle() == FlowStyle.FLOW
         && mapping.getValue().indexOf(tuple) > 0
         && tuple.getValueNode() instanceof ScalarNode value
@@ -143,8 +146,8 @@ public final class ObjectShape<T> implements Shape<T> {
   private <V> void readField(Field<T, V> field, Values values, T base) {
     Node node = values.nodeOf(field.key());
     if (node == null) {
-      if (values.isMeant(field.key())) {
-        values.fail(field.key());
+      if (values.isReported(field.key())) {
+        values.markInvalid(field.key());
       } else if (field.required()) {
         values.reject(
             "missing required key " + field.key() + "; expected " + field.shape().description());
@@ -164,7 +167,7 @@ public final class ObjectShape<T> implements Shape<T> {
       values.put(field.key(), value);
       return;
     }
-    values.fail(field.key());
+    values.markInvalid(field.key());
     if (!field.required()) {
       values.put(field.key(), requireValue(field.get().apply(base)));
     }
@@ -177,10 +180,10 @@ public final class ObjectShape<T> implements Shape<T> {
     return value;
   }
 
-  private void refuseAlternatives(Values values) {
+  private void checkAlternatives(Values values) {
     for (List<String> keys : alternatives) {
       List<String> given = keys.stream().filter(key -> values.nodeOf(key) != null).toList();
-      if (given.size() != 1 && keys.stream().noneMatch(values::isMeant)) {
+      if (given.size() != 1 && keys.stream().noneMatch(values::isReported)) {
         values.reject(
             "requires exactly one of "
                 + String.join(", ", keys)
@@ -189,8 +192,8 @@ public final class ObjectShape<T> implements Shape<T> {
     }
   }
 
-  private void refuseLonely(Values values) {
-    companions.forEach(
+  private void checkDependencies(Values values) {
+    dependencies.forEach(
         (key, others) -> {
           for (String other : others) {
             if (values.nodeOf(key) != null && values.nodeOf(other) == null) {
@@ -220,12 +223,13 @@ public final class ObjectShape<T> implements Shape<T> {
       properties.put(field.key(), property);
     }
     schema.put("properties", properties);
-    List<String> needed = fields.stream().filter(Field::required).<String>map(Field::key).toList();
-    if (!needed.isEmpty()) {
-      schema.put("required", needed);
+    List<String> required =
+        fields.stream().filter(Field::required).<String>map(Field::key).toList();
+    if (!required.isEmpty()) {
+      schema.put("required", required);
     }
-    if (!companions.isEmpty()) {
-      schema.put("dependentRequired", companions);
+    if (!dependencies.isEmpty()) {
+      schema.put("dependentRequired", dependencies);
     }
     if (!alternatives.isEmpty()) {
       schema.put("allOf", alternatives.stream().map(ObjectShape::oneOf).toList());
@@ -248,10 +252,10 @@ public final class ObjectShape<T> implements Shape<T> {
     return "a map of " + name.replace('-', ' ') + " settings";
   }
 
-  /** A look at fields beside each other. */
-  private record Check(Consumer<Values> fit, List<? extends Field<?, ?>> needs) {}
+  /** A cross-field check and the fields that it reads. */
+  private record Check(Consumer<Values> validator, List<? extends Field<?, ?>> inputs) {}
 
-  /** Puts a shape together. */
+  /** Builds a shape. */
   public static final class Builder<T> {
 
     private final String name;
@@ -260,7 +264,7 @@ public final class ObjectShape<T> implements Shape<T> {
     private final List<Field<T, ?>> fields = new ArrayList<>();
     private final List<List<String>> alternatives = new ArrayList<>();
     private final Map<String, String> reserved = new LinkedHashMap<>();
-    private final Map<String, List<String>> companions = new LinkedHashMap<>();
+    private final Map<String, List<String>> dependencies = new LinkedHashMap<>();
     private final List<Check> checks = new ArrayList<>();
 
     private Builder(String name, T template, String doc) {
@@ -277,7 +281,7 @@ public final class ObjectShape<T> implements Shape<T> {
       return this;
     }
 
-    /** Adds a field that may be absent, and that no check refers to. */
+    /** Adds an optional field that no check refers to. */
     public <V> Builder<T> field(String key, Shape<V> shape, Function<T, V> get, String doc) {
       return with(Field.of(key, shape, get, doc));
     }
@@ -287,32 +291,32 @@ public final class ObjectShape<T> implements Shape<T> {
       return this;
     }
 
-    /** Exactly one of these must be there. */
-    Builder<T> oneOf(Field<?, ?>... either) {
-      alternatives.add(List.of(either).stream().<String>map(Field::key).toList());
+    /** Requires exactly one of these fields. */
+    Builder<T> oneOf(Field<?, ?>... options) {
+      alternatives.add(List.of(options).stream().<String>map(Field::key).toList());
       return this;
     }
 
-    /** Where the one is, the other must be. */
-    Builder<T> together(Field<T, ?> one, Field<T, ?> other) {
-      companions.computeIfAbsent(one.key(), key -> new ArrayList<>()).add(other.key());
+    /** Requires the second field if the first is present. */
+    Builder<T> requires(Field<T, ?> one, Field<T, ?> other) {
+      dependencies.computeIfAbsent(one.key(), key -> new ArrayList<>()).add(other.key());
       return this;
     }
 
-    /** A key that will mean something, but does not yet. */
+    /** Rejects a key with a specific message. */
     Builder<T> reserve(String key, String reason) {
       reserved.put(key, reason);
       return this;
     }
 
-    /** Looks at fields beside each other; called when each of them by itself is right. */
-    public Builder<T> check(Consumer<Values> fit, Field<?, ?>... needs) {
-      checks.add(new Check(fit, List.of(needs)));
+    /** Adds a cross-field check, which runs only if each of the fields is valid. */
+    public Builder<T> check(Consumer<Values> validator, Field<?, ?>... inputs) {
+      checks.add(new Check(validator, List.of(inputs)));
       return this;
     }
 
-    public ObjectShape<T> make(Function<Values, T> how) {
-      return new ObjectShape<>(this, how);
+    public ObjectShape<T> make(Function<Values, T> factory) {
+      return new ObjectShape<>(this, factory);
     }
 
     /** For a record whose components are the fields, in the same order. */

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -23,7 +23,7 @@ record ParsedShape<V>(String description, Function<String, V> parse, Function<V,
   @Override
   public @Nullable V read(Node node, Place place, @Nullable V base) {
     if (!(node instanceof ScalarNode scalar)) {
-      place.problem(node, "must be " + description + ", got " + Nodes.kind(node));
+      place.problem(node, "must be " + description + ", got " + YamlNodes.describe(node));
     } else if (scalar.getValue().length() > MAX_LENGTH) {
       place.problem(node, "must have at most " + MAX_LENGTH + " characters");
     } else {

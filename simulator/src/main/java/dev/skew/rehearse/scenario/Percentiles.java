@@ -60,7 +60,7 @@ record Percentiles(
       Point high = points.get(upper);
       double slope = (high.logNanos() - low.logNanos()) / (high.logit() - low.logit());
       long nanos = Math.round(StrictMath.exp(low.logNanos() + slope * (logit - low.logit())));
-      samples.add(Duration.ofNanos(Math.min(nanos, DistributionTable.LONGEST_NANOS)));
+      samples.add(Duration.ofNanos(Math.min(nanos, DistributionTable.MAX_NANOS)));
     }
     return new Distribution.Empirical(samples);
   }

@@ -1,8 +1,8 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Nodes;
 import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlNodes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Where the reader is: the path of a field, and where problems go. */
+/** The reader's position: the path of a field, and the collector for its problems. */
 public final class Place {
 
   private final Problems problems;
@@ -18,9 +18,9 @@ public final class Place {
   private final String path;
 
   /**
-   * The top of a file.
+   * The root of a file.
    *
-   * @param later takes the checks that need all names of the file
+   * @param later collects the checks that need all names of the file
    */
   Place(Problems problems, List<Consumer<Names>> later) {
     this(problems, later, "");
@@ -41,7 +41,7 @@ public final class Place {
   }
 
   /** Whether no problem has been reported here or below. */
-  boolean isSound() {
+  boolean isValid() {
     return problems.noneBelow(path);
   }
 
@@ -52,7 +52,7 @@ public final class Place {
   /**
    * Reports a problem inside a value.
    *
-   * @param offset of the word it is about, in characters from where the value begins
+   * @param offset the position of the error, in characters from the start of the value
    */
   void problem(Node node, int offset, String message) {
     Optional<Mark> mark = node.getStartMark();
@@ -61,13 +61,14 @@ public final class Place {
     problems.add(line, column + offset, path, message);
   }
 
-  /** A name is not known; names the nearest that is. */
-  void unknown(Node node, String what, String name, Collection<String> known) {
+  /** Reports an unknown name, with the closest known one. */
+  void unknown(Node node, String kind, String name, Collection<String> known) {
     problem(
-        node, "unknown " + what + " \"" + Nodes.shorten(name) + "\"" + Nearest.hint(name, known));
+        node,
+        "unknown " + kind + " \"" + YamlNodes.shorten(name) + "\"" + Suggestions.hint(name, known));
   }
 
-  /** Checks names once the whole file is read. */
+  /** Defers a check until the whole file is read. */
   public void later(Consumer<Names> check) {
     later.add(check);
   }

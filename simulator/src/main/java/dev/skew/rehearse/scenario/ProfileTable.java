@@ -1,7 +1,7 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.relabel.RelabelConfig;
@@ -106,7 +106,8 @@ final class ProfileTable {
                 new IllegalArgumentException(
                     "unknown built-in profile \"%s\"%s"
                         .formatted(
-                            Nodes.shorten(name), Nearest.hint(name, MonitoringProfile.BUILT_IN))))
+                            YamlNodes.shorten(name),
+                            Suggestions.hint(name, MonitoringProfile.BUILT_IN))))
         .withSource(Optional.empty());
   }
 
@@ -208,6 +209,6 @@ final class ProfileTable {
         name ->
             reject.accept(
                 "invalid label name \"%s\"; use letters, digits and underscores, or promql_mode: 3"
-                    .formatted(Nodes.shorten(name))));
+                    .formatted(YamlNodes.shorten(name))));
   }
 }

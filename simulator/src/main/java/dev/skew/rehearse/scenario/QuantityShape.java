@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -16,12 +16,12 @@ record QuantityShape() implements Shape<String> {
 
   @Override
   public @Nullable String read(Node node, Place place, @Nullable String base) {
-    boolean number = Nodes.isNumber(node) && NUMBER.matcher(Nodes.text(node)).matches();
-    boolean quantity = Nodes.isText(node) && QUANTITY.matcher(Nodes.text(node)).matches();
+    boolean number = YamlNodes.isNumber(node) && NUMBER.matcher(YamlNodes.text(node)).matches();
+    boolean quantity = YamlNodes.isText(node) && QUANTITY.matcher(YamlNodes.text(node)).matches();
     if (number || quantity) {
-      return Nodes.text(node);
+      return YamlNodes.text(node);
     }
-    place.problem(node, "must be " + description() + ", got " + Nodes.kind(node));
+    place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node));
     return null;
   }
 

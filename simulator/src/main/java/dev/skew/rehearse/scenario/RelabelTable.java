@@ -1,8 +1,8 @@
 package dev.skew.rehearse.scenario;
 
 import com.google.re2j.Pattern;
-import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.relabel.RelabelConfig;
 import dev.skew.observe.relabel.RelabelConfig.Action;
 import dev.skew.observe.telemetry.AnchoredRegex;
@@ -86,7 +86,10 @@ final class RelabelTable {
   private static Action action(String text) {
     if (!actions().contains(text.toLowerCase(Locale.ROOT))) {
       throw new IllegalArgumentException(
-          "unknown relabel action \"" + Nodes.shorten(text) + "\"" + Nearest.hint(text, actions()));
+          "unknown relabel action \""
+              + YamlNodes.shorten(text)
+              + "\""
+              + Suggestions.hint(text, actions()));
     }
     return Action.valueOf(text.toUpperCase(Locale.ROOT));
   }

@@ -4,10 +4,10 @@ import dev.skew.world.fault.FaultScript;
 import java.time.Duration;
 
 /**
- * An act that follows an alert by itself, as runbooks have them for a machine to carry out.
+ * An auto-remediation: a command triggered by an alert.
  *
- * @param alert the name of the alert; the act comes each time that the first of this name fires
- * @param after from the alert to the act
- * @param act a command, as operators would type it
+ * @param alert the alert's name; the command runs each time the first alert of this name fires
+ * @param after the delay between the alert and the command
+ * @param act the operator command
  */
 public record Remedy(String alert, Duration after, FaultScript act, String comment) {}

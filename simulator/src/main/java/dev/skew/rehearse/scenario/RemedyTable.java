@@ -1,18 +1,18 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.world.fault.FaultScript;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import java.time.Duration;
 import java.util.Set;
 
-/** The fields of a remedy. */
+/** The fields of an auto-remediation. */
 final class RemedyTable {
 
-  private static final Duration LONGEST = Duration.ofHours(1);
+  private static final Duration MAX_DELAY = Duration.ofHours(1);
 
-  /** The fields as a file has them. */
+  /** The raw fields. */
   private record Parts(String alert, Duration after, String fault, String comment) {}
 
   private static final Parts TEMPLATE = new Parts("", Duration.ZERO, "", "");
@@ -29,7 +29,7 @@ final class RemedyTable {
   private static final Field<Parts, Duration> AFTER =
       Field.of(
           "after",
-          Scalars.duration(Duration.ZERO, LONGEST),
+          Scalars.duration(Duration.ZERO, MAX_DELAY),
           Parts::after,
           "Delay between the alert and the command.");
   private static final Field<Parts, String> COMMENT =
@@ -39,7 +39,7 @@ final class RemedyTable {
       ObjectShape.of("remedy", TEMPLATE, "An auto-remediation: a command triggered by an alert.")
           .with(ALERT, FAULT, AFTER, COMMENT)
           .check(values -> values.place().later(names -> checkAlert(values, names.model())), ALERT)
-          .check(values -> CommandField.check(values, FAULT, Given.NOTHING), FAULT)
+          .check(values -> CommandField.check(values, FAULT, LineContext.EMPTY), FAULT)
           .make(
               values ->
                   new Parts(
@@ -53,15 +53,15 @@ final class RemedyTable {
   private RemedyTable() {}
 
   private static Remedy remedy(Parts parts) {
-    FaultScript act = CommandField.parsed(parts.fault(), Given.NOTHING);
-    return new Remedy(parts.alert(), parts.after(), act, parts.comment());
+    FaultScript action = CommandField.parsed(parts.fault(), LineContext.EMPTY);
+    return new Remedy(parts.alert(), parts.after(), action, parts.comment());
   }
 
   private static void checkAlert(Values values, Model model) {
     Set<String> names = RulePack.alertNames(model.rules());
     String alert = values.get(ALERT);
     if (!names.contains(alert)) {
-      values.reject(ALERT, "unknown built-in alert" + Nearest.hint(alert, names));
+      values.reject(ALERT, "unknown built-in alert" + Suggestions.hint(alert, names));
     }
   }
 }

@@ -3,18 +3,18 @@ package dev.skew.rehearse.scenario;
 import java.time.Duration;
 
 /**
- * How the MySQL servers replicate; the defaults are those of MySQL 8.0 where it has them. The first
- * server is the primary when the run begins, all others replicate from it.
+ * The settings of MySQL replication; the defaults are those of MySQL 8.0 where it has them. The
+ * first server starts as the primary, and all others replicate from it.
  *
- * @param applyTime what an applier needs for a transaction
- * @param throttle how old a transaction must be before a replica executes it
- * @param retention how long a server keeps files of its binary log
- * @param fileBytes after which a server begins a new file
- * @param autoPosition whether a replica asks by GTID or by file and position
- * @param heartbeat after which a source with nothing to send says so
- * @param netTimeout silence after which a replica dials again
- * @param connectRetry from one attempt to connect to the next
- * @param takeoverTimeout how long each wait of a promotion may last
+ * @param applyTime the time to apply one transaction
+ * @param throttle the minimum age of a transaction before a replica executes it
+ * @param retention how long a server keeps binary log files
+ * @param fileBytes the size at which a binary log file is rotated
+ * @param autoPosition whether a replica requests events by GTID instead of by file and position
+ * @param heartbeat the idle time after which a source sends a heartbeat
+ * @param netTimeout the silence after which a replica reconnects
+ * @param connectRetry the interval between connection attempts
+ * @param takeoverTimeout the timeout of each wait in a promotion
  * @param server the configuration of each server
  */
 public record ReplicationSettings(
@@ -145,7 +145,7 @@ public record ReplicationSettings(
 
   private static ReplicationSettings defaults(Server server) {
     return new ReplicationSettings(
-        Times.micros(500),
+        Distributions.micros(500),
         Duration.ZERO,
         Duration.ofDays(30),
         1L << 30,

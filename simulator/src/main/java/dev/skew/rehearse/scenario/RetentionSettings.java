@@ -3,11 +3,10 @@ package dev.skew.rehearse.scenario;
 /**
  * How much history a run keeps for its checkers and measures.
  *
- * @param writeDigests older writes whose values the checkers of a system recognize, at least
- * @param acknowledgedWrites acknowledged writes of a system among which lost ones are counted
- * @param quantileSamples samples up to which a quantile is exact
- * @param replicatedTransactions transactions that a binary log keeps although every server has
- *     executed them
+ * @param writeDigests the minimum number of past writes whose values a system's checkers recognize
+ * @param acknowledgedWrites the number of acknowledged writes per system that are tracked for loss
+ * @param quantileSamples the number of samples up to which a quantile is exact
+ * @param replicatedTransactions the number of fully replicated transactions that a binary log keeps
  */
 public record RetentionSettings(
     int writeDigests, int acknowledgedWrites, int quantileSamples, int replicatedTransactions) {

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.rehearse.scenario.Workload.Route;
 import dev.skew.rehearse.scenario.Workload.Way;
 import java.util.List;
@@ -8,17 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** How a client finds a node: by one of a few ways, or by its name. */
+/** A client's routing: a named policy or a node name. */
 record RouteShape() implements Shape<Route> {
 
-  private static final List<Way> WAYS = List.of(Way.ROUND_ROBIN, Way.LEADER, Way.NEAREST_REGION);
+  private static final List<Way> POLICIES =
+      List.of(Way.ROUND_ROBIN, Way.LEADER, Way.NEAREST_REGION);
 
   @Override
   public @Nullable Route read(Node node, Place place, @Nullable Route base) {
-    if (Nodes.isText(node)) {
-      for (Way way : WAYS) {
-        if (way.label().equals(Nodes.text(node))) {
-          return new Route(way, null);
+    if (YamlNodes.isText(node)) {
+      for (Way policy : POLICIES) {
+        if (policy.label().equals(YamlNodes.text(node))) {
+          return new Route(policy, null);
         }
       }
     }

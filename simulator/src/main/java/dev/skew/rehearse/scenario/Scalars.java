@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.version.Version;
 import java.math.BigDecimal;
@@ -22,7 +22,7 @@ public final class Scalars {
 
   public static final Shape<Boolean> BOOLEAN = new BooleanShape();
 
-  /** A share in [0%, 100%]. */
+  /** A percentage in [0%, 100%]. */
   public static final Shape<Double> SHARE =
       new TextShape<>(
           "percentage",
@@ -32,7 +32,7 @@ public final class Scalars {
           Quantities::share,
           value -> null);
 
-  /** A share in [0%, 100%). */
+  /** A percentage in [0%, 100%). */
   static final Shape<Double> CORRELATION =
       new TextShape<>(
           "percentage below 100%",
@@ -77,7 +77,7 @@ public final class Scalars {
         within(min, max, Quantities::rate));
   }
 
-  /** How often, per second, above zero and up to max. */
+  /** A rate per second in (0, max]. */
   static Shape<Double> frequency(double max) {
     return new TextShape<>(
         "rate up to " + Quantities.frequency(max),
@@ -102,7 +102,7 @@ public final class Scalars {
         within(min, max, Quantities::size));
   }
 
-  /** Bits a second, above zero. */
+  /** A positive bandwidth in bits per second. */
   static Shape<Long> bandwidth() {
     return new TextShape<>(
         "bit rate",
@@ -121,7 +121,7 @@ public final class Scalars {
     return new NumberShape<>("number", "a", DECIMAL, min, max, BigDecimal::doubleValue);
   }
 
-  /** Text of up to so many characters. */
+  /** Non-blank text with a maximum length. */
   static Shape<String> text(int maxLength) {
     return new PlainTextShape(maxLength);
   }
@@ -138,17 +138,17 @@ public final class Scalars {
   }
 
   /** A name in kebab-case. */
-  public static Shape<String> name(String what) {
+  public static Shape<String> name(String noun) {
     return new TextShape<>(
         "name",
-        what + " (lowercase letters, digits and hyphens)",
+        noun + " (lowercase letters, digits and hyphens)",
         NAME.pattern(),
         text -> {
           if (!NAME.matcher(text).matches()) {
             throw new IllegalArgumentException(
                 "must be a name such as eu-west-1 (up to 63 lowercase letters,"
                     + " digits and hyphens, starting with a letter), got "
-                    + Nodes.shorten(text));
+                    + YamlNodes.shorten(text));
           }
           return text;
         },
@@ -185,20 +185,20 @@ public final class Scalars {
 
     @Override
     public @Nullable V read(Node node, Place place, @Nullable V base) {
-      if (!Nodes.isText(node) && !Nodes.isNumber(node)) {
-        place.problem(node, "must be " + description + ", got " + Nodes.kind(node));
+      if (!YamlNodes.isText(node) && !YamlNodes.isNumber(node)) {
+        place.problem(node, "must be " + description + ", got " + YamlNodes.describe(node));
         return null;
       }
       try {
-        V value = parse.apply(Nodes.text(node));
-        String wrong = bounds.apply(value);
-        if (wrong == null && Nodes.isText(node)) {
+        V value = parse.apply(YamlNodes.text(node));
+        String error = bounds.apply(value);
+        if (error == null && YamlNodes.isText(node)) {
           return value;
         }
         place.problem(
-            node, wrong != null ? wrong : "must be " + description + "; put it in quotes");
-      } catch (IllegalArgumentException wrong) {
-        place.problem(node, String.valueOf(wrong.getMessage()));
+            node, error != null ? error : "must be " + description + "; put it in quotes");
+      } catch (IllegalArgumentException error) {
+        place.problem(node, String.valueOf(error.getMessage()));
       }
       return null;
     }
@@ -222,11 +222,11 @@ public final class Scalars {
 
     @Override
     public @Nullable Boolean read(Node node, Place place, @Nullable Boolean base) {
-      if (!Nodes.isBoolean(node)) {
-        place.problem(node, "must be true or false, got " + Nodes.kind(node));
+      if (!YamlNodes.isBoolean(node)) {
+        place.problem(node, "must be true or false, got " + YamlNodes.describe(node));
         return null;
       }
-      return Nodes.text(node).equalsIgnoreCase("true");
+      return YamlNodes.text(node).equalsIgnoreCase("true");
     }
 
     @Override
@@ -257,11 +257,11 @@ public final class Scalars {
 
     @Override
     public @Nullable N read(Node node, Place place, @Nullable N base) {
-      if (!Nodes.isNumber(node) || !syntax.matcher(Nodes.text(node)).matches()) {
-        place.problem(node, "must be " + description() + ", got " + Nodes.kind(node));
+      if (!YamlNodes.isNumber(node) || !syntax.matcher(YamlNodes.text(node)).matches()) {
+        place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node));
         return null;
       }
-      BigDecimal value = new BigDecimal(Nodes.text(node));
+      BigDecimal value = new BigDecimal(YamlNodes.text(node));
       if (value.doubleValue() < min.doubleValue() || value.doubleValue() > max.doubleValue()) {
         place.problem(
             node,
@@ -295,20 +295,22 @@ public final class Scalars {
     }
   }
 
-  /** Words. */
+  /** Free text. */
   private record PlainTextShape(int maxLength) implements Shape<String> {
 
     @Override
     public @Nullable String read(Node node, Place place, @Nullable String base) {
-      if (!Nodes.isText(node)) {
+      if (!YamlNodes.isText(node)) {
         place.problem(
             node,
             "must be text, got "
-                + Nodes.kind(node)
-                + (Nodes.isNumber(node) || Nodes.isBoolean(node) ? "; put it in quotes" : ""));
+                + YamlNodes.describe(node)
+                + (YamlNodes.isNumber(node) || YamlNodes.isBoolean(node)
+                    ? "; put it in quotes"
+                    : ""));
         return null;
       }
-      String text = Nodes.text(node);
+      String text = YamlNodes.text(node);
       if (text.isBlank() || text.length() > maxLength) {
         place.problem(
             node,

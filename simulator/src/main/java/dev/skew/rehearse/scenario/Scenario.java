@@ -20,18 +20,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a run needs but its seed.
+ * All inputs of a run except its seed.
  *
- * @param name as reports and lists show it
- * @param teaches what one can learn from it, in a line; empty where its author did not say
- * @param start wall date at which virtual time begins
- * @param duration how much virtual time the run lasts
- * @param timeline what goes wrong, in the order of the file
- * @param remedies what follows an alert by itself
- * @param expect what must come true, with which a scenario is its own test
- * @param drill what makes it a drill; empty where it is none
+ * @param name as shown in reports and lists
+ * @param teaches a one-line takeaway; may be empty
+ * @param start the wall-clock time at virtual time 0
+ * @param duration the run's length in virtual time
+ * @param timeline the scheduled faults and actions, in file order
+ * @param remedies the auto-remediations
+ * @param expect the expectations that the run must meet
+ * @param drill the drill settings; empty if it is not a drill
  * @param model the version of the simulation model that runs it
- * @param monitoring how Prometheus is configured
+ * @param monitoring the Prometheus configuration
  * @param baseline weekly rates of routine events, where they differ from the defaults
  */
 public record Scenario(
@@ -92,8 +92,8 @@ public record Scenario(
   }
 
   /**
-   * The same history at a lower cost, for callers that ignore the verdict. Expectations of
-   * invariants remain, because they decide whether a violation stops the run.
+   * A copy with the same trace at a lower cost, for callers that ignore the verdict. Expectations
+   * of invariants remain, because they decide whether a violation stops the run.
    */
   public Scenario withoutMeasuredExpectations() {
     List<Expectation> invariants =
@@ -177,7 +177,7 @@ public record Scenario(
     return List.copyOf(groups);
   }
 
-  /** Whom a workload asks; null for the null name, which stands for all workloads. */
+  /** The target of a workload; null for the null name, which means all workloads. */
   public Workload.@Nullable Target targetOf(@Nullable String workload) {
     return workload(workload).map(Workload::target).orElse(null);
   }
@@ -187,7 +187,7 @@ public record Scenario(
   }
 
   /**
-   * How the nodes, their clocks and their links work.
+   * The settings of the nodes, clocks, links and systems.
    *
    * @param sections the settings of systems, at most one of each class
    */

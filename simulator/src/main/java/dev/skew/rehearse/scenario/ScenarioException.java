@@ -3,7 +3,7 @@ package dev.skew.rehearse.scenario;
 import dev.skew.kernel.text.Problem;
 import java.util.List;
 
-/** A scenario file that cannot be run: everything that is wrong with it, in the file's order. */
+/** Thrown for an invalid scenario file, with all its problems in file order. */
 public final class ScenarioException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -19,7 +19,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** Reads scenario files; reports everything that is wrong with one at once. */
+/** Parses scenario files and reports all errors of a file at once. */
 public final class ScenarioReader {
 
   private static final YamlTree.Kind KIND =
@@ -30,14 +30,14 @@ public final class ScenarioReader {
   /**
    * Reads a file.
    *
-   * @throws ScenarioException with every problem, or one that says why the file cannot be read
+   * @throws ScenarioException with every problem, or with the reason why the file cannot be read
    */
   public static Scenario read(Path file) throws ScenarioException {
     String name = Objects.toString(file.getFileName());
     try {
-      // A file that is far too large is not even loaded.
+      // Reject an oversized file before loading it.
       if (Files.size(file) > YamlTree.MAX_CHARACTERS) {
-        throw refusal(
+        throw fileError(
             name,
             "a scenario is limited to %d bytes, got %d"
                 .formatted(YamlTree.MAX_CHARACTERS, Files.size(file)));
@@ -45,28 +45,28 @@ public final class ScenarioReader {
       byte[] bytes = Files.readAllBytes(file);
       return read(
           name, StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-    } catch (CharacterCodingException wrong) {
-      throw refusal(name, "must be UTF-8 text");
-    } catch (IOException wrong) {
-      throw refusal(name, "cannot be read: " + reason(file, wrong));
+    } catch (CharacterCodingException e) {
+      throw fileError(name, "must be UTF-8 text");
+    } catch (IOException e) {
+      throw fileError(name, "cannot be read: " + reason(file, e));
     }
   }
 
-  private static String reason(Path file, IOException wrong) {
+  private static String reason(Path file, IOException e) {
     if (Files.notExists(file)) {
       return "no such file";
     }
-    return Files.isDirectory(file) ? "is a directory" : wrong.toString();
+    return Files.isDirectory(file) ? "is a directory" : e.toString();
   }
 
-  private static ScenarioException refusal(String name, String message) {
+  private static ScenarioException fileError(String name, String message) {
     return new ScenarioException(List.of(new Problem(name, 1, 1, "", message)));
   }
 
   /**
-   * Reads a text.
+   * Parses a text.
    *
-   * @param name as problems show it
+   * @param name its name, for messages
    * @throws ScenarioException with every problem
    */
   public static Scenario read(String name, String text) throws ScenarioException {
@@ -74,7 +74,7 @@ public final class ScenarioReader {
   }
 
   /**
-   * Reads a text under a given model.
+   * Parses a text under a given model.
    *
    * @param model overrides the file's own; null for that of the file, or else the default
    * @throws ScenarioException with every problem
@@ -94,21 +94,24 @@ public final class ScenarioReader {
     if (root == null) {
       return null;
     }
-    List<Consumer<Names>> later = new ArrayList<>();
+    List<Consumer<Names>> deferredChecks = new ArrayList<>();
     Model model = chosen == null ? declaredModel(root) : chosen;
     Values values =
         ScenarioTable.SCENARIO.readFields(
-            root, new Place(problems, later), ScenarioTable.defaults(model));
+            root, new Place(problems, deferredChecks), ScenarioTable.defaults(model));
     if (values == null) {
       return null;
     }
     values.put(ScenarioTable.MODEL.key(), model.number());
     Names names = ScenarioTable.names(values, problems::noneBelow);
-    later.forEach(check -> check.accept(names));
+    deferredChecks.forEach(check -> check.accept(names));
     return ScenarioTable.SCENARIO.make(values);
   }
 
-  /** The model supplies the defaults of other fields. Errors in it are reported with theirs. */
+  /**
+   * Reads the model first, as it supplies the other fields' defaults. Its errors are reported
+   * later.
+   */
   private static Model declaredModel(Node root) {
     if (root instanceof MappingNode mapping) {
       for (NodeTuple field : mapping.getValue()) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What is published of the tables of fields: the JSON Schema and the reference of keys. */
+/** Generates the JSON Schema and the key reference from the field tables. */
 public final class ScenarioSchema {
 
   private ScenarioSchema() {}
@@ -24,7 +24,7 @@ public final class ScenarioSchema {
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     schema.put("title", "Skew scenario");
     schema.putAll(ScenarioTable.SCENARIO.definition(definitions));
-    // By name, so that a new field moves nothing but itself.
+    // Sorted by name, so that a new field does not reorder the others.
     schema.put("$defs", new TreeMap<>(definitions));
     return print(schema);
   }
@@ -34,14 +34,14 @@ public final class ScenarioSchema {
     printer.indentArraysWith(new DefaultIndenter("  ", "\n"));
     printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
     try {
-      // Map.of has an order of its own in every JVM.
+      // The iteration order of Map.of varies between JVM runs.
       return new ObjectMapper()
               .configure(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, false)
               .writer(printer)
               .writeValueAsString(ordered(schema))
           + "\n";
-    } catch (JsonProcessingException impossible) {
-      throw new AssertionError("maps of maps can always be written", impossible);
+    } catch (JsonProcessingException e) {
+      throw new AssertionError("maps of maps can always be written", e);
     }
   }
 
@@ -73,7 +73,7 @@ public final class ScenarioSchema {
     return text.toString();
   }
 
-  /** Every shape that fields lead to, each once, in the order in which a reader meets them. */
+  /** Collects every reachable object shape once, in depth-first order. */
   private static void collect(Shape<?> shape, List<ObjectShape<?>> shapes) {
     if (shape instanceof ObjectShape<?> object) {
       if (!shapes.contains(object)) {
@@ -109,12 +109,12 @@ public final class ScenarioSchema {
                     .formatted(
                         field.key(),
                         cell(field.shape().type()),
-                        fallback(field, shape.template()),
+                        defaultValue(field, shape.template()),
                         cell(field.doc())))
         .toList();
   }
 
-  private static <T, V> String fallback(Field<T, V> field, T template) {
+  private static <T, V> String defaultValue(Field<T, V> field, T template) {
     if (field.required()) {
       return "required";
     }

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.Scenario.Machinery;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.PlannedEntry;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** The fields of a scenario file: the root of all tables. */
 final class ScenarioTable {
 
-  private static final Duration LONGEST = Duration.ofDays(31);
+  private static final Duration MAX_DURATION = Duration.ofDays(31);
 
   private static final Scenario TEMPLATE = defaults(Model.DEFAULT);
 
@@ -47,7 +47,7 @@ final class ScenarioTable {
   private static final Field<Scenario, Duration> DURATION =
       Field.required(
           "duration",
-          Scalars.duration(Duration.ofMillis(1), LONGEST),
+          Scalars.duration(Duration.ofMillis(1), MAX_DURATION),
           Scenario::duration,
           "Run length in virtual time.");
   private static final Field<Scenario, Topology> TOPOLOGY =
@@ -137,9 +137,9 @@ final class ScenarioTable {
               MONITORING,
               BASELINE)
           .reserve("rules", "pass rule files with --rules")
-          .check(ScenarioTable::refuseTwinWorkloads, WORKLOADS)
-          .check(ScenarioTable::refuseTwinEntries, TIMELINE)
-          .check(ScenarioTable::refuseStrayHints, TIMELINE, DRILL)
+          .check(ScenarioTable::rejectDuplicateWorkloads, WORKLOADS)
+          .check(ScenarioTable::rejectDuplicateIds, TIMELINE)
+          .check(ScenarioTable::rejectUnknownHintIds, TIMELINE, DRILL)
           .check(ScenarioTable::checkCauses, TIMELINE, DRILL)
           .make(ScenarioTable::scenario);
 
@@ -197,12 +197,12 @@ final class ScenarioTable {
   private static String routineEvent(String name) {
     if (!ROUTINE_EVENTS.contains(name)) {
       throw new IllegalArgumentException(
-          "unknown routine event" + Nearest.hint(name, ROUTINE_EVENTS));
+          "unknown routine event" + Suggestions.hint(name, ROUTINE_EVENTS));
     }
     return name;
   }
 
-  private static void refuseTwinWorkloads(Values values) {
+  private static void rejectDuplicateWorkloads(Values values) {
     Set<String> names = new HashSet<>();
     for (Workload workload : values.get(WORKLOADS)) {
       if (!names.add(workload.name())) {
@@ -212,7 +212,7 @@ final class ScenarioTable {
     }
   }
 
-  private static void refuseTwinEntries(Values values) {
+  private static void rejectDuplicateIds(Values values) {
     Set<String> ids = new HashSet<>();
     for (TimelineEntry entry : values.get(TIMELINE)) {
       if (!entry.id().isEmpty() && !ids.add(entry.id())) {
@@ -221,14 +221,14 @@ final class ScenarioTable {
     }
   }
 
-  private static void refuseStrayHints(Values values) {
+  private static void rejectUnknownHintIds(Values values) {
     List<String> ids = values.get(TIMELINE).stream().map(TimelineEntry::id).toList();
-    for (DrillPart.Clue clue : values.get(DRILL).map(DrillPart::hints).orElse(List.of())) {
-      if (!clue.fault().isEmpty() && !ids.contains(clue.fault())) {
+    for (DrillPart.Clue hint : values.get(DRILL).map(DrillPart::hints).orElse(List.of())) {
+      if (!hint.fault().isEmpty() && !ids.contains(hint.fault())) {
         values.reject(
             DRILL,
             "hint refers to unknown timeline id \"%s\"%s"
-                .formatted(clue.fault(), Nearest.hint(clue.fault(), ids)));
+                .formatted(hint.fault(), Suggestions.hint(hint.fault(), ids)));
       }
     }
   }
@@ -242,8 +242,8 @@ final class ScenarioTable {
             .toList();
     // An entry with an error is absent from its list, which must not cause a second error.
     if (described.isEmpty()
-        || !values.place().child(TIMELINE.key()).isSound()
-        || !values.place().child(DRILL.key()).isSound()) {
+        || !values.place().child(TIMELINE.key()).isValid()
+        || !values.place().child(DRILL.key()).isValid()) {
       return;
     }
     for (String cause : described) {
@@ -251,7 +251,7 @@ final class ScenarioTable {
         values.reject(
             DRILL,
             "no timeline entry has the cause \"%s\"%s"
-                .formatted(cause, Nearest.hint(cause, planned)));
+                .formatted(cause, Suggestions.hint(cause, planned)));
       }
     }
     for (String cause : planned) {
@@ -263,24 +263,24 @@ final class ScenarioTable {
   }
 
   /**
-   * What the file declares, as far as it could be read.
+   * The names that the file declares, as far as it could be read.
    *
-   * @param certainPaths tells of a path whether nothing was wrong below it
+   * @param isValidPath tests whether a path has no errors at or below it
    */
-  static Names names(Values values, Predicate<String> certainPaths) {
+  static Names names(Values values, Predicate<String> isValidPath) {
     boolean topologyRead = values.isComplete(List.of(TOPOLOGY));
     Topology topology = topologyRead ? values.get(TOPOLOGY) : TEMPLATE.topology();
 
     List<Workload> workloads =
-        certainPaths.test(WORKLOADS.key()) ? values.get(WORKLOADS) : List.of();
+        isValidPath.test(WORKLOADS.key()) ? values.get(WORKLOADS) : List.of();
     return new Names(
-        topologyRead && certainPaths.test(TOPOLOGY.key()),
-        values.isSound(DURATION) ? values.get(DURATION) : LONGEST,
+        topologyRead && isValidPath.test(TOPOLOGY.key()),
+        values.isValid(DURATION) ? values.get(DURATION) : MAX_DURATION,
         topology.regions().stream().map(Region::name).toList(),
         workloads.stream().map(Workload::name).toList(),
         topology.members(),
         Stream.<Field<Scenario, ?>>concat(SECTIONS.stream(), Stream.of(CLOCKS))
-            .filter(each -> certainPaths.test(each.key()))
+            .filter(each -> isValidPath.test(each.key()))
             .<Object>map(values::get)
             .toList(),
         Model.of(values.get(MODEL)));

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param label the default job name
  * @param port the metrics port. Clients on the same node use consecutive ports from this one.
- * @param pattern finds the names that such a job commonly has
+ * @param pattern matches the names commonly used for such a job
  */
 public record ScrapeJob(String label, int port, String pattern) implements Comparable<ScrapeJob> {
 

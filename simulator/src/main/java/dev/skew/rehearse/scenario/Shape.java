@@ -6,24 +6,24 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * What a value of a scenario file looks like: how it is read, what the schema says of it and what
- * the reference says of it, side by side so that they cannot differ.
+ * The type of a value in a scenario file. It defines parsing, JSON Schema and reference text
+ * together, so that they cannot diverge.
  */
 public interface Shape<T> {
 
   /**
    * Reads a value.
    *
-   * @param base what absent parts are filled in from, null for nothing; of a list or a map, its
-   *     first element is the base of each element
-   * @return null when something was wrong, which has been reported then
+   * @param base supplies omitted parts, or null; for a list or a map, its first element is the base
+   *     of each element
+   * @return null if the value is invalid, in which case the problem has been reported
    */
   @Nullable T read(Node node, Place place, @Nullable T base);
 
-  /** The value's JSON Schema; {@code definitions} takes those that have a name. */
+  /** The value's JSON Schema; named schemas are added to {@code definitions}. */
   Map<String, Object> schema(Map<String, Object> definitions);
 
-  /** What it is, in a few words for error messages. */
+  /** A short description for error messages. */
   String description();
 
   /** The short form for the type column of the reference, in Markdown. */
@@ -31,12 +31,12 @@ public interface Shape<T> {
     return description();
   }
 
-  /** The shapes that it is made of, for the reference. */
+  /** The nested shapes, for the reference. */
   default List<Shape<?>> parts() {
     return List.of();
   }
 
-  /** How the reference writes a value, empty where it is too much to say. */
+  /** Formats a value for the reference; empty if it is too complex to show. */
   default String write(T value) {
     return "";
   }

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,16 +15,19 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** Shapes that are made of other shapes. */
+/** Composite shapes. */
 public final class Shapes {
 
   private Shapes() {}
 
-  /** A piece of schema with two keywords, which stay in this order: a published file must. */
-  static Map<String, Object> keywords(String one, Object first, String two, Object second) {
+  /**
+   * A schema fragment with two keywords in a fixed order, which keeps the published file stable.
+   */
+  static Map<String, Object> keywords(
+      String firstKey, Object first, String secondKey, Object second) {
     Map<String, Object> ordered = new LinkedHashMap<>();
-    ordered.put(one, first);
-    ordered.put(two, second);
+    ordered.put(firstKey, first);
+    ordered.put(secondKey, second);
     return ordered;
   }
 
@@ -40,42 +43,42 @@ public final class Shapes {
     return new ListShape<>(element, min, max);
   }
 
-  /** A map from names of nodes. */
+  /** A map keyed by node name. */
   static <V> Shape<Map<String, V>> byNode(Shape<V> element) {
     return new ByNodeShape<>(element);
   }
 
-  /** A value that need not be there; reading never gives an empty one. */
+  /** An optional value; reading never returns an empty one. */
   static <V> Shape<Optional<V>> optional(Shape<V> shape) {
     return new OptionalShape<>(shape);
   }
 
-  /** So many words are no longer listed in a sentence. */
-  private static final int MANY = 12;
+  /** The maximum number of choices that a description lists. */
+  private static final int MAX_LISTED_CHOICES = 12;
 
-  /** One of a few words. */
+  /** One of a fixed set of names. */
   private record ChoiceShape<E>(List<E> values, Function<E, String> label) implements Shape<E> {
 
     @Override
     public @Nullable E read(Node node, Place place, @Nullable E base) {
-      if (Nodes.isText(node)) {
+      if (YamlNodes.isText(node)) {
         for (E value : values) {
-          if (label.apply(value).equals(Nodes.text(node))) {
+          if (label.apply(value).equals(YamlNodes.text(node))) {
             return value;
           }
         }
       }
       List<String> labels = labels();
       String nearest =
-          Nodes.isText(node)
-              ? Nearest.of(Nodes.text(node), labels)
+          YamlNodes.isText(node)
+              ? Suggestions.closest(YamlNodes.text(node), labels)
                   .map(word -> "; did you mean " + word + "?")
                   .orElse("")
               : "";
-      // Many are named only to those who are not told which one they meant.
-      boolean isTold = !nearest.isEmpty() && labels.size() > MANY;
-      String known = isTold ? "a known name" : choices();
-      place.problem(node, "must be " + known + ", got " + Nodes.kind(node) + nearest);
+      // A long list of choices is shown only if there is no suggestion.
+      boolean omitsChoices = !nearest.isEmpty() && labels.size() > MAX_LISTED_CHOICES;
+      String known = omitsChoices ? "a known name" : choices();
+      place.problem(node, "must be " + known + ", got " + YamlNodes.describe(node) + nearest);
       return null;
     }
 
@@ -90,12 +93,16 @@ public final class Shapes {
 
     @Override
     public String type() {
-      return values.size() > MANY ? "name" : "`" + String.join("`, `", labels()) + "`";
+      return values.size() > MAX_LISTED_CHOICES
+          ? "name"
+          : "`" + String.join("`, `", labels()) + "`";
     }
 
     @Override
     public String description() {
-      return values.size() > MANY ? "one of the names in the scenario reference" : choices();
+      return values.size() > MAX_LISTED_CHOICES
+          ? "one of the names in the scenario reference"
+          : choices();
     }
 
     private String choices() {
@@ -110,13 +117,13 @@ public final class Shapes {
     }
   }
 
-  /** Some of the same. */
+  /** A list with a bounded size. */
   private record ListShape<V>(Shape<V> element, int min, int max) implements Shape<List<V>> {
 
     @Override
     public @Nullable List<V> read(Node node, Place place, @Nullable List<V> base) {
       if (!(node instanceof SequenceNode sequence)) {
-        place.problem(node, "must be " + description() + ", got " + Nodes.kind(node));
+        place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node));
         return null;
       }
       int size = sequence.getValue().size();
@@ -167,13 +174,13 @@ public final class Shapes {
     }
   }
 
-  /** Something for each of some nodes. */
+  /** A map keyed by node name. */
   private record ByNodeShape<V>(Shape<V> element) implements Shape<Map<String, V>> {
 
     @Override
     public @Nullable Map<String, V> read(Node node, Place place, @Nullable Map<String, V> base) {
       if (!(node instanceof MappingNode mapping)) {
-        place.problem(node, "must be " + description() + ", got " + Nodes.kind(node));
+        place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node));
         return null;
       }
       V elementBase = base == null || base.isEmpty() ? null : base.values().iterator().next();
@@ -184,7 +191,7 @@ public final class Shapes {
           continue;
         }
         String name = key.getValue();
-        Place own = place.child(Nodes.shorten(name));
+        Place own = place.child(YamlNodes.shorten(name));
         if (values.containsKey(name)) {
           own.problem(key, "duplicate key; remove one");
           continue;
@@ -222,11 +229,11 @@ public final class Shapes {
     }
   }
 
-  /** A value that need not be there. */
+  /** An optional value. */
   private record OptionalShape<V>(Shape<V> shape) implements Shape<Optional<V>> {
 
     @Override
-    @SuppressWarnings("NullableOptional") // null is "wrong", empty is "not there"
+    @SuppressWarnings("NullableOptional") // null means invalid, and empty means absent
     public @Nullable Optional<V> read(Node node, Place place, @Nullable Optional<V> base) {
       V value = shape.read(node, place, base == null ? null : base.orElse(null));
       return value == null ? null : Optional.of(value);

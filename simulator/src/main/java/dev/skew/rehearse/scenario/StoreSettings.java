@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How the quorum store works; the defaults are Cassandra's where it has them.
+ * The settings of the quorum store; the defaults are Cassandra's where it has them.
  *
- * @param keyspaces at least one; the first takes the keys of no other
- * @param vnodes tokens of each node on the ring
- * @param writeTimeout after which a coordinator gives a write up
- * @param readTimeout after which a coordinator gives a read up
- * @param uncertainty what commit-wait believes of clocks
- * @param byzantine what is done about nodes that lie
- * @param software which releases there are, and how one comes to run everywhere
+ * @param keyspaces at least one; the first holds the keys that match no other
+ * @param vnodes the number of tokens per node on the ring
+ * @param writeTimeout the coordinator's write timeout
+ * @param readTimeout the coordinator's read timeout
+ * @param uncertainty the clock error bounds that commit-wait assumes
+ * @param byzantine the defenses against Byzantine nodes
+ * @param software the available releases, and how they propagate
  */
 public record StoreSettings(
     List<Keyspace> keyspaces,
@@ -116,14 +116,14 @@ public record StoreSettings(
   /**
    * A set of keys that share a policy.
    *
-   * @param name what its keys begin with, before a colon
+   * @param name the prefix of its keys, before a colon
    * @param replicas copies of each key (N)
-   * @param writeQuorum acknowledgements that a write waits for (W)
-   * @param readQuorum answers that a read waits for (R)
-   * @param sloppyQuorum whether other nodes stand in for replicas that seem down
-   * @param commitWait whether a write waits until its timestamp is past on every clock
-   * @param merge what becomes of versions side by side that no client merges
-   * @param mergeLimit how many clients' values a merged one may be made of
+   * @param writeQuorum acknowledgments that a write waits for (W)
+   * @param readQuorum responses that a read waits for (R)
+   * @param sloppyQuorum whether other nodes substitute for replicas that are suspected down
+   * @param commitWait whether a write waits until its timestamp has passed on every clock
+   * @param merge the policy for siblings that no client merges
+   * @param mergeLimit the maximum number of client values in a merged value
    */
   public record Keyspace(
       String name,
@@ -140,7 +140,7 @@ public record StoreSettings(
         new Keyspace("kv", Versioning.VECTOR_CLOCK, 3, 2, 2, false, false, Merge.MANUAL, 16);
   }
 
-  /** How a store merges what stands side by side. */
+  /** How a store merges siblings. */
   public enum Merge implements Labelled {
     MANUAL(MergePolicy.MANUAL),
     UNION(MergePolicy.UNION),
@@ -164,15 +164,15 @@ public record StoreSettings(
     }
   }
 
-  /** How a store tells which of two versions is the later. */
+  /** How a store orders two versions. */
   public enum Versioning implements Labelled.ByName {
-    /** By causality; what is concurrent is kept side by side. */
+    /** By causality; concurrent versions are kept as siblings. */
     VECTOR_CLOCK,
     /** By the coordinator's physical clock: skew loses writes. */
     LAST_WRITE_WINS,
     /** By a hybrid logical clock. */
     HLC,
-    /** Values that merge by themselves. */
+    /** Values merge automatically. */
     CRDT,
     /** By the physical clock of one node. */
     DB_TIMESTAMP;
@@ -184,15 +184,15 @@ public record StoreSettings(
   }
 
   /**
-   * How replicas come together again.
+   * How replicas converge.
    *
-   * @param hintedHandoff whether a coordinator keeps writes for a replica that does not answer
-   * @param hintWindow for how long it does
-   * @param readRepair whether a read mends the replicas that it found behind before it answers
-   * @param antiEntropy from one comparison of hash trees to the next, zero for never
-   * @param suspectAfter silence after which a node is held for down
+   * @param hintedHandoff whether a coordinator stores writes for an unresponsive replica
+   * @param hintWindow how long it does so
+   * @param readRepair whether a read repairs stale replicas before it responds
+   * @param antiEntropy the interval between hash tree comparisons; zero for never
+   * @param suspectAfter the silence after which a node is marked down
    * @param gcGrace how long a tombstone is replicated
-   * @param schedule between two repairs of the primary ranges of a node, zero for none
+   * @param schedule the interval between repairs of a node's primary ranges; zero for none
    */
   public record Repair(
       boolean hintedHandoff,
@@ -225,10 +225,10 @@ public record StoreSettings(
   }
 
   /**
-   * When a write is on disk.
+   * The commit log's sync mode.
    *
-   * @param periodic acknowledge before it is, and sync every {@code period}; else the
-   *     acknowledgement waits for the sync
+   * @param periodic whether to acknowledge immediately and sync every {@code period}; otherwise the
+   *     acknowledgment waits for the sync
    */
   public record CommitLog(boolean periodic, Duration period) {
 
@@ -236,10 +236,10 @@ public record StoreSettings(
   }
 
   /**
-   * What commit-wait believes of clocks.
+   * The clock error bounds that commit-wait assumes.
    *
-   * @param error by which a clock may be wrong just after a synchronisation
-   * @param driftPpm by which it may drift from then on
+   * @param error the maximum error just after a synchronization
+   * @param driftPpm the maximum drift from then on
    */
   public record Uncertainty(Duration error, double driftPpm) {
 
@@ -247,11 +247,11 @@ public record StoreSettings(
   }
 
   /**
-   * What is done about nodes that lie.
+   * The defenses against Byzantine nodes.
    *
-   * @param detect whether reads compare the values that replicas give of each write, and a majority
-   *     of the nodes puts who gave another one into quarantine
-   * @param masking how many liars among a key's replicas no read believes, however they lie
+   * @param detect whether reads compare the replicas' values for each write, so that a majority can
+   *     quarantine a node that returned a different one
+   * @param masking the number of Byzantine replicas of a key that reads tolerate
    */
   public record Byzantine(boolean detect, int masking) {
 
@@ -259,9 +259,9 @@ public record StoreSettings(
   }
 
   /**
-   * What the nodes run, and how they come to run another version.
+   * The software that nodes run, and how they upgrade.
    *
-   * @param releases all there are; where empty, every version is one, and all are alike
+   * @param releases all available releases; if empty, every version is valid and behaves the same
    */
   public record Software(Beacons beacons, List<Release> releases) {
 
@@ -273,11 +273,12 @@ public record StoreSettings(
   }
 
   /**
-   * How versions spread by themselves.
+   * The gossip by which versions propagate.
    *
-   * @param interval from one beacon of a node to its next, zero for none
-   * @param fanout how many peers each reaches
-   * @param adoptWithin a node that has heard of a newer revision restarts with it within this
+   * @param interval the time between a node's beacons; zero for none
+   * @param fanout the number of peers per beacon
+   * @param adoptWithin the time within which a node restarts with a newer revision that it learned
+   *     of
    */
   public record Beacons(Duration interval, int fanout, Duration adoptWithin) {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a system with servers adds to scenario files. Its name is the role of its nodes. */
+/** The additions of a system with servers to scenario files. Its name is the role of its nodes. */
 public interface SystemSchema extends UnitNamed {
 
   /** The port on which its metrics are scraped. */
@@ -57,12 +57,12 @@ public interface SystemSchema extends UnitNamed {
     return List.of();
   }
 
-  /** Why its nodes cannot start with a version. */
+  /** The reason why its nodes cannot start with a version, if any. */
   default Optional<String> checkVersion(Version version, FaultScope scope) {
     return Optional.empty();
   }
 
-  /** A regular expression that finds the job names under which it is commonly scraped. */
+  /** A regular expression that matches the job names under which it is commonly scraped. */
   default String jobPattern() {
     return "^" + name() + "s?$";
   }

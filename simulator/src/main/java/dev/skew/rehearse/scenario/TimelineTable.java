@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
@@ -8,7 +8,7 @@ import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.TimelineEntry.Repeat;
 import dev.skew.world.fault.TimelineEntry.Window;
 import dev.skew.world.fault.grammar.FaultGrammar;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +20,17 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** The fields of a timeline entry. */
 final class TimelineTable {
 
-  private static final Duration LONGEST = Duration.ofDays(31);
-  private static final long MOST_REPEATS = 100_000;
-  private static final Shape<Duration> INSTANT = Scalars.duration(Duration.ZERO, LONGEST);
+  private static final Duration MAX_DURATION = Duration.ofDays(31);
+  private static final long MAX_REPEATS = 100_000;
+  private static final Shape<Duration> TIME = Scalars.duration(Duration.ZERO, MAX_DURATION);
 
   static final Shape<Double> WEEKLY_RATE = Scalars.number(0, 10_000);
 
-  /** The fields of an entry as a file has them. */
+  /** The raw fields of an entry. */
   private record Parts(
       String id,
       Window at,
-      Optional<Duration> lasting,
+      Optional<Duration> duration,
       Optional<Duration> every,
       Optional<Duration> until,
       Optional<NodeSelector> nodes,
@@ -69,19 +69,19 @@ final class TimelineTable {
   private static final Field<Parts, Optional<Duration>> FOR =
       Field.of(
           "for",
-          Shapes.optional(Scalars.duration(Duration.ofNanos(1), LONGEST)),
-          Parts::lasting,
+          Shapes.optional(Scalars.duration(Duration.ofNanos(1), MAX_DURATION)),
+          Parts::duration,
           "Fault duration; same as --duration.");
   private static final Field<Parts, Optional<Duration>> EVERY =
       Field.of(
           "every",
-          Shapes.optional(Scalars.duration(Duration.ofMillis(1), LONGEST)),
+          Shapes.optional(Scalars.duration(Duration.ofMillis(1), MAX_DURATION)),
           Parts::every,
           "Repeat interval (default: run once).");
   private static final Field<Parts, Optional<Duration>> UNTIL =
       Field.of(
           "until",
-          Shapes.optional(INSTANT),
+          Shapes.optional(TIME),
           Parts::until,
           "Latest start of a repetition (default: end of the run). Requires every.");
   private static final Field<Parts, Optional<NodeSelector>> NODES =
@@ -115,9 +115,9 @@ final class TimelineTable {
       ObjectShape.of("timeline-entry", TEMPLATE, "A scheduled fault or operator action.")
           .with(AT, FAULT, NODES, FOR, EVERY, UNTIL, ID, COMMENT, BENIGN, PER_WEEK, CAUSE)
           .check(TimelineTable::checkRate, BENIGN, PER_WEEK)
-          .together(UNTIL, EVERY)
+          .requires(UNTIL, EVERY)
           .check(TimelineTable::checkEnd, AT, UNTIL)
-          .check(TimelineTable::checkBeginning, AT)
+          .check(TimelineTable::checkStart, AT)
           .check(TimelineTable::checkRepeats, AT, EVERY, UNTIL)
           .check(values -> CommandField.check(values, FAULT, given(values)), FAULT)
           .make(TimelineTable::parts);
@@ -143,9 +143,12 @@ final class TimelineTable {
 
   private static TimelineEntry entry(Parts parts) {
     FaultScript script = CommandField.parsed(parts.fault(), given(parts));
-    // Without an until, the run's end comes first.
+    // Without until, repetition ends with the run.
     Repeat repeat =
-        parts.every().map(every -> new Repeat(every, parts.until().orElse(LONGEST))).orElse(null);
+        parts
+            .every()
+            .map(every -> new Repeat(every, parts.until().orElse(MAX_DURATION)))
+            .orElse(null);
     return new TimelineEntry(
         parts.id(),
         parts.at(),
@@ -157,14 +160,14 @@ final class TimelineTable {
         parts.cause());
   }
 
-  private static Given given(Parts parts) {
-    return new Given(parts.nodes().orElse(null), parts.lasting().orElse(null));
+  private static LineContext given(Parts parts) {
+    return new LineContext(parts.nodes().orElse(null), parts.duration().orElse(null));
   }
 
-  /** What cannot be read is reported by itself and taken for anything that fits. */
-  private static Given given(Values values) {
-    NodeSelector nodes = values.isSound(NODES) ? values.orNull(NODES) : NodeSelector.ALL;
-    return new Given(nodes, values.orNull(FOR));
+  /** Invalid nodes are reported separately, so a placeholder avoids a second error. */
+  private static LineContext given(Values values) {
+    NodeSelector nodes = values.isValid(NODES) ? values.orNull(NODES) : NodeSelector.ALL;
+    return new LineContext(nodes, values.orNull(FOR));
   }
 
   private static void checkRate(Values values) {
@@ -180,7 +183,7 @@ final class TimelineTable {
         .ifPresent(until -> values.reject(UNTIL, "must not be earlier than \"at\""));
   }
 
-  private static void checkBeginning(Values values) {
+  private static void checkStart(Values values) {
     Duration from = values.get(AT).from();
     values
         .place()
@@ -209,28 +212,28 @@ final class TimelineTable {
               Duration end = values.get(UNTIL).orElse(names.duration());
               Duration last = end.compareTo(names.duration()) < 0 ? end : names.duration();
               long times = last.minus(from).toNanos() / every.get().toNanos();
-              if (times > MOST_REPEATS) {
+              if (times > MAX_REPEATS) {
                 values.reject(
-                    EVERY, "repeats %d times; the limit is %d".formatted(times, MOST_REPEATS));
+                    EVERY, "repeats %d times; the limit is %d".formatted(times, MAX_REPEATS));
               }
             });
   }
 
-  /** An instant, or two between which one is drawn. */
+  /** A time, or a range from which one is drawn. */
   private record WindowShape() implements Shape<Window> {
 
     @Override
     public @Nullable Window read(Node node, Place place, @Nullable Window base) {
       if (!(node instanceof SequenceNode sequence)) {
-        Duration at = INSTANT.read(node, place, null);
+        Duration at = TIME.read(node, place, null);
         return at == null ? null : new Window(at, at);
       }
       if (sequence.getValue().size() != 2) {
         place.problem(node, "must be a time such as 30s or a range such as [10s, 20s]");
         return null;
       }
-      Duration from = INSTANT.read(sequence.getValue().get(0), place.item(0), null);
-      Duration to = INSTANT.read(sequence.getValue().get(1), place.item(1), null);
+      Duration from = TIME.read(sequence.getValue().get(0), place.item(0), null);
+      Duration to = TIME.read(sequence.getValue().get(1), place.item(1), null);
       if (from == null || to == null) {
         return null;
       }
@@ -246,11 +249,11 @@ final class TimelineTable {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-      Map<String, Object> instant = INSTANT.schema(definitions);
-      Map<String, Object> pair = Shapes.keywords("type", "array", "items", instant);
+      Map<String, Object> time = TIME.schema(definitions);
+      Map<String, Object> pair = Shapes.keywords("type", "array", "items", time);
       pair.put("minItems", 2);
       pair.put("maxItems", 2);
-      return Map.of("oneOf", List.of(instant, pair));
+      return Map.of("oneOf", List.of(time, pair));
     }
 
     @Override
@@ -259,22 +262,22 @@ final class TimelineTable {
     }
   }
 
-  /** Which nodes, as after {@code --nodes}. */
+  /** A node selector, as for {@code --nodes}. */
   private record SelectorShape() implements Shape<NodeSelector> {
 
     private static final Shape<String> TEXT = Scalars.text(1_000);
 
     @Override
     public @Nullable NodeSelector read(Node node, Place place, @Nullable NodeSelector base) {
-      // A count is a number in YAML and as good as its text.
-      String text = Nodes.isNumber(node) ? Nodes.text(node) : TEXT.read(node, place, null);
+      // YAML parses a count as a number, so use its text.
+      String text = YamlNodes.isNumber(node) ? YamlNodes.text(node) : TEXT.read(node, place, null);
       if (text == null) {
         return null;
       }
       try {
         return FaultGrammar.selector(text);
-      } catch (IllegalArgumentException wrong) {
-        place.problem(node, String.valueOf(wrong.getMessage()));
+      } catch (IllegalArgumentException e) {
+        place.problem(node, String.valueOf(e.getMessage()));
         return null;
       }
     }

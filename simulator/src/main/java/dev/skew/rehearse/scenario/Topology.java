@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Who is there and where.
+ * The regions and nodes of a cluster.
  *
- * @param nodes everything with an address, in the order of {@link NodeId#index}; clients too
+ * @param nodes all nodes including clients, in the order of {@link NodeId#index}
  */
 public record Topology(List<Region> regions, List<Node> nodes) {
 
@@ -38,12 +38,12 @@ public record Topology(List<Region> regions, List<Node> nodes) {
   }
 
   /**
-   * One address.
+   * One node.
    *
-   * @param id named by role and number: {@code etcd-0}, or by service: {@code svc-order-0}
+   * @param id named by role and number ({@code etcd-0}), or by service ({@code svc-order-0})
    * @param roleName the name of its system, or {@link #CLIENT}
-   * @param version of the software it runs
-   * @param spare whether it stands by, in no group and without a process
+   * @param version the version of its software
+   * @param spare whether it is a standby that belongs to no group and runs no server
    */
   public record Node(NodeId id, String roleName, Region region, Version version, boolean spare) {
 
@@ -67,7 +67,7 @@ public record Topology(List<Region> regions, List<Node> nodes) {
     MYSQL,
     /** An instance of a service. */
     SERVICE,
-    /** Where clients run. */
+    /** A node that runs clients. */
     CLIENT
   }
 }

@@ -22,7 +22,7 @@ final class TopologyTable {
 
   static final int MAX_NODES = 2_000;
 
-  /** So many nodes of one role; their regions in turn. */
+  /** A group of nodes of one role, assigned to regions round-robin. */
   private record Group(
       String role,
       Optional<String> service,
@@ -31,13 +31,13 @@ final class TopologyTable {
       Version version,
       boolean spare) {
 
-    /** What the nodes' names begin with. */
+    /** The prefix of the nodes' names. */
     String prefix() {
       return service.orElse(role);
     }
   }
 
-  /** The fields of a topology as a file has them. */
+  /** The raw fields of a topology. */
   private record Parts(List<String> regions, List<Group> groups) {}
 
   private static final List<String> ROLES =
@@ -96,17 +96,17 @@ final class TopologyTable {
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("topology", new Parts(List.of("local"), List.of()), "Regions and nodes.")
           .with(REGIONS, GROUPS)
-          .check(TopologyTable::refuseTwins, REGIONS)
-          .check(TopologyTable::refuseTooMany, GROUPS)
-          .check(TopologyTable::refuseEmptyServices, GROUPS)
+          .check(TopologyTable::rejectDuplicateRegions, REGIONS)
+          .check(TopologyTable::checkNodeLimit, GROUPS)
+          .check(TopologyTable::rejectEmptyServices, GROUPS)
           .makeRecord();
 
-  /** As far as it can be read: what is wrong with a part leaves the other parts known. */
+  /** Reads as much as possible: an error in one part leaves the others available. */
   static final Shape<Topology> TOPOLOGY = new TopologyShape();
 
   private TopologyTable() {}
 
-  private static void refuseTwins(Values values) {
+  private static void rejectDuplicateRegions(Values values) {
     Set<String> seen = new HashSet<>();
     for (String region : values.get(REGIONS)) {
       if (!seen.add(region)) {
@@ -141,7 +141,7 @@ final class TopologyTable {
                 values
                     .place()
                     .child(SERVICE.key())
-                    .unknown(values.where(SERVICE), "service", service.get(), known);
+                    .unknown(values.nodeOrRecord(SERVICE), "service", service.get(), known);
               }
             });
   }
@@ -173,14 +173,14 @@ final class TopologyTable {
         .collect(Collectors.joining(" or ", "is only valid with role ", ""));
   }
 
-  private static void refuseTooMany(Values values) {
+  private static void checkNodeLimit(Values values) {
     int total = total(values.get(GROUPS));
     if (total > MAX_NODES) {
       values.reject(GROUPS, "has %d nodes in total; the limit is %d".formatted(total, MAX_NODES));
     }
   }
 
-  private static void refuseEmptyServices(Values values) {
+  private static void rejectEmptyServices(Values values) {
     for (SystemSchema system : SystemSchema.all()) {
       List<String> named =
           values.get(GROUPS).stream()
@@ -213,20 +213,24 @@ final class TopologyTable {
     if (total(parts.groups()) <= MAX_NODES) {
       Map<String, Integer> numbers = new HashMap<>();
       for (Group group : parts.groups()) {
-        List<Region> places = group.regions().isEmpty() ? regions : group.regions();
+        List<Region> groupRegions = group.regions().isEmpty() ? regions : group.regions();
         for (int i = 0; i < group.count(); i++) {
           int number = numbers.merge(group.prefix(), 1, Integer::sum) - 1;
           NodeId id = new NodeId(nodes.size(), group.prefix() + "-" + number);
           nodes.add(
               new Node(
-                  id, group.role(), places.get(i % places.size()), group.version(), group.spare()));
+                  id,
+                  group.role(),
+                  groupRegions.get(i % groupRegions.size()),
+                  group.version(),
+                  group.spare()));
         }
       }
     }
     return new Topology(regions, nodes);
   }
 
-  /** The whole table. */
+  /** The shape of the whole section. */
   private record TopologyShape() implements Shape<Topology> {
 
     @Override

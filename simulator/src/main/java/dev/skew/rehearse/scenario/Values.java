@@ -17,8 +17,8 @@ public final class Values {
   private final Place place;
   private final Map<String, Object> values = new HashMap<>();
   private final Map<String, Node> nodes = new HashMap<>();
-  private final Set<String> unsound = new HashSet<>();
-  private final Set<String> meant = new HashSet<>();
+  private final Set<String> invalid = new HashSet<>();
+  private final Set<String> alreadyReported = new HashSet<>();
 
   Values(Node node, Place place) {
     this.node = node;
@@ -37,31 +37,31 @@ public final class Values {
     return nodes.get(key);
   }
 
-  /** The file has something else in place of this field, which has been reported. */
-  void meant(String key) {
-    meant.add(key);
+  /** Marks a field that the file misspells or replaces, which has already been reported. */
+  void markReported(String key) {
+    alreadyReported.add(key);
   }
 
-  boolean isMeant(String key) {
-    return meant.contains(key);
+  boolean isReported(String key) {
+    return alreadyReported.contains(key);
   }
 
-  /** The file has the field, but not in a form that can be read. */
-  void fail(String key) {
-    unsound.add(key);
+  /** Marks a field that is present but invalid. */
+  void markInvalid(String key) {
+    invalid.add(key);
   }
 
-  /** Whether the record can be made: nothing that it needs is missing. */
+  /** Whether every field has a value, so that the record can be created. */
   boolean isComplete(List<? extends Field<?, ?>> fields) {
     return fields.stream().allMatch(field -> values.containsKey(field.key()));
   }
 
-  /** Whether a field is as the file has it, or absent where it may be. */
-  boolean isSound(Field<?, ?> field) {
-    return values.containsKey(field.key()) && !unsound.contains(field.key());
+  /** Whether a field is valid, or optional and absent. */
+  boolean isValid(Field<?, ?> field) {
+    return values.containsKey(field.key()) && !invalid.contains(field.key());
   }
 
-  /** Whether the file itself has the field, right or wrong. */
+  /** Whether the file has the field, valid or not. */
   public boolean isGiven(Field<?, ?> field) {
     return nodes.containsKey(field.key());
   }
@@ -70,7 +70,7 @@ public final class Values {
     return Objects.requireNonNull(find(field), field.key());
   }
 
-  @SuppressWarnings("unchecked") // only a field's own shape makes its value
+  @SuppressWarnings("unchecked") // only a field's own shape produces its value
   private <V> @Nullable V find(Field<?, V> field) {
     return (V) values.get(field.key());
   }
@@ -80,7 +80,7 @@ public final class Values {
     return get(field).orElse(null);
   }
 
-  /** Reports that a field does not fit the others. */
+  /** Reports that a field is inconsistent with the others. */
   public void reject(Field<?, ?> field, String message) {
     reject(field, 0, message);
   }
@@ -95,7 +95,7 @@ public final class Values {
     }
   }
 
-  /** Reports something that is wrong with the record as a whole. */
+  /** Reports a problem with the record as a whole. */
   void reject(String message) {
     place.problem(node, message);
   }
@@ -105,7 +105,7 @@ public final class Values {
   }
 
   /** The node of a field, or of the record where the field is absent. */
-  Node where(Field<?, ?> field) {
+  Node nodeOrRecord(Field<?, ?> field) {
     return nodes.getOrDefault(field.key(), node);
   }
 }

@@ -12,15 +12,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one kind of clients does.
+ * The requests of one kind of client.
  *
  * @param name unique within the scenario
  * @param targetName the name of its {@link WorkloadTarget}
- * @param region only clients of this region take part, or null for all
- * @param carryContext whether a session hands in what it has seen so far with each request
- * @param waitForPosition whether a session's reads of replicas wait for what it has seen so far
- * @param start when it begins, counted from the run's start
- * @param stop when it ends, or null for never; what it wrote can then settle before it is judged
+ * @param region the region of the participating clients, or null for all
+ * @param carryContext whether a session sends its causal context with each request
+ * @param waitForPosition whether reads wait until the replica reaches the session's position
+ * @param start measured from the start of the run
+ * @param stop null for never; stopping early lets writes settle before the final checks
  */
 public record Workload(
     String name,
@@ -73,7 +73,7 @@ public record Workload(
   public enum Target implements Labelled.ByName {
     CONSENSUS(Topology.Role.ETCD),
     STORE(Topology.Role.STORE),
-    /** The MySQL servers: writes to the primary, reads as the route says. */
+    /** The MySQL servers: writes go to the primary, and reads follow the route. */
     REPLICAS(Topology.Role.MYSQL),
     SERVICES(Topology.Role.SERVICE);
 
@@ -83,12 +83,12 @@ public record Workload(
       this.role = role;
     }
 
-    /** The role of the nodes that are asked. */
+    /** The role of the nodes that receive the requests. */
     public Topology.Role role() {
       return role;
     }
 
-    /** How it can be read. */
+    /** The supported read types. */
     public List<Consistency> reads() {
       return switch (this) {
         case CONSENSUS -> List.of(Consistency.LINEARIZABLE, Consistency.SERIALIZABLE);
@@ -99,57 +99,57 @@ public record Workload(
     }
   }
 
-  /** When operations begin. */
+  /** The arrival process of operations. */
   public sealed interface Arrival {
 
-    /** How many sessions there are, over all clients. */
+    /** The total number of sessions across all clients. */
     int sessions();
 
     /**
-     * At random instants (Poisson), whatever became of earlier ones.
+     * Open loop: Poisson arrivals, independent of earlier responses.
      *
-     * @param perSecond over all clients
-     * @param sessions to which they are dealt in turn
+     * @param perSecond the total rate across all clients
+     * @param sessions the sessions to which operations are assigned round-robin
      */
     record Open(double perSecond, int sessions) implements Arrival {}
 
     /**
-     * In every session one after the other.
+     * Closed loop: each session runs one operation at a time.
      *
-     * @param think mean pause between an answer and the next operation
-     * @param pace least time between the beginnings of two operations of a session
+     * @param think the mean pause between a response and the next operation
+     * @param pace the minimum interval between operation starts in a session
      */
     record Closed(int sessions, Duration think, Duration pace) implements Arrival {}
   }
 
   /**
-   * Which keys.
+   * The key set.
    *
-   * @param prefix of every key; of the store's keys the keyspace, and a colon
-   * @param count how many there are
+   * @param prefix the prefix of every key; for the store it starts with the keyspace and a colon
+   * @param count the number of keys
    */
   public record Keys(String prefix, int count, Skew skew) {
 
     public static final Keys DEFAULT = new Keys("key-", 100, new Skew.Uniform());
   }
 
-  /** How unevenly operations fall on keys. */
+  /** The distribution of operations over keys. */
   public sealed interface Skew {
 
-    /** Every key is as likely as any other. */
+    /** All keys are equally likely. */
     record Uniform() implements Skew {}
 
     /** The k-th key has a weight of 1 / k^theta. */
     record Zipf(double theta) implements Skew {}
 
-    /** A share of the keys takes a share of the operations. */
+    /** A fraction of the keys receives a fraction of the operations. */
     record Hotspot(double keyShare, double operationShare) implements Skew {}
   }
 
   /**
-   * What is asked, as weights: only their ratio counts.
+   * The relative weights of operation types.
    *
-   * @param reads by consistency, those above zero
+   * @param reads the positive weights, by consistency level
    */
   public record Mix(
       Map<Consistency, Double> reads,
@@ -164,7 +164,7 @@ public record Workload(
       reads = Collections.unmodifiableMap(ordered);
     }
 
-    /** The weight of the reads at a consistency, 0 where there are none. */
+    /** The weight of the reads at a consistency level; 0 if there are none. */
     public double read(Consistency consistency) {
       return reads.getOrDefault(consistency, 0.0);
     }
@@ -179,40 +179,40 @@ public record Workload(
   }
 
   /**
-   * Which node a client asks.
+   * A client's request routing.
    *
-   * @param node with {@link Way#FIXED}, else null
+   * @param node the node for {@link Way#FIXED}; otherwise null
    */
   public record Route(Way way, @Nullable String node) {
 
     public static final Route ROUND_ROBIN = new Route(Way.ROUND_ROBIN, null);
 
-    /** The one node that is always asked. */
+    /** The node of a fixed route. */
     public Optional<String> fixed() {
       return Optional.ofNullable(node);
     }
   }
 
-  /** How a client finds the node that it asks. */
+  /** The routing policy. */
   public enum Way implements Labelled.ByName {
-    /** Every node in turn. */
+    /** Round-robin over all nodes. */
     ROUND_ROBIN,
-    /** Whoever leads as far as the client has heard. */
+    /** The last leader known to the client. */
     LEADER,
-    /** The nodes of the nearest region in turn. */
+    /** Round-robin over the nodes of the nearest region. */
     NEAREST_REGION,
-    /** Always the same node; a file writes its name. */
+    /** Always the same node, given by name in a file. */
     FIXED
   }
 
   /**
-   * How a client treats each of its requests.
+   * A client's request settings.
    *
-   * @param timeout after which it gives an attempt up and cannot know
-   * @param retries after a failure or a timeout
-   * @param backoff before the first retry, doubled before each further one
-   * @param valueBytes size of a written value
-   * @param critical share of the operations that count as critical
+   * @param timeout the timeout per attempt, after which the outcome is unknown
+   * @param retries the retries after a failure or a timeout
+   * @param backoff the delay before the first retry, doubled for each further one
+   * @param valueBytes the size of a written value
+   * @param critical the fraction of operations marked critical
    */
   public record Requests(
       Duration timeout, int retries, Duration backoff, long valueBytes, double critical) {

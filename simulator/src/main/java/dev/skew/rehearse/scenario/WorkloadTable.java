@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** The fields of a workload. */
 final class WorkloadTable {
 
-  private static final Duration LONG = Duration.ofDays(31);
+  private static final Duration MAX_DURATION = Duration.ofDays(31);
 
   private static final Field<Skew.Hotspot, Double> HOT_KEYS =
       Field.required(
@@ -40,7 +40,7 @@ final class WorkloadTable {
           .with(HOT_KEYS, HOT_OPERATIONS)
           .makeRecord();
 
-  /** The fields of {@code keys} as a file has them. */
+  /** The raw fields of {@code keys}. */
   private record KeyParts(
       Optional<String> prefix,
       Optional<String> keyspace,
@@ -78,7 +78,7 @@ final class WorkloadTable {
           .makeRecord();
 
   private static final Shape<Double> WEIGHT = Scalars.number(0, 1_000_000);
-  private static final Mix NOTHING = new Mix(Map.of(), 0, 0, 0, 0);
+  private static final Mix EMPTY_MIX = new Mix(Map.of(), 0, 0, 0, 0);
   private static final Map<Consistency, Field<Mix, Double>> READS =
       new EnumMap<>(Consistency.class);
 
@@ -134,7 +134,7 @@ final class WorkloadTable {
               "Percentage of operations marked critical.")
           .makeRecord();
 
-  /** The fields of a workload as a file has them. */
+  /** The raw fields of a workload. */
   private record Parts(
       String name,
       WorkloadTarget target,
@@ -158,7 +158,7 @@ final class WorkloadTable {
           Optional.empty(),
           Optional.empty(),
           KEYS.template(),
-          NOTHING,
+          EMPTY_MIX,
           true,
           false,
           Route.ROUND_ROBIN,
@@ -219,11 +219,11 @@ final class WorkloadTable {
   private static final Field<Parts, Requests> REQUESTS_OF =
       Field.of("requests", REQUESTS, Parts::requests, "Client request settings.");
   private static final Field<Parts, Duration> START =
-      Field.of("start", Scalars.duration(Duration.ZERO, LONG), Parts::start, "Start time.");
+      Field.of("start", Scalars.duration(Duration.ZERO, MAX_DURATION), Parts::start, "Start time.");
   private static final Field<Parts, Optional<Duration>> STOP =
       Field.of(
           "stop",
-          Shapes.optional(Scalars.duration(Duration.ofNanos(1), LONG)),
+          Shapes.optional(Scalars.duration(Duration.ofNanos(1), MAX_DURATION)),
           Parts::stop,
           "Stop time (default: end of the run).");
 
@@ -246,7 +246,7 @@ final class WorkloadTable {
               STOP)
           .oneOf(OPEN_OF, CLOSED_OF)
           .check(WorkloadTable::checkSpan, START, STOP)
-          .check(WorkloadTable::checkMixFits, TARGET, MIX_OF)
+          .check(WorkloadTable::checkMixSupported, TARGET, MIX_OF)
           .check(WorkloadTable::checkRoute, TARGET, ROUTE)
           .check(WorkloadTable::checkKeyCount, KEYS_OF, MIX_OF)
           .check(WorkloadTable::checkWait, TARGET, WAIT_FOR_POSITION)
@@ -267,7 +267,7 @@ final class WorkloadTable {
     ObjectShape.Builder<Mix> builder =
         ObjectShape.of(
             "mix",
-            NOTHING,
+            EMPTY_MIX,
             "Relative weights of operation types. Parentheses list the targets that support a"
                 + " type.");
     READS.values().forEach(builder::with);
@@ -374,19 +374,19 @@ final class WorkloadTable {
     }
   }
 
-  private static void checkMixFits(Values values) {
+  private static void checkMixSupported(Values values) {
     Mix mix = values.get(MIX_OF);
     WorkloadTarget target = values.get(TARGET);
-    List<Consistency> fitting = target.reads();
+    List<Consistency> supported = target.reads();
     for (Consistency consistency : mix.reads().keySet()) {
-      if (!fitting.contains(consistency)) {
+      if (!supported.contains(consistency)) {
         values.reject(
             MIX_OF,
             "target %s does not support %s reads; supported read types: %s"
                 .formatted(
                     target.name(),
                     consistency.label(),
-                    String.join(", ", fitting.stream().map(Consistency::label).toList())));
+                    String.join(", ", supported.stream().map(Consistency::label).toList())));
       }
     }
     if (!target.has(Feature.TRANSACTIONS) && mix.compareAndSet() + mix.transaction() > 0) {
@@ -411,10 +411,10 @@ final class WorkloadTable {
         .place()
         .later(
             names -> {
-              String asked = values.get(TARGET).role();
-              if (names.certain() && names.withRole(asked).isEmpty()) {
+              String role = values.get(TARGET).role();
+              if (names.certain() && names.withRole(role).isEmpty()) {
                 values.reject(
-                    TARGET, "requires nodes of role " + asked + "; add them to topology.nodes");
+                    TARGET, "requires nodes of role " + role + "; add them to topology.nodes");
               }
               if (names.certain() && names.withRole(Topology.CLIENT).isEmpty()) {
                 values.reject("requires nodes of role client; add them to topology.nodes");
@@ -432,7 +432,7 @@ final class WorkloadTable {
           names -> {
             List<String> known = SystemSchema.of(values.get(TARGET).role()).keyspaces(names);
             if (!known.isEmpty() && !known.contains(keyspace.get())) {
-              place.unknown(values.where(KEYS_OF), "keyspace", keyspace.get(), known);
+              place.unknown(values.nodeOrRecord(KEYS_OF), "keyspace", keyspace.get(), known);
             }
           });
     }

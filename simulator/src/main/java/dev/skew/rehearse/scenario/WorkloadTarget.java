@@ -9,14 +9,14 @@ import java.util.Set;
  * A system as workloads see it.
  *
  * @param name the value of a workload's {@code target}
- * @param role of the nodes that receive requests
- * @param title in sentences, such as {@code the quorum store}
+ * @param role the role of the nodes that receive requests
+ * @param title its name in sentences, such as {@code the quorum store}
  * @param reads the supported read types
  */
 public record WorkloadTarget(
     String name, String role, String title, List<Consistency> reads, Set<Feature> features) {
 
-  /** What a target may support besides reads and writes. */
+  /** Optional capabilities beyond reads and writes. */
   public enum Feature {
     LEADER_ROUTE,
     TRANSACTIONS,
@@ -50,7 +50,7 @@ public record WorkloadTarget(
     return SystemSchema.of(role).services(Names.of(scenario)).stream().findFirst();
   }
 
-  /** How client metrics name it. */
+  /** Its name in client metrics. */
   public String destination(Scenario scenario) {
     return entryService(scenario).orElse(role);
   }

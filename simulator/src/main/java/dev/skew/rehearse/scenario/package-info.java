@@ -1,12 +1,10 @@
 /**
- * A rehearsal on paper: what a scenario file says, as records, and the reader that turns a file
- * into them or into the list of everything that is wrong with it.
+ * Scenario files as records, and the reader that parses them or lists all their errors.
  *
  * <p>{@link dev.skew.rehearse.scenario.Scenario} is composed of one small record per component.
- * {@link dev.skew.rehearse.scenario.ScenarioReader} reads them by tables of fields, from which the
- * published JSON Schema and the reference of keys are written too, so that the three cannot differ.
- * Imports world.topology and world.fault, and of observe what alerts and queries are; nothing here
- * runs anything.
+ * {@link dev.skew.rehearse.scenario.ScenarioReader} reads them by field tables, which also generate
+ * the published JSON Schema and the key reference, so that the three cannot diverge. This package
+ * imports world.topology, world.fault and the alert and query types of observe; it runs nothing.
  */
 @NullMarked
 package dev.skew.rehearse.scenario;

@@ -17,14 +17,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * A whole run at a glance, for whoever looks for the instant that matters: how much was logged, who
- * led, which machines did not run, what operators did. It holds nothing that logs and machines do
- * not tell whoever is on call, and the room it takes has a bound.
+ * A bounded overview of a run: log volume, leaders, machine downtime and operator actions. It holds
+ * only information that the on-call engineer could get from logs and machines.
  */
 public final class Chronicle implements TraceListener {
 
-  /** Of phases, and of landmarks; the oldest go first. */
-  private static final int MOST = 2000;
+  /** Limit for phases and for landmarks; the oldest are evicted. */
+  private static final int MAX_ENTRIES = 2000;
 
   private static final List<Level> LEVELS = List.of(Level.values());
   private static final int CAMPAIGNS = LEVELS.size();
@@ -34,39 +33,39 @@ public final class Chronicle implements TraceListener {
   private final LineCounts lines = new LineCounts(CAMPAIGNS + 1);
   private final Deque<Phase> ended = new ArrayDeque<>();
   private final Map<NodeId, Phase> leading = new HashMap<>(); // sorted when it is read
-  private final Map<NodeId, Phase> ailing = new HashMap<>(); // likewise
+  private final Map<NodeId, Phase> notRunning = new HashMap<>(); // sorted when it is read
   private final Deque<Landmark> landmarks = new ArrayDeque<>();
 
   /**
-   * A time in which a machine did not just run and follow.
+   * A period in which a machine was a leader or not running.
    *
-   * @param state {@code leader} of a consensus group by its own belief, or the machine's {@code
-   *     down}, {@code booting} or {@code paused}
-   * @param toNanos empty while it lasts
+   * @param state {@code leader} of a consensus group in its own view, {@code down}, {@code booting}
+   *     or {@code paused}
+   * @param toNanos empty while ongoing
    */
   public record Phase(NodeId node, String state, long fromNanos, OptionalLong toNanos) {}
 
-  /** A line of the log that people look for. */
+  /** A notable log line. */
   public record Landmark(long atNanos, LogRecord line) {}
 
-  /** Takes a line of the log in. */
+  /** Records a log line. */
   public void onLine(long atNanos, LogRecord line) {
     lines.add(atNanos, LEVELS.indexOf(line.line().level()));
     if (line.line().node() == null
         || sources.stream().anyMatch(each -> each.isLandmark(line.line().event()))) {
-      keep(landmarks, new Landmark(atNanos, line));
+      addBounded(landmarks, new Landmark(atNanos, line));
     }
   }
 
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
     if (event instanceof MachineChanged changed) {
-      end(ailing, changed.node(), atNanos);
+      end(notRunning, changed.node(), atNanos);
       if (changed.status().equals("down")) {
         end(leading, changed.node(), atNanos);
       }
       if (!changed.status().equals("running")) {
-        begin(ailing, changed.node(), changed.status(), atNanos);
+        begin(notRunning, changed.node(), changed.status(), atNanos);
       }
     } else if (!(event instanceof NetworkEvent)) {
       sources.forEach(each -> each.chronicle(this, atNanos, event));
@@ -91,42 +90,43 @@ public final class Chronicle implements TraceListener {
   private void end(Map<NodeId, Phase> phases, NodeId node, long atNanos) {
     Phase phase = phases.remove(node);
     if (phase != null && phase.fromNanos() < atNanos) {
-      keep(ended, new Phase(node, phase.state(), phase.fromNanos(), OptionalLong.of(atNanos)));
+      addBounded(
+          ended, new Phase(node, phase.state(), phase.fromNanos(), OptionalLong.of(atNanos)));
     }
   }
 
-  private static <T> void keep(Deque<T> kept, T latest) {
-    if (kept.size() == MOST) {
-      kept.removeFirst();
+  private static <T> void addBounded(Deque<T> entries, T latest) {
+    if (entries.size() == MAX_ENTRIES) {
+      entries.removeFirst();
     }
-    kept.addLast(latest);
+    entries.addLast(latest);
   }
 
-  /** How long the stretches are in which lines are counted. */
+  /** The width of the bins in which lines are counted. */
   public long binNanos() {
     return lines.binNanos();
   }
 
-  /** Lines of a level in each stretch up to an instant. */
+  /** The number of lines of a level per bin, up to the given time. */
   public int[] lines(Level level, long untilNanos) {
     return lines.until(untilNanos, LEVELS.indexOf(level));
   }
 
-  /** How often members of consensus groups stood for election in each stretch. */
+  /** The number of election campaigns per bin. */
   public int[] campaigns(long untilNanos) {
     return lines.until(untilNanos, CAMPAIGNS);
   }
 
-  /** Those that are over in the order of their ends, then by machine those that last. */
+  /** Ended phases by end time, then ongoing ones by machine. */
   public List<Phase> phases() {
     List<Phase> all = new ArrayList<>(ended);
-    for (Map<NodeId, Phase> lasting : List.of(leading, ailing)) {
-      lasting.keySet().stream().sorted().map(lasting::get).forEach(all::add);
+    for (Map<NodeId, Phase> ongoing : List.of(leading, notRunning)) {
+      ongoing.keySet().stream().sorted().map(ongoing::get).forEach(all::add);
     }
     return all;
   }
 
-  /** Elections that were won, and whatever operators did. */
+  /** Won elections and operator actions. */
   public List<Landmark> landmarks() {
     return List.copyOf(landmarks);
   }

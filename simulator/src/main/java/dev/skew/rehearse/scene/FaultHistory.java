@@ -10,22 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What was broken, and how long: the truth that only a trainer sees. */
+/** The injected faults and their durations, visible only to a trainer. */
 public final class FaultHistory implements TraceListener {
 
-  /** The oldest go first. */
-  private static final int MOST = 2000;
+  /** The oldest are evicted. */
+  private static final int MAX_PERIODS = 2000;
 
-  private final List<Spell> spells = new ArrayList<>();
+  private final List<FaultPeriod> periods = new ArrayList<>();
 
   /**
-   * A fault from its beginning to its end.
+   * The period in which a fault was active.
    *
-   * @param entry of the timeline, or the id of a command
-   * @param command as a trainer types it
-   * @param toNanos empty while it lasts, and for what nobody has ended
+   * @param entry the timeline entry or command ID
+   * @param command in the fault grammar
+   * @param toNanos empty until the fault is cleared
    */
-  public record Spell(
+  public record FaultPeriod(
       String entry, String command, List<NodeId> nodes, long fromNanos, OptionalLong toNanos) {
 
     private boolean isEndedBy(FaultEvent.Cleared cleared) {
@@ -35,33 +35,34 @@ public final class FaultHistory implements TraceListener {
           && nodes.equals(cleared.nodes());
     }
 
-    private Spell until(long nanos) {
-      return new Spell(entry, command, nodes, fromNanos, OptionalLong.of(nanos));
+    private FaultPeriod until(long nanos) {
+      return new FaultPeriod(entry, command, nodes, fromNanos, OptionalLong.of(nanos));
     }
   }
 
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
-    if (event instanceof FaultEvent.Injected begun && breaks(begun.command().fault())) {
-      if (spells.size() == MOST) {
-        spells.remove(0);
+    if (event instanceof FaultEvent.Injected injected && isDisruptive(injected.command().fault())) {
+      if (periods.size() == MAX_PERIODS) {
+        periods.remove(0);
       }
-      spells.add(
-          new Spell(begun.entry(), begun.line(), begun.nodes(), atNanos, OptionalLong.empty()));
+      periods.add(
+          new FaultPeriod(
+              injected.entry(), injected.line(), injected.nodes(), atNanos, OptionalLong.empty()));
     } else if (event instanceof FaultEvent.Cleared cleared) {
-      spells.replaceAll(each -> each.isEndedBy(cleared) ? each.until(atNanos) : each);
+      periods.replaceAll(each -> each.isEndedBy(cleared) ? each.until(atNanos) : each);
     }
   }
 
-  /** What only ends others is no fault of its own. */
-  private static boolean breaks(Fault fault) {
+  /** Commands that only end other faults are excluded. */
+  private static boolean isDisruptive(Fault fault) {
     return !fault.isRemedy()
         && !(fault instanceof NetworkFault.Heal)
         && !(fault instanceof Fault.Clear);
   }
 
-  /** In the order of their beginnings. */
-  public List<Spell> spells() {
-    return List.copyOf(spells);
+  /** In order of start time. */
+  public List<FaultPeriod> periods() {
+    return List.copyOf(periods);
   }
 }

@@ -4,44 +4,43 @@ import dev.skew.kernel.SimTime;
 import java.util.Arrays;
 
 /**
- * How often something happened in each stretch of a run. Stretches are a second long, and of long
- * runs longer, so that the whole run has a place.
+ * Event counts per time bin. Bins start at one second and double in width to cover the whole run.
  */
 final class LineCounts {
 
-  private static final int MOST = 1 << 10;
+  private static final int MAX_BINS = 1 << 10;
 
   private final int[][] counts;
   private long binNanos = SimTime.SECOND;
 
   /**
-   * @param kinds that are counted apart
+   * @param kinds the number of separate counters
    */
   LineCounts(int kinds) {
-    this.counts = new int[kinds][MOST];
+    this.counts = new int[kinds][MAX_BINS];
   }
 
   void add(long atNanos, int kind) {
-    while (atNanos / binNanos >= MOST) {
-      Arrays.stream(counts).forEach(LineCounts::fold);
+    while (atNanos / binNanos >= MAX_BINS) {
+      Arrays.stream(counts).forEach(LineCounts::mergeBins);
       binNanos *= 2;
     }
     counts[kind][(int) (atNanos / binNanos)]++;
   }
 
-  private static void fold(int[] row) {
-    for (int i = 0; i < MOST / 2; i++) {
+  private static void mergeBins(int[] row) {
+    for (int i = 0; i < MAX_BINS / 2; i++) {
       row[i] = row[2 * i] + row[2 * i + 1];
     }
-    Arrays.fill(row, MOST / 2, MOST, 0);
+    Arrays.fill(row, MAX_BINS / 2, MAX_BINS, 0);
   }
 
   long binNanos() {
     return binNanos;
   }
 
-  /** Those of one kind up to an instant; shorter when nothing was counted for long. */
+  /** The counts of one kind up to the given time, truncated at the last bin. */
   int[] until(long nanos, int kind) {
-    return Arrays.copyOf(counts[kind], (int) Math.min(nanos / binNanos + 1, MOST));
+    return Arrays.copyOf(counts[kind], (int) Math.min(nanos / binNanos + 1, MAX_BINS));
   }
 }

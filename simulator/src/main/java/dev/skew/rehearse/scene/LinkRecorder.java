@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Remembers which links faults touched, so that a trainer can look back. It looks once a second,
- * and keeps what has changed; of more than {@value #MOST_LINKS} links it forgets the oldest.
+ * Samples the links affected by faults once a second and stores the changes for a trainer, evicting
+ * the oldest beyond {@value #MAX_LINKS} links.
  */
 public final class LinkRecorder implements Onlooker {
 
-  private static final int MOST_LINKS = 500_000;
+  private static final int MAX_LINKS = 500_000;
 
   private final VirtualNetwork network;
   private final TreeMap<Long, List<TouchedLink>> changes = new TreeMap<>(Map.of(0L, List.of()));
@@ -39,19 +39,17 @@ public final class LinkRecorder implements Onlooker {
     }
     changes.put(atNanos, links);
     linkCount += links.size();
-    while (linkCount > MOST_LINKS && changes.size() > 1) {
+    while (linkCount > MAX_LINKS && changes.size() > 1) {
       linkCount -= changes.pollFirstEntry().getValue().size();
     }
   }
 
-  /** As they are now. */
+  /** The currently affected links. */
   public List<TouchedLink> now() {
     return network.touchedLinks();
   }
 
-  /**
-   * As they were at the last look that is not later than an instant; none where that is forgotten.
-   */
+  /** The latest sample at or before the given time; empty if it was evicted. */
   public List<TouchedLink> at(long nanos) {
     Map.Entry<Long, List<TouchedLink>> before = changes.floorEntry(nanos);
     return before == null ? List.of() : before.getValue();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the messages that arrived last, for a trainer who wants to see them travel. */
+/** Buffers the most recently delivered messages for the trainer's view. */
 public final class MessageTap implements TraceListener {
 
   private static final int CAPACITY = 1 << 10;
@@ -19,16 +19,16 @@ public final class MessageTap implements TraceListener {
   private long count;
 
   /**
-   * A message on its way.
+   * A delivered message.
    *
-   * @param channel as {@code raft-append}
-   * @param kind as {@code append-entries}
+   * @param channel such as {@code raft-append}
+   * @param kind such as {@code append-entries}
    */
-  public record Passage(
+  public record Delivery(
       NodeId from, NodeId to, String channel, String kind, long sentNanos, long arrivedNanos) {
 
-    public static Passage of(MessageDelivered message, long arrivedNanos) {
-      return new Passage(
+    public static Delivery of(MessageDelivered message, long arrivedNanos) {
+      return new Delivery(
           message.from(),
           message.to(),
           message.channel().label(),
@@ -39,10 +39,10 @@ public final class MessageTap implements TraceListener {
   }
 
   /**
-   * A message that never arrived.
+   * A dropped message.
    *
-   * @param atNanos when it was given up
-   * @param reason as {@code partitioned}
+   * @param atNanos when it was dropped
+   * @param reason such as {@code partitioned}
    */
   public record Loss(
       NodeId from, NodeId to, String channel, String kind, long atNanos, String reason) {
@@ -61,34 +61,34 @@ public final class MessageTap implements TraceListener {
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
     if (event instanceof MessageDelivered delivered) {
-      int place = (int) (count++ % CAPACITY);
-      messages[place] = delivered;
-      arrivals[place] = atNanos;
+      int slot = (int) (count++ % CAPACITY);
+      messages[slot] = delivered;
+      arrivals[slot] = atNanos;
     }
   }
 
-  /** Those that arrived after an instant and are still known, in the order of their arrival. */
-  public List<Passage> after(long nanos) {
-    List<Passage> found = new ArrayList<>();
+  /** The buffered messages delivered after the given time, in arrival order. */
+  public List<Delivery> after(long nanos) {
+    List<Delivery> found = new ArrayList<>();
     for (long i = Math.max(0, count - CAPACITY); i < count; i++) {
-      int place = (int) (i % CAPACITY);
-      MessageDelivered message = messages[place];
-      if (message != null && arrivals[place] > nanos) {
-        found.add(Passage.of(message, arrivals[place]));
+      int slot = (int) (i % CAPACITY);
+      MessageDelivered message = messages[slot];
+      if (message != null && arrivals[slot] > nanos) {
+        found.add(Delivery.of(message, arrivals[slot]));
       }
     }
     return found;
   }
 
-  /** How writes went lately: the latest of each node that had others keep copies. */
-  public List<WriteStory> writes() {
+  /** The latest replicated write of each coordinator. */
+  public List<WriteTrace> writes() {
     long oldest = Math.max(0, count - CAPACITY);
     WriteReader reader = new WriteReader(oldest == 0 ? 0 : arrivals[(int) (oldest % CAPACITY)]);
     for (long i = oldest; i < count; i++) {
-      int place = (int) (i % CAPACITY);
-      MessageDelivered message = messages[place];
+      int slot = (int) (i % CAPACITY);
+      MessageDelivered message = messages[slot];
       if (message != null) {
-        reader.read(message, arrivals[place]);
+        reader.read(message, arrivals[slot]);
       }
     }
     return reader.latest();

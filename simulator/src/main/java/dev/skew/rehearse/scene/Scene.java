@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All machines of a cluster at one instant.
+ * A snapshot of all servers of a cluster.
  *
  * @param atNanos virtual time
- * @param nodes in their order; clients are somebody else's
+ * @param nodes in topology order, without clients
  */
 public record Scene(long atNanos, List<SceneNode> nodes) {
 
@@ -18,7 +18,7 @@ public record Scene(long atNanos, List<SceneNode> nodes) {
     nodes = List.copyOf(nodes);
   }
 
-  /** As it is now. */
+  /** Captures the current state. */
   public static Scene of(Premises premises) {
     List<SceneNode> nodes = new ArrayList<>();
     for (Machine machine : premises.machines()) {

@@ -11,18 +11,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine with its process, as somebody finds it who logs in there and asks.
+ * The state of a machine and its process, as an operator would see it.
  *
- * @param role as {@code etcd}
- * @param status {@code running}, {@code paused}, {@code booting}, {@code down}, or {@code off} for
- *     a machine without power
- * @param version of its software, without a v
- * @param clockOffsetNanos how far its clock is ahead of the right time
- * @param queueNanos how long whatever comes now waits until the processor has time for it
- * @param isCordoned whether balancers pass it by
- * @param consensus null where no member of a Raft group runs
- * @param misses peers that it believes gone
- * @param quarantined peers that it has heard to be in quarantine
+ * @param role such as {@code etcd}
+ * @param status {@code running}, {@code paused}, {@code booting}, {@code down}, or {@code off} if
+ *     powered off
+ * @param version the software version, without the leading v
+ * @param clockOffsetNanos how far its clock is ahead of true time
+ * @param queueNanos how long new work waits for the CPU
+ * @param isCordoned whether load balancers skip it
+ * @param consensus null unless a Raft member is running
+ * @param missingPeers peers that it considers down
+ * @param quarantined peers that it knows to be quarantined
  */
 public record SceneNode(
     NodeId id,
@@ -34,16 +34,16 @@ public record SceneNode(
     long queueNanos,
     boolean isCordoned,
     @Nullable Consensus consensus,
-    List<NodeId> misses,
+    List<NodeId> missingPeers,
     List<NodeId> quarantined) {
 
   public SceneNode {
-    misses = List.copyOf(misses);
+    missingPeers = List.copyOf(missingPeers);
     quarantined = List.copyOf(quarantined);
   }
 
   /**
-   * @param machine one with a server
+   * @param machine a machine that runs a server
    */
   static SceneNode of(Premises premises, Machine machine, NodeHandle handle) {
     NodeProcess process = handle.process();

@@ -7,25 +7,24 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Remembers what a cluster looked like, so that one can look back. Long runs are remembered in
- * coarser steps: the room it takes has a bound, and the whole run stays in it.
+ * Records snapshots of a cluster, downsampling long runs to cover the whole run in bounded memory.
  */
 public final class SceneRecorder implements Onlooker {
 
-  /** Machines in all scenes; about 2 MB. */
-  private static final int MOST_NODES = 20_000;
+  /** Limit across all scenes; about 2 MB. */
+  private static final int MAX_NODES = 20_000;
 
-  private static final int FEWEST_SCENES = 60;
+  private static final int MIN_SCENES = 60;
 
   private final Premises premises;
-  private final int mostScenes;
+  private final int maxScenes;
   private final TreeMap<Long, Scene> scenes = new TreeMap<>();
   private long intervalNanos = SimTime.SECOND;
   private long nextNanos = SimTime.SECOND;
 
   public SceneRecorder(Premises premises) {
     this.premises = premises;
-    this.mostScenes = Math.max(FEWEST_SCENES, MOST_NODES / Math.max(1, premises.machines().size()));
+    this.maxScenes = Math.max(MIN_SCENES, MAX_NODES / Math.max(1, premises.machines().size()));
   }
 
   @Override
@@ -36,19 +35,19 @@ public final class SceneRecorder implements Onlooker {
   @Override
   public void look(long atNanos) {
     scenes.put(atNanos, Scene.of(premises));
-    if (scenes.size() > mostScenes) {
+    if (scenes.size() > maxScenes) {
       intervalNanos *= 2;
       scenes.keySet().removeIf(each -> each % intervalNanos != 0);
     }
     nextNanos = (atNanos / intervalNanos + 1) * intervalNanos;
   }
 
-  /** As it is now. */
+  /** The current state. */
   public Scene now() {
     return Scene.of(premises);
   }
 
-  /** The newest that is not later than an instant, or the first. */
+  /** The latest scene at or before the given time, or else the first. */
   public Scene at(long nanos) {
     if (nanos >= premises.nowNanos() || scenes.isEmpty()) {
       return now();

@@ -18,54 +18,54 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds writes in the messages that machines have sent each other: who was sent a copy, who
- * acknowledged it, and from when on it was safe.
+ * Reconstructs writes from delivered messages: the copies sent, their acknowledgments and the time
+ * of quorum.
  */
 public final class WriteReader {
 
   private static final long NEVER = -1;
 
-  /** Whatever arrived from then on is known; what was sent before may have answers that are not. */
+  /** Messages delivered before this time may be missing. */
   private final long sinceNanos;
 
   private final List<SceneSource> sources = Plugins.of(SceneSource.class);
 
-  private final Map<Call, Draft> stored = new LinkedHashMap<>();
-  private final Map<NodeId, NavigableMap<Long, Draft>> logged = new TreeMap<>();
-  private final Map<Wish, Call> wishes = new HashMap<>();
-  private final Map<Call, Answer> answers = new HashMap<>();
+  private final Map<Call, PendingWrite> stored = new LinkedHashMap<>();
+  private final Map<NodeId, NavigableMap<Long, PendingWrite>> logged = new TreeMap<>();
+  private final Map<WriteKey, Call> writeRequests = new HashMap<>();
+  private final Map<Call, Response> responses = new HashMap<>();
 
-  /** What one node asked of another; ids are the asker's. */
-  private record Call(NodeId asker, NodeId asked, long id) {}
+  /** A request between two nodes; the caller assigns the ID. */
+  private record Call(NodeId caller, NodeId callee, long id) {}
 
-  /** A key that somebody wants a node to write. */
-  private record Wish(NodeId node, String key) {}
+  /** A key that a node was requested to write. */
+  private record WriteKey(NodeId node, String key) {}
 
-  private record Answer(long sentNanos, boolean isOk) {}
+  private record Response(long sentNanos, boolean isOk) {}
 
-  /** A write that is being put together. */
-  private static final class Draft {
+  /** A partially reconstructed write. */
+  private static final class PendingWrite {
 
-    private final String what;
+    private final String subject;
     private final @Nullable Call cause;
-    private final Map<NodeId, long[]> copies = new LinkedHashMap<>(); // sent, arrived, heard
-    private long begunNanos = Long.MAX_VALUE;
+    private final Map<NodeId, long[]> copies = new LinkedHashMap<>(); // sent, arrived, acknowledged
+    private long startNanos = Long.MAX_VALUE;
     private long quorumNanos = NEVER;
 
     /**
-     * @param cause the request that it answers, where that is known
+     * @param cause the client request, if known
      */
-    Draft(String what, @Nullable Call cause) {
-      this.what = what;
+    PendingWrite(String subject, @Nullable Call cause) {
+      this.subject = subject;
       this.cause = cause;
     }
 
     void send(NodeId to, long sentNanos, long arrivedNanos) {
-      begunNanos = Math.min(begunNanos, sentNanos);
+      startNanos = Math.min(startNanos, sentNanos);
       copies.putIfAbsent(to, new long[] {sentNanos, arrivedNanos, NEVER});
     }
 
-    void hear(NodeId from, long atNanos) {
+    void acknowledge(NodeId from, long atNanos) {
       long[] copy = copies.get(from);
       if (copy != null && copy[2] == NEVER) {
         copy[2] = atNanos;
@@ -76,11 +76,11 @@ public final class WriteReader {
       quorumNanos = quorumNanos == NEVER ? atNanos : Math.min(quorumNanos, atNanos);
     }
 
-    WriteStory story(NodeId coordinator) {
-      List<WriteStory.Copy> told = new ArrayList<>();
+    WriteTrace toTrace(NodeId coordinator) {
+      List<WriteTrace.Copy> result = new ArrayList<>();
       copies.forEach(
-          (to, copy) -> told.add(new WriteStory.Copy(to, copy[0], copy[1], optional(copy[2]))));
-      return new WriteStory(coordinator, what, begunNanos, optional(quorumNanos), told);
+          (to, copy) -> result.add(new WriteTrace.Copy(to, copy[0], copy[1], optional(copy[2]))));
+      return new WriteTrace(coordinator, subject, startNanos, optional(quorumNanos), result);
     }
 
     private static OptionalLong optional(long nanos) {
@@ -89,13 +89,13 @@ public final class WriteReader {
   }
 
   /**
-   * @param sinceNanos from when on no message is missing
+   * @param sinceNanos the time from which no message is missing
    */
   WriteReader(long sinceNanos) {
     this.sinceNanos = sinceNanos;
   }
 
-  /** Takes in a message; they come in the order of their arrival. */
+  /** Processes a message; must be called in arrival order. */
   void read(MessageDelivered event, long atNanos) {
     WireMessage message = event.message();
     if (message instanceof ClientRequest request) {
@@ -107,93 +107,93 @@ public final class WriteReader {
     }
   }
 
-  /** A coordinator has sent a replica the copy of a write. */
+  /** A coordinator has sent a write to a replica. */
   public void onCopySent(MessageDelivered event, long id, String key, long atNanos) {
     stored
         .computeIfAbsent(
             new Call(event.from(), event.from(), id),
-            call -> new Draft(key, wishes.get(new Wish(event.from(), key))))
+            call -> new PendingWrite(key, writeRequests.get(new WriteKey(event.from(), key))))
         .send(event.to(), event.sentNanos(), atNanos);
   }
 
   public void onCopyStored(MessageDelivered event, long id, long atNanos) {
-    Draft draft = stored.get(new Call(event.to(), event.to(), id));
-    if (draft != null) {
-      draft.hear(event.from(), atNanos);
+    PendingWrite write = stored.get(new Call(event.to(), event.to(), id));
+    if (write != null) {
+      write.acknowledge(event.from(), atNanos);
     }
   }
 
   /** A leader has sent the log entries with these indexes. */
   public void onEntriesSent(MessageDelivered event, long first, long last, long atNanos) {
-    NavigableMap<Long, Draft> log = logOf(event.from());
-    log.computeIfAbsent(last, index -> new Draft("entry " + index, null));
+    NavigableMap<Long, PendingWrite> log = logOf(event.from());
+    log.computeIfAbsent(last, index -> new PendingWrite("entry " + index, null));
     log.subMap(first, true, last, true)
         .values()
-        .forEach(draft -> draft.send(event.to(), event.sentNanos(), atNanos));
+        .forEach(write -> write.send(event.to(), event.sentNanos(), atNanos));
   }
 
-  /** A leader tells everybody at once that it has committed something. */
+  /** A leader has announced its commit index. */
   public void onCommitted(MessageDelivered event, long index) {
     logOf(event.from())
         .headMap(index, true)
         .values()
-        .forEach(draft -> draft.reachQuorum(event.sentNanos()));
+        .forEach(write -> write.reachQuorum(event.sentNanos()));
   }
 
   public void onEntriesStored(MessageDelivered event, long index, long atNanos) {
     logOf(event.to())
         .headMap(index, true)
         .values()
-        .forEach(draft -> draft.hear(event.from(), atNanos));
+        .forEach(write -> write.acknowledge(event.from(), atNanos));
   }
 
-  private NavigableMap<Long, Draft> logOf(NodeId leader) {
+  private NavigableMap<Long, PendingWrite> logOf(NodeId leader) {
     return logged.computeIfAbsent(leader, node -> new TreeMap<>());
   }
 
   public void onRequest(MessageDelivered event, long id, ClientRequest request) {
     Call call = new Call(event.from(), event.to(), id);
     if (request.operation().isWrite()) {
-      wishes.put(new Wish(call.asked(), request.operation().keys().get(0)), call);
+      writeRequests.put(new WriteKey(call.callee(), request.operation().keys().get(0)), call);
     }
   }
 
   public void onResponse(MessageDelivered event, long id, ClientResponse response) {
-    answers.put(
+    responses.put(
         new Call(event.to(), event.from(), id),
-        new Answer(event.sentNanos(), response.outcome() == Outcome.OK));
+        new Response(event.sentNanos(), response.outcome() == Outcome.OK));
   }
 
-  /** The latest write of each coordinator of which everything is known, if there is any. */
-  List<WriteStory> latest() {
-    Map<NodeId, WriteStory> found = new TreeMap<>();
+  /** The latest fully observed write of each coordinator. */
+  List<WriteTrace> latest() {
+    Map<NodeId, WriteTrace> found = new TreeMap<>();
     stored.forEach(
-        (call, draft) -> {
-          Answer answer = answers.get(draft.cause);
-          if (answer != null) {
-            if (answer.isOk()) {
-              draft.reachQuorum(answer.sentNanos());
+        (call, write) -> {
+          Response response = responses.get(write.cause);
+          if (response != null) {
+            if (response.isOk()) {
+              write.reachQuorum(response.sentNanos());
             }
-            keep(found, draft.story(call.asker()));
+            keepBest(found, write.toTrace(call.caller()));
           }
         });
     logged.forEach(
         (leader, log) ->
             log.values().stream()
-                .filter(draft -> draft.quorumNanos != NEVER)
-                .forEach(draft -> keep(found, draft.story(leader))));
+                .filter(write -> write.quorumNanos != NEVER)
+                .forEach(write -> keepBest(found, write.toTrace(leader))));
     return List.copyOf(found.values());
   }
 
-  private void keep(Map<NodeId, WriteStory> found, WriteStory story) {
-    WriteStory best = found.get(story.coordinator());
+  private void keepBest(Map<NodeId, WriteTrace> found, WriteTrace trace) {
+    WriteTrace best = found.get(trace.coordinator());
     boolean isBetter =
         best == null
-            || (story.isWhole() == best.isWhole()
-                ? story.begunNanos() > best.begunNanos()
-                : story.isWhole());
-    if (story.begunNanos() >= sinceNanos && isBetter) {
-      found.put(story.coordinator(), story);
+            || (trace.isFullyAcknowledged() == best.isFullyAcknowledged()
+                ? trace.startNanos() > best.startNanos()
+                : trace.isFullyAcknowledged());
+    if (trace.startNanos() >= sinceNanos && isBetter) {
+      found.put(trace.coordinator(), trace);
     }
   }
 }

@@ -1,10 +1,9 @@
 /**
- * A cluster as a picture of it needs it: every machine with what an engineer could find out about
- * it, now and at any second before; for a trainer also the messages between them and the links that
- * a fault has touched.
+ * Current and past cluster state for visualization: machines as an engineer sees them and, for a
+ * trainer, messages and the links affected by faults.
  *
- * <p>It looks at runs and has no effect on them. It must not import {@code serve}, nor know how
- * anything is drawn.
+ * <p>It observes runs without affecting them. It must not import {@code serve} or depend on
+ * rendering.
  */
 @NullMarked
 package dev.skew.rehearse.scene;

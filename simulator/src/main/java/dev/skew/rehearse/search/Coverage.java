@@ -8,14 +8,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Which faults were tried where, how strong and with which others, and what became of it. */
+/** Counts runs and their outcomes by fault kind, target and strength, and by pair of kinds. */
 final class Coverage {
 
   private final Map<Variant, Count> counts = new LinkedHashMap<>();
   private final Map<Pair, Count> pairs = new LinkedHashMap<>();
 
-  /** Two kinds, in the order of the menu. */
-  private record Pair(FaultKind one, FaultKind other) {}
+  /** Two kinds, in candidate order. */
+  private record Pair(FaultKind first, FaultKind second) {}
 
   private record Variant(FaultKind kind, int target, int strength) {}
 
@@ -23,12 +23,12 @@ final class Coverage {
 
     private int runs;
     private int outages;
-    private int breaches;
+    private int violations;
 
-    void add(Trial trial, boolean isBroken) {
+    void add(SearchTrial trial, boolean isViolation) {
       runs++;
       outages += trial.outages().isEmpty() ? 0 : 1;
-      breaches += isBroken ? 1 : 0;
+      violations += isViolation ? 1 : 0;
     }
   }
 
@@ -44,49 +44,50 @@ final class Coverage {
     }
   }
 
-  void add(Trial trial, boolean isBroken) {
+  void add(SearchTrial trial, boolean isViolation) {
     trial.schedule().faults().stream()
         .map(this::count)
         .distinct()
-        .forEach(count -> count.add(trial, isBroken));
+        .forEach(count -> count.add(trial, isViolation));
     Set<FaultKind> kinds =
-        trial.schedule().faults().stream().map(PlacedFault::kind).collect(Collectors.toSet());
+        trial.schedule().faults().stream().map(ScheduledFault::kind).collect(Collectors.toSet());
     pairs.forEach(
         (pair, count) -> {
-          if (kinds.contains(pair.one()) && kinds.contains(pair.other())) {
-            count.add(trial, isBroken);
+          if (kinds.contains(pair.first()) && kinds.contains(pair.second())) {
+            count.add(trial, isViolation);
           }
         });
   }
 
-  private Count count(PlacedFault fault) {
+  private Count count(ScheduledFault fault) {
     return Objects.requireNonNull(
         counts.get(new Variant(fault.kind(), fault.target(), fault.strength())));
   }
 
-  /** Every two kinds that could be tried together. */
-  List<TriedPair> pairs() {
-    List<TriedPair> all = new ArrayList<>();
+  /** One entry per pair of kinds. */
+  List<PairCoverage> pairs() {
+    List<PairCoverage> all = new ArrayList<>();
     pairs.forEach(
         (pair, count) ->
             all.add(
-                new TriedPair(pair.one().name(), pair.other().name(), count.runs, count.breaches)));
+                new PairCoverage(
+                    pair.first().name(), pair.second().name(), count.runs, count.violations)));
     return all;
   }
 
-  /** Everything that could be tried, in the order of the kinds. */
-  List<Tried> tried() {
-    List<Tried> all = new ArrayList<>();
+  /** One entry per variant, including untried ones, ordered by kind. */
+  List<FaultCoverage> variants() {
+    List<FaultCoverage> all = new ArrayList<>();
     counts.forEach(
         (each, count) ->
             all.add(
-                new Tried(
+                new FaultCoverage(
                     each.kind.name(),
                     each.kind.targets().get(each.target),
                     each.kind.strengths().get(each.strength),
                     count.runs,
                     count.outages,
-                    count.breaches)));
+                    count.violations)));
     return all;
   }
 }

@@ -3,13 +3,13 @@ package dev.skew.rehearse.search;
 import java.util.List;
 
 /**
- * A fault that may be tried, in all its strengths and at all its places.
+ * A candidate fault with all its strengths and targets.
  *
- * @param name for people
- * @param command without flags, as {@code chaos node slow}
- * @param strengths flags, the weakest first
- * @param targetFlag that takes a target
- * @param targets where, the fewest nodes first
+ * @param name the display name
+ * @param command without flags, such as {@code chaos node slow}
+ * @param strengths flags, weakest first
+ * @param targetFlag the flag that takes a target
+ * @param targets node selectors, smallest first
  */
 public record FaultKind(
     String name, String command, List<String> strengths, String targetFlag, List<String> targets) {
@@ -19,7 +19,7 @@ public record FaultKind(
     targets = List.copyOf(targets);
   }
 
-  /** The line of a scenario's timeline. */
+  /** The command for a timeline entry. */
   public String line(int strength, int target) {
     String flags = strengths.get(strength);
     return command

@@ -4,25 +4,25 @@ import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import java.util.List;
 
 /**
- * A broken promise with the least that breaks it.
+ * A property violation with a minimal counterexample.
  *
- * @param name of its scenario
- * @param kinds of its faults
- * @param faults as a timeline has them
- * @param isSmallest whether nothing can be taken from it; if not, the search was ended before
- * @param runs in how many runs of the search it was met
- * @param firstRun the number of the first of them, from 1
- * @param seed with which the scenario fails
- * @param scenario the whole file
- * @param timeline what happens in it
- * @param silent alerts that could have paged somebody, who came nearest to it first
+ * @param name the scenario name
+ * @param kinds the fault kinds
+ * @param faults as timeline entries
+ * @param isMinimal false if the search ended before minimizing it
+ * @param runs how many runs found it
+ * @param firstRun the first such run, from 1
+ * @param seed the failing seed
+ * @param scenario the file's text
+ * @param timeline the events of the run
+ * @param silent alerts that did not page, closest to paging first
  */
 public record Finding(
     String name,
-    Breach breach,
+    PropertyViolation violation,
     List<String> kinds,
     List<String> faults,
-    boolean isSmallest,
+    boolean isMinimal,
     int runs,
     int firstRun,
     long seed,

@@ -13,115 +13,127 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * What was found so far. A run that breaks a promise by faults that are known to do so is counted
- * with them; what else it has is looked at by itself.
+ * Deduplicates findings. A violation caused by known fault kinds counts toward that finding, and
+ * the run's other faults are examined separately.
  */
 final class Findings {
 
   private final TrialRunner runner;
-  private final Crew crew;
+  private final BatchExecutor executor;
   private final String scenario;
-  private final List<Known> known = new ArrayList<>();
+  private final List<Entry> entries = new ArrayList<>();
 
-  Findings(TrialRunner runner, Crew crew, String scenario) {
+  Findings(TrialRunner runner, BatchExecutor executor, String scenario) {
     this.runner = runner;
-    this.crew = crew;
+    this.executor = executor;
     this.scenario = scenario;
   }
 
-  /** The smallest schedule of its kinds of faults that breaks a promise. */
-  private static final class Known {
+  /** The smallest violating schedule for a set of fault kinds. */
+  private static final class Entry {
 
-    private final Breach breach;
+    private final PropertyViolation violation;
     private final Schedule smallest;
     private final List<TimelineEntry> timeline;
     private final List<SilentAlert> silent;
-    private final boolean isSmallest;
+    private final boolean isMinimal;
     private int firstRun;
     private int runs = 1;
 
-    Known(Promise promise, Breach breach, Trial smallest, boolean isSmallest, int firstRun) {
-      this.isSmallest = isSmallest;
-      this.breach = breach;
+    Entry(
+        SearchProperty property,
+        PropertyViolation violation,
+        SearchTrial smallest,
+        boolean isMinimal,
+        int firstRun) {
+      this.isMinimal = isMinimal;
+      this.violation = violation;
       this.smallest = smallest.schedule();
       this.timeline = timeline(smallest);
-      this.silent = promise instanceof PagingPromise paging ? paging.silent(smallest) : List.of();
+      this.silent = property instanceof PagingProperty paging ? paging.silent(smallest) : List.of();
       this.firstRun = firstRun;
     }
   }
 
   /**
-   * Takes in what a run has broken.
+   * Records a violation.
    *
-   * @param number of the run, from 1
-   * @param isWanted says, when a find is known as it is, whether it is to be made small
+   * @param number the run number, from 1
+   * @param shouldMinimize called after a new finding is recorded, to decide whether to minimize it
    */
-  void add(int number, Promise promise, Breach breach, Trial failing, BooleanSupplier isWanted) {
-    Trial rest = failing;
-    Optional<Known> cause = causeOf(breach, rest.schedule());
+  void add(
+      int number,
+      SearchProperty property,
+      PropertyViolation violation,
+      SearchTrial failing,
+      BooleanSupplier shouldMinimize) {
+    SearchTrial rest = failing;
+    Optional<Entry> cause = causeOf(violation, rest.schedule());
     while (cause.isPresent()) {
-      Optional<Trial> other = withoutKinds(cause.get(), promise, rest.schedule());
+      Optional<SearchTrial> other = withoutKinds(cause.get(), property, rest.schedule());
       if (other.isEmpty()) {
         cause.get().runs++;
         return;
       }
       rest = other.get();
-      cause = causeOf(breach, rest.schedule());
+      cause = causeOf(violation, rest.schedule());
     }
-    known.add(new Known(promise, breach, rest, false, number));
-    if (!isWanted.getAsBoolean()) {
+    entries.add(new Entry(property, violation, rest, false, number));
+    if (!shouldMinimize.getAsBoolean()) {
       return;
     }
-    known.remove(known.size() - 1);
-    Trial smallest = minimizer(promise, breach, rest.schedule()).minimize();
-    Known found = new Known(promise, breach, smallest, true, number);
-    absorb(found);
-    known.add(found);
+    entries.remove(entries.size() - 1);
+    SearchTrial smallest = minimizer(property, violation, rest.schedule()).minimize();
+    Entry found = new Entry(property, violation, smallest, true, number);
+    mergeSupersets(found);
+    entries.add(found);
   }
 
-  /** Whether a promise is broken by more than what is known to do so. */
-  private Optional<Trial> withoutKinds(Known cause, Promise promise, Schedule failing) {
+  /** The run without the known cause's fault kinds, if it still violates the property. */
+  private Optional<SearchTrial> withoutKinds(
+      Entry cause, SearchProperty property, Schedule failing) {
     Set<String> kinds = cause.smallest.kinds();
     Schedule others = failing.without(fault -> kinds.contains(fault.kind().name()));
     return others.faults().isEmpty()
         ? Optional.empty()
-        : minimizer(promise, cause.breach, others).fails(others);
+        : minimizer(property, cause.violation, others).reproduce(others);
   }
 
-  /** What was found with more kinds of faults than it takes is the same. */
-  private void absorb(Known found) {
+  /** Merges findings whose fault kinds are a superset of the new one's. */
+  private void mergeSupersets(Entry found) {
     Set<String> kinds = found.smallest.kinds();
-    for (Known each : List.copyOf(known)) {
-      if (each.breach.equals(found.breach) && each.smallest.kinds().containsAll(kinds)) {
+    for (Entry each : List.copyOf(entries)) {
+      if (each.violation.equals(found.violation) && each.smallest.kinds().containsAll(kinds)) {
         found.runs += each.runs;
         found.firstRun = Math.min(found.firstRun, each.firstRun);
-        known.remove(each);
+        entries.remove(each);
       }
     }
   }
 
-  private Optional<Known> causeOf(Breach breach, Schedule schedule) {
-    return known.stream()
-        .filter(each -> each.breach.equals(breach))
+  private Optional<Entry> causeOf(PropertyViolation violation, Schedule schedule) {
+    return entries.stream()
+        .filter(each -> each.violation.equals(violation))
         .filter(each -> schedule.kinds().containsAll(each.smallest.kinds()))
         .findFirst();
   }
 
-  private Minimizer minimizer(Promise promise, Breach breach, Schedule schedule) {
-    return new Minimizer(runner, promise, breach, crew, schedule);
+  private Minimizer minimizer(
+      SearchProperty property, PropertyViolation violation, Schedule schedule) {
+    return new Minimizer(runner, property, violation, executor, schedule);
   }
 
-  /** All of them, the most frequent first. */
+  /** All findings, most frequent first. */
   List<Finding> all() {
     List<Finding> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
-    known.stream()
+    entries.stream()
         .sorted(Comparator.comparingInt(each -> -each.runs))
         .forEach(each -> all.add(finding(each, names)));
     return all;
   }
 
-  private Finding finding(Known each, Set<String> names) {
+  private Finding finding(Entry each, Set<String> names) {
     Schedule schedule = each.smallest;
     String stem = String.join("-", schedule.kinds()).replace(' ', '-');
     String name = stem;
@@ -130,27 +142,27 @@ final class Findings {
     }
     return new Finding(
         name,
-        each.breach,
+        each.violation,
         List.copyOf(schedule.kinds()),
         schedule.timeline(),
-        each.isSmallest,
+        each.isMinimal,
         each.runs,
         each.firstRun,
         schedule.seed(),
-        schedule.scenario(scenario + "-" + name, List.of(each.breach.expectation())),
+        schedule.scenario(scenario + "-" + name, List.of(each.violation.expectation())),
         each.timeline,
         each.silent);
   }
 
-  /** What a reader of the run would see, and when users suffered. */
-  private static List<TimelineEntry> timeline(Trial trial) {
+  /** The run's timeline, with SLO violations and alerts added. */
+  private static List<TimelineEntry> timeline(SearchTrial trial) {
     List<TimelineEntry> timeline = new ArrayList<>(trial.report().timeline());
     for (Outage each : trial.outages()) {
       if (each.nanos() > SimTime.SECOND) {
         timeline.add(new TimelineEntry(each.fromNanos(), Level.VIOLATION, "SLO violation starts"));
         timeline.add(
             new TimelineEntry(
-                each.toNanos(), Level.NOTE, "SLO violation ends after " + lasting(each)));
+                each.toNanos(), Level.NOTE, "SLO violation ends after " + formatDuration(each)));
       }
     }
     trial.alerts().episodes().stream()
@@ -167,7 +179,7 @@ final class Findings {
     return timeline;
   }
 
-  private static String lasting(Outage outage) {
-    return PlacedFault.seconds(Math.toIntExact(outage.nanos() / SimTime.SECOND));
+  private static String formatDuration(Outage outage) {
+    return ScheduledFault.seconds(Math.toIntExact(outage.nanos() / SimTime.SECOND));
   }
 }

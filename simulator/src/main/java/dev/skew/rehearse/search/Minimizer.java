@@ -9,117 +9,129 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Makes a schedule as small as it can be while it still breaks the same promise on its seed: fewer
- * faults, on fewer nodes, weaker, earlier and shorter; fewer nodes, a shorter run (delta debugging:
- * A. Zeller and R. Hildebrandt, 2002).
+ * Shrinks a schedule while it still violates the same property with its seed: fewer, narrower,
+ * weaker, earlier and shorter faults, fewer nodes and a shorter run (delta debugging: A. Zeller and
+ * R. Hildebrandt, 2002).
  */
 final class Minimizer {
 
-  /** So many are tried side by side, whoever does it. */
-  private static final int AT_A_TIME = 4;
+  /** Candidates per batch, whatever the executor's parallelism. */
+  private static final int BATCH_SIZE = 4;
 
-  /** What is smaller in one respect may allow more in another. */
-  private static final int ROUNDS_MAX = 3;
+  /** Shrinking one dimension may allow shrinking another. */
+  private static final int MAX_ROUNDS = 3;
 
-  /** Fewer members are no group that could lose one. */
-  private static final int MEMBERS_MIN = 3;
+  /** A smaller group cannot tolerate a failure. */
+  private static final int MIN_MEMBERS = 3;
 
   private static final int STEP_SECONDS = 5;
 
   private final TrialRunner runner;
-  private final Promise promise;
-  private final Breach breach;
-  private final Crew crew;
+  private final SearchProperty property;
+  private final PropertyViolation violation;
+  private final BatchExecutor executor;
   private Schedule smallest;
-  private boolean isSmaller;
+  private boolean hasShrunk;
 
-  Minimizer(TrialRunner runner, Promise promise, Breach breach, Crew crew, Schedule failing) {
+  Minimizer(
+      TrialRunner runner,
+      SearchProperty property,
+      PropertyViolation violation,
+      BatchExecutor executor,
+      Schedule failing) {
     this.runner = runner;
-    this.promise = promise;
-    this.breach = breach;
-    this.crew = crew;
+    this.property = property;
+    this.violation = violation;
+    this.executor = executor;
     this.smallest = failing;
   }
 
-  /** The run of the smallest schedule that was found. */
-  Trial minimize() {
-    for (int round = 0; round < ROUNDS_MAX && (round == 0 || isSmaller); round++) {
-      isSmaller = false;
+  /** Returns the run of the smallest schedule found. */
+  SearchTrial minimize() {
+    for (int round = 0; round < MAX_ROUNDS && (round == 0 || hasShrunk); round++) {
+      hasShrunk = false;
       dropFaults();
       for (int i = 0; i < smallest.faults().size(); i++) {
-        int place = i;
-        narrow(place);
-        weaken(place);
-        begin(place);
+        int index = i;
+        narrow(index);
+        weaken(index);
+        startEarlier(index);
       }
       removeNodes();
       shorten();
     }
-    return fails(smallest).orElseThrow();
+    return reproduce(smallest).orElseThrow();
   }
 
   private void dropFaults() {
     boolean dropped = true;
     while (dropped && smallest.faults().size() > 1) {
       List<Schedule> fewer = new ArrayList<>();
-      for (PlacedFault each : smallest.faults()) {
+      for (ScheduledFault each : smallest.faults()) {
         fewer.add(smallest.without(each::equals));
       }
-      dropped = takeFirst(fewer);
+      dropped = adoptFirstFailing(fewer);
     }
   }
 
-  private void narrow(int place) {
-    PlacedFault fault = smallest.faults().get(place);
-    takeFirst(below(fault.target(), i -> smallest.withFault(place, fault.withTarget(i))));
+  private void narrow(int index) {
+    ScheduledFault fault = smallest.faults().get(index);
+    adoptFirstFailing(below(fault.target(), i -> smallest.withFault(index, fault.withTarget(i))));
   }
 
-  private void weaken(int place) {
-    PlacedFault fault = smallest.faults().get(place);
-    takeFirst(below(fault.strength(), i -> smallest.withFault(place, fault.withStrength(i))));
+  private void weaken(int index) {
+    ScheduledFault fault = smallest.faults().get(index);
+    adoptFirstFailing(
+        below(fault.strength(), i -> smallest.withFault(index, fault.withStrength(i))));
   }
 
-  private void begin(int place) {
-    PlacedFault fault = smallest.faults().get(place);
-    if (fault.at() > 2 * STEP_SECONDS) {
-      takeFirst(
-          List.of(smallest.withFault(place, fault.withTime(2 * STEP_SECONDS, fault.lasting()))));
+  private void startEarlier(int index) {
+    ScheduledFault fault = smallest.faults().get(index);
+    if (fault.atSeconds() > 2 * STEP_SECONDS) {
+      adoptFirstFailing(
+          List.of(
+              smallest.withFault(
+                  index, fault.withTime(2 * STEP_SECONDS, fault.durationSeconds()))));
     }
   }
 
   private void removeNodes() {
-    for (Map.Entry<Integer, Integer> group : smallest.stage().counts().entrySet()) {
+    for (Map.Entry<Integer, Integer> group : smallest.template().counts().entrySet()) {
       List<Schedule> fewer = new ArrayList<>();
-      for (int count = MEMBERS_MIN; count < group.getValue(); count += 2) {
+      for (int count = MIN_MEMBERS; count < group.getValue(); count += 2) {
         smallest
-            .stage()
+            .template()
             .withCount(group.getKey(), count)
-            .ifPresent(stage -> fewer.add(smallest.on(stage)));
+            .ifPresent(stage -> fewer.add(smallest.withTemplate(stage)));
       }
-      takeFirst(fewer);
+      adoptFirstFailing(fewer);
     }
   }
 
   private void shorten() {
-    shortest(smallest.seconds(), smallest::withSeconds);
+    bisect(smallest.seconds(), smallest::withSeconds);
     for (int i = 0; i < smallest.faults().size(); i++) {
-      int place = i;
-      PlacedFault fault = smallest.faults().get(i);
-      int lasting = Math.min(fault.lasting(), smallest.seconds() - fault.at());
-      if (lasting < fault.lasting()) {
-        takeFirst(List.of(smallest.withFault(place, fault.withTime(fault.at(), lasting))));
+      int index = i;
+      ScheduledFault fault = smallest.faults().get(i);
+      int durationSeconds =
+          Math.min(fault.durationSeconds(), smallest.seconds() - fault.atSeconds());
+      if (durationSeconds < fault.durationSeconds()) {
+        adoptFirstFailing(
+            List.of(smallest.withFault(index, fault.withTime(fault.atSeconds(), durationSeconds))));
       }
-      shortest(lasting, seconds -> smallest.withFault(place, fault.withTime(fault.at(), seconds)));
+      bisect(
+          durationSeconds,
+          seconds -> smallest.withFault(index, fault.withTime(fault.atSeconds(), seconds)));
     }
   }
 
-  /** Halves the steps between what is too short and what is not. */
-  private void shortest(int seconds, IntFunction<Schedule> of) {
+  /** Finds the shortest failing duration by binary search. */
+  private void bisect(int seconds, IntFunction<Schedule> of) {
     int tooShort = 0;
     int enough = (seconds + STEP_SECONDS - 1) / STEP_SECONDS;
     while (enough - tooShort > 1) {
       int middle = (tooShort + enough) / 2;
-      if (takeFirst(List.of(of.apply(middle * STEP_SECONDS)))) {
+      if (adoptFirstFailing(List.of(of.apply(middle * STEP_SECONDS)))) {
         enough = middle;
       } else {
         tooShort = middle;
@@ -131,29 +143,30 @@ final class Minimizer {
     return IntStream.range(0, end).mapToObj(of).toList();
   }
 
-  /** Goes on with the first that still fails, if there is one. */
-  private boolean takeFirst(List<Schedule> candidates) {
-    for (int from = 0; from < candidates.size(); from += AT_A_TIME) {
-      List<Schedule> some = candidates.subList(from, Math.min(from + AT_A_TIME, candidates.size()));
-      List<Supplier<Boolean>> work = new ArrayList<>();
-      some.forEach(each -> work.add(() -> fails(each).isPresent()));
-      int first = crew.all(work).indexOf(true);
+  /** Adopts the first candidate that still fails, if any. */
+  private boolean adoptFirstFailing(List<Schedule> candidates) {
+    for (int from = 0; from < candidates.size(); from += BATCH_SIZE) {
+      List<Schedule> batch =
+          candidates.subList(from, Math.min(from + BATCH_SIZE, candidates.size()));
+      List<Supplier<Boolean>> tasks = new ArrayList<>();
+      batch.forEach(each -> tasks.add(() -> reproduce(each).isPresent()));
+      int first = executor.runAll(tasks).indexOf(true);
       if (first >= 0) {
-        smallest = some.get(first);
-        isSmaller = true;
+        smallest = batch.get(first);
+        hasShrunk = true;
         return true;
       }
     }
     return false;
   }
 
-  /** The run of a schedule, if it breaks the promise. */
-  Optional<Trial> fails(Schedule schedule) {
+  /** Runs a schedule; empty unless it violates the property. */
+  Optional<SearchTrial> reproduce(Schedule schedule) {
     return runner
-        .run(schedule, List.of(breach.expectation()))
+        .run(schedule, List.of(violation.expectation()))
         .filter(
             trial ->
-                promise.breaches(trial).stream()
-                    .anyMatch(each -> each.expectation().equals(breach.expectation())));
+                property.violations(trial).stream()
+                    .anyMatch(each -> each.expectation().equals(violation.expectation())));
   }
 }

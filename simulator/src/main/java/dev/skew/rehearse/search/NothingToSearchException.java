@@ -1,6 +1,6 @@
 package dev.skew.rehearse.search;
 
-/** A search that cannot find anything, with the reason and what would help. */
+/** Thrown when a search cannot find anything; the message gives the reason and a fix. */
 public final class NothingToSearchException extends Exception {
 
   private static final long serialVersionUID = 1L;

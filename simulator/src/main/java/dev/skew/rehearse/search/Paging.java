@@ -39,7 +39,7 @@ record Paging(
     return pages.stream().anyMatch(page -> page.episode().alertName().equals(alert));
   }
 
-  /** What became of an alert that fired, for the timeline. */
+  /** Describes for the timeline whether a firing alert paged. */
   String outcome(AlertEpisode episode) {
     return pages.stream()
         .filter(page -> page.episode().equals(episode))

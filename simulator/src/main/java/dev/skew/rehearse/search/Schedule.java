@@ -7,53 +7,53 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * All that decides a run of the search.
+ * The inputs that determine one run of a search.
  *
- * @param seconds how long it lasts
- * @param faults in no order that matters
+ * @param seconds the run's length
+ * @param faults in any order
  */
-record Schedule(Stage stage, long seed, int seconds, List<PlacedFault> faults) {
+record Schedule(ScenarioTemplate template, long seed, int seconds, List<ScheduledFault> faults) {
 
   Schedule {
     faults = List.copyOf(faults);
   }
 
-  Schedule withFaults(List<PlacedFault> others) {
-    return new Schedule(stage, seed, seconds, others);
+  Schedule withFaults(List<ScheduledFault> others) {
+    return new Schedule(template, seed, seconds, others);
   }
 
-  Schedule withFault(int place, PlacedFault other) {
-    List<PlacedFault> changed = new ArrayList<>(faults);
-    changed.set(place, other);
+  Schedule withFault(int index, ScheduledFault other) {
+    List<ScheduledFault> changed = new ArrayList<>(faults);
+    changed.set(index, other);
     return withFaults(changed);
   }
 
-  Schedule without(Predicate<PlacedFault> which) {
-    return withFaults(faults.stream().filter(which.negate()).toList());
+  Schedule without(Predicate<ScheduledFault> predicate) {
+    return withFaults(faults.stream().filter(predicate.negate()).toList());
   }
 
-  Schedule withSeconds(int others) {
-    return new Schedule(stage, seed, others, faults);
+  Schedule withSeconds(int newSeconds) {
+    return new Schedule(template, seed, newSeconds, faults);
   }
 
-  Schedule on(Stage other) {
+  Schedule withTemplate(ScenarioTemplate other) {
     return new Schedule(other, seed, seconds, faults);
   }
 
-  /** The names of its kinds of faults, in alphabetical order. */
+  /** The names of its fault kinds, sorted. */
   Set<String> kinds() {
     Set<String> kinds = new TreeSet<>();
     faults.forEach(each -> kinds.add(each.kind().name()));
     return kinds;
   }
 
-  /** Its faults as a timeline has them. */
+  /** Its faults as timeline entries. */
   List<String> timeline() {
     return faults.stream().map(each -> each.entry(seconds)).toList();
   }
 
-  /** The scenario that has it, with these expectations. */
+  /** Renders it as a scenario with these expectations. */
   String scenario(String name, List<String> expect) {
-    return stage.scenario(name, seconds, timeline(), expect);
+    return template.scenario(name, seconds, timeline(), expect);
   }
 }

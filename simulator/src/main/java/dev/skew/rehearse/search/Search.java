@@ -22,58 +22,57 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Tries schedule after schedule: half of them drawn anew, half of them made of earlier ones that
- * came near to breaking a promise or did something that none had done before. What it finds depends
- * on its request alone, and not on how many runs go on at a time.
+ * Runs fault schedules, half of them random and half mutated from earlier ones that came close to a
+ * violation or showed new behavior. The result depends only on the request, not on parallelism.
  */
 public final class Search {
 
-  /** Runs of which none knows what another has come to. */
-  private static final int BATCH = 32;
+  /** Runs generated without feedback from one another. */
+  private static final int BATCH_SIZE = 32;
 
-  /** Seeds on which nothing may be wrong before anything is broken. */
-  private static final int QUIET_SEEDS = 3;
+  /** Seeds that must pass without faults. */
+  private static final int BASELINE_SEEDS = 3;
 
   /** The time within which a new cluster elects its first leader. */
   private static final Duration STARTUP = Duration.ofSeconds(5);
 
   private final SearchRequest request;
   private final Scenario scenario;
-  private final Stage stage;
+  private final ScenarioTemplate template;
   private final TrialRunner runner;
-  private final Crew crew;
+  private final BatchExecutor executor;
   private final int seconds;
-  private final Scheduler scheduler;
+  private final ScheduleGenerator generator;
   private final Coverage coverage;
   private final Findings findings;
-  private final Pool pool = new Pool();
-  private final List<Promise> promises = new ArrayList<>();
+  private final ScheduleCorpus corpus = new ScheduleCorpus();
+  private final List<SearchProperty> properties = new ArrayList<>();
   private final List<String> expectations;
   private final Set<String> noise = new TreeSet<>();
   private final Map<String, SilentAlert> blind = new TreeMap<>();
   private final Set<String> warnings = new TreeSet<>();
   private String failure = "";
-  private int done;
-  private int broken;
+  private int completedRuns;
+  private int failedRuns;
 
   private Search(
       SearchRequest request,
       Scenario scenario,
-      Stage stage,
+      ScenarioTemplate template,
       List<FaultKind> kinds,
       TrialRunner runner,
-      Crew crew) {
+      BatchExecutor executor) {
     this.request = request;
     this.scenario = scenario;
-    this.stage = stage;
+    this.template = template;
     this.runner = runner;
-    this.crew = crew;
+    this.executor = executor;
     this.seconds = Math.toIntExact(Math.max(1, scenario.duration().toSeconds()));
-    this.scheduler = new Scheduler(kinds, seconds);
+    this.generator = new ScheduleGenerator(kinds, seconds);
     this.coverage = new Coverage(kinds);
-    this.findings = new Findings(runner, crew, scenario.name());
+    this.findings = new Findings(runner, executor, scenario.name());
     this.expectations =
-        new Promises(request, scenario, stage)
+        new PropertyFactory(request, scenario, template)
             .all(Set.of()).stream()
                 .flatMap(each -> each.expectations().stream())
                 .distinct()
@@ -81,23 +80,25 @@ public final class Search {
   }
 
   /**
-   * Searches.
+   * Runs a search.
    *
-   * @param scenario that the request's text says
-   * @param goOn gets what is known so far, now and then, and ends the search by saying no
-   * @throws NothingToSearchException when no schedule can break a promise, or none is needed to
+   * @param scenario parsed from the request's text
+   * @param shouldContinue called periodically with the partial result; false stops the search
+   * @throws NothingToSearchException if no schedule can violate a property, or one is violated
+   *     without faults
    */
   public static SearchResult run(
       SearchRequest request,
       Scenario scenario,
       SimulationRunner runner,
-      Crew crew,
-      Predicate<SearchResult> goOn)
+      BatchExecutor executor,
+      Predicate<SearchResult> shouldContinue)
       throws NothingToSearchException, BadFileException {
-    Stage stage = Stage.of(request.file(), request.text(), scenario.model());
-    Promises promises = new Promises(request, scenario, stage);
-    promises.requireBreakable();
-    List<FaultKind> kinds = FaultMenu.of(scenario);
+    ScenarioTemplate template =
+        ScenarioTemplate.of(request.file(), request.text(), scenario.model());
+    PropertyFactory properties = new PropertyFactory(request, scenario, template);
+    properties.requireFalsifiable();
+    List<FaultKind> kinds = FaultCandidates.of(scenario);
     if (kinds.isEmpty()) {
       throw new NothingToSearchException(
           request.file() + ": no fault targets; add a node that is not a client");
@@ -107,23 +108,21 @@ public final class Search {
             runner,
             new AlertingConfig(request.rules(), List.of(), request.routing()),
             scenario.monitoring());
-    Search search = new Search(request, scenario, stage, kinds, trials, crew);
-    search.requireQuiet(promises);
-    search.run(goOn);
+    Search search = new Search(request, scenario, template, kinds, trials, executor);
+    search.checkBaseline(properties);
+    search.run(shouldContinue);
     return search.result();
   }
 
-  /**
-   * Lives through a few runs without any fault: they tell what is noise, and must break nothing.
-   */
-  private void requireQuiet(Promises wanted) throws NothingToSearchException {
-    List<Supplier<Trial>> work = new ArrayList<>();
-    for (int i = 0; i < QUIET_SEEDS; i++) {
-      Schedule quiet = new Schedule(stage, request.seed() + i, seconds, List.of());
-      work.add(() -> runner.run(quiet, expectations).orElseThrow());
+  /** Runs a few fault-free schedules, which identify noisy alerts and must violate nothing. */
+  private void checkBaseline(PropertyFactory factory) throws NothingToSearchException {
+    List<Supplier<SearchTrial>> tasks = new ArrayList<>();
+    for (int i = 0; i < BASELINE_SEEDS; i++) {
+      Schedule baseline = new Schedule(template, request.seed() + i, seconds, List.of());
+      tasks.add(() -> runner.run(baseline, expectations).orElseThrow());
     }
-    List<Trial> trials = crew.all(work);
-    for (Trial trial : trials) {
+    List<SearchTrial> trials = executor.runAll(tasks);
+    for (SearchTrial trial : trials) {
       for (AlertDelivery page : trial.paging().pages()) {
         String name = page.episode().alertName();
         if (!isFromStartup(page.episode(), trial)
@@ -134,24 +133,24 @@ public final class Search {
     }
     failure = trials.get(0).paging().failure();
     trials.get(0).paging().silent().forEach(each -> blind.put(each.name(), each));
-    promises.addAll(wanted.all(noise));
-    for (Trial trial : trials) {
+    properties.addAll(factory.all(noise));
+    for (SearchTrial trial : trials) {
       requireTested(trial);
-      keepBlind(trial);
-      for (Promise promise : promises) {
-        for (Breach breach : promise.breaches(trial)) {
+      retainBlindAlerts(trial);
+      for (SearchProperty property : properties) {
+        for (PropertyViolation violation : property.violations(trial)) {
           throw new NothingToSearchException(
               ("%s: a property is violated with no fault injected (seed %d): %s; fix the "
                       + "scenario, or choose another --promise if the expectation depends on the "
                       + "scenario's timeline")
-                  .formatted(request.file(), trial.schedule().seed(), breach.what()));
+                  .formatted(request.file(), trial.schedule().seed(), violation.description()));
         }
       }
     }
   }
 
   /** Whether an alert lasted only as long as a scrape taken before the first election. */
-  private boolean isFromStartup(AlertEpisode alert, Trial trial) {
+  private boolean isFromStartup(AlertEpisode alert, SearchTrial trial) {
     Duration replaced = STARTUP.plus(scenario.monitoring().longestScrapeInterval());
     long intervalMillis =
         request.rules().stream()
@@ -167,7 +166,7 @@ public final class Search {
             <= replaced.plusMillis(intervalMillis).toNanos();
   }
 
-  private void requireTested(Trial trial) throws NothingToSearchException {
+  private void requireTested(SearchTrial trial) throws NothingToSearchException {
     for (ExpectationResult each : trial.report().expectations()) {
       if (each.untested()) {
         throw new NothingToSearchException(
@@ -176,16 +175,16 @@ public final class Search {
     }
   }
 
-  private void run(Predicate<SearchResult> goOn) {
-    while (done < request.runs() && goOn.test(result())) {
-      List<Supplier<Trial>> work = new ArrayList<>();
-      for (int i = done; i < Math.min(done + BATCH, request.runs()); i++) {
+  private void run(Predicate<SearchResult> shouldContinue) {
+    while (completedRuns < request.runs() && shouldContinue.test(result())) {
+      List<Supplier<SearchTrial>> tasks = new ArrayList<>();
+      for (int i = completedRuns; i < Math.min(completedRuns + BATCH_SIZE, request.runs()); i++) {
         Schedule schedule = next(i);
-        work.add(() -> runner.run(schedule, expectations).orElseThrow());
+        tasks.add(() -> runner.run(schedule, expectations).orElseThrow());
       }
-      for (Trial trial : crew.all(work)) {
-        done++;
-        if (isFiled(trial, goOn) && !goOn.test(result())) {
+      for (SearchTrial trial : executor.runAll(tasks)) {
+        completedRuns++;
+        if (recordTrial(trial, shouldContinue) && !shouldContinue.test(result())) {
           return;
         }
       }
@@ -194,37 +193,39 @@ public final class Search {
 
   private Schedule next(int number) {
     RandomSource random = new Seed(request.seed()).fork("search", String.valueOf(number)).random();
-    if (pool.isEmpty() || random.nextBoolean(0.5)) {
-      return new Schedule(stage, request.seed() + number, seconds, scheduler.draw(random));
+    if (corpus.isEmpty() || random.nextBoolean(0.5)) {
+      return new Schedule(template, request.seed() + number, seconds, generator.generate(random));
     }
-    Schedule parent = pool.draw(random);
-    return parent.withFaults(scheduler.mutate(parent.faults(), random));
+    Schedule parent = corpus.draw(random);
+    return parent.withFaults(generator.mutate(parent.faults(), random));
   }
 
-  /** Takes in what a run has done, and tells whether it broke a promise. */
-  private boolean isFiled(Trial trial, Predicate<SearchResult> goOn) {
-    boolean isBroken = promises.stream().anyMatch(each -> !each.breaches(trial).isEmpty());
-    keepBlind(trial);
+  /** Records a run and returns whether it violated a property. */
+  private boolean recordTrial(SearchTrial trial, Predicate<SearchResult> shouldContinue) {
+    boolean isViolation = properties.stream().anyMatch(each -> !each.violations(trial).isEmpty());
+    retainBlindAlerts(trial);
     warnings.addAll(trial.paging().warnings());
     if (trial.paging().failure().isEmpty()) {
       failure = "";
     }
-    coverage.add(trial, isBroken);
-    if (!isBroken) {
-      pool.add(trial, promises.stream().mapToDouble(each -> each.closeness(trial)).max().orElse(0));
+    coverage.add(trial, isViolation);
+    if (!isViolation) {
+      corpus.add(
+          trial, properties.stream().mapToDouble(each -> each.closeness(trial)).max().orElse(0));
       return false;
     }
-    broken++;
-    for (Promise promise : promises) {
-      for (Breach breach : promise.breaches(trial)) {
-        findings.add(done, promise, breach, trial, () -> goOn.test(result()));
+    failedRuns++;
+    for (SearchProperty property : properties) {
+      for (PropertyViolation violation : property.violations(trial)) {
+        findings.add(
+            completedRuns, property, violation, trial, () -> shouldContinue.test(result()));
       }
     }
     return true;
   }
 
-  /** An alert is blind here if it had nothing to read in any run. */
-  private void keepBlind(Trial trial) {
+  /** An alert is blind if it was untested in every run. */
+  private void retainBlindAlerts(SearchTrial trial) {
     blind
         .keySet()
         .retainAll(
@@ -237,12 +238,12 @@ public final class Search {
   private SearchResult result() {
     return new SearchResult(
         scenario.name(),
-        done,
-        broken,
+        completedRuns,
+        failedRuns,
         List.copyOf(noise),
         List.copyOf(blind.values()),
         findings.all(),
-        coverage.tried(),
+        coverage.variants(),
         coverage.pairs(),
         List.copyOf(warnings),
         failure);

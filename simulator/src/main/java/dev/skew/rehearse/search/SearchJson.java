@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** The result of a search for programs. */
+/** Writes a search result as JSON. */
 public final class SearchJson {
 
   private SearchJson() {}
@@ -17,49 +17,49 @@ public final class SearchJson {
   public static void write(JsonGenerator json, SearchResult result) throws IOException {
     json.writeStringField("scenario", result.scenario());
     json.writeNumberField("runs", result.runs());
-    json.writeNumberField("broken", result.broken());
+    json.writeNumberField("broken", result.failedRuns());
     JsonText.strings(json, "noise", result.noise());
-    silent(json, "blind", result.blind());
+    writeSilentAlerts(json, "blind", result.blind());
     if (!result.warnings().isEmpty()) {
       JsonText.strings(json, "warnings", result.warnings());
     }
     if (!result.failure().isEmpty()) {
       json.writeStringField("failure", result.failure());
     }
-    JsonText.objects(json, "findings", result.findings(), SearchJson::finding);
-    tried(json, result);
+    JsonText.objects(json, "findings", result.findings(), SearchJson::writeFinding);
+    writeCoverage(json, result);
   }
 
-  private static void tried(JsonGenerator json, SearchResult result) throws IOException {
+  private static void writeCoverage(JsonGenerator json, SearchResult result) throws IOException {
     json.writeArrayFieldStart("tried");
-    for (Tried each : result.tried()) {
+    for (FaultCoverage each : result.coverage()) {
       json.writeStartObject();
       json.writeStringField("fault", each.kind());
       json.writeStringField("target", each.target());
       json.writeStringField("strength", each.strength());
       json.writeNumberField("runs", each.runs());
       json.writeNumberField("outages", each.outages());
-      json.writeNumberField("breaches", each.breaches());
+      json.writeNumberField("breaches", each.violations());
       json.writeEndObject();
     }
     json.writeEndArray();
     json.writeArrayFieldStart("pairs");
-    for (TriedPair each : result.pairs()) {
+    for (PairCoverage each : result.pairs()) {
       json.writeStartObject();
-      JsonText.strings(json, "faults", List.of(each.one(), each.other()));
+      JsonText.strings(json, "faults", List.of(each.first(), each.second()));
       json.writeNumberField("runs", each.runs());
-      json.writeNumberField("breaches", each.breaches());
+      json.writeNumberField("breaches", each.violations());
       json.writeEndObject();
     }
     json.writeEndArray();
   }
 
-  private static void finding(JsonGenerator json, Finding finding) throws IOException {
+  private static void writeFinding(JsonGenerator json, Finding finding) throws IOException {
     json.writeStringField("name", finding.name());
-    json.writeStringField("promise", finding.breach().what());
+    json.writeStringField("promise", finding.violation().description());
     JsonText.strings(json, "kinds", finding.kinds());
     JsonText.strings(json, "faults", finding.faults());
-    json.writeBooleanField("smallest", finding.isSmallest());
+    json.writeBooleanField("smallest", finding.isMinimal());
     json.writeNumberField("runs", finding.runs());
     json.writeNumberField("firstRun", finding.firstRun());
     json.writeNumberField("seed", finding.seed());
@@ -73,10 +73,10 @@ public final class SearchJson {
       json.writeEndObject();
     }
     json.writeEndArray();
-    silent(json, "silent", finding.silent());
+    writeSilentAlerts(json, "silent", finding.silent());
   }
 
-  private static void silent(JsonGenerator json, String field, List<SilentAlert> alerts)
+  private static void writeSilentAlerts(JsonGenerator json, String field, List<SilentAlert> alerts)
       throws IOException {
     json.writeArrayFieldStart(field);
     for (SilentAlert each : alerts) {

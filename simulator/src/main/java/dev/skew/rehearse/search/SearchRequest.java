@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is to be searched.
+ * The parameters of a search.
  *
- * @param file of the scenario, as problems show it
- * @param text of the scenario; its own timeline is left out
- * @param rules that page people; none where no promise is about that
- * @param rulesName what the rules are called
- * @param grace how long users may be served badly before somebody is paged
- * @param runs how many schedules are tried
- * @param seed of the first run, and of everything that the search draws
+ * @param file the scenario's name in error messages
+ * @param text the scenario, whose timeline is ignored
+ * @param rules empty unless a property concerns paging
+ * @param rulesName their display name
+ * @param grace how long an SLO violation may last without a page
+ * @param runs how many schedules to try
+ * @param seed of the first run and of the search itself
  * @param routing the user's configuration, which a page must pass
  */
 public record SearchRequest(
     String file,
     String text,
-    Set<PromiseKind> promises,
+    Set<PropertyKind> properties,
     List<RuleGroup> rules,
     String rulesName,
     Duration grace,
@@ -31,7 +31,7 @@ public record SearchRequest(
     Optional<Routing> routing) {
 
   public SearchRequest {
-    promises = Set.copyOf(promises);
+    properties = Set.copyOf(properties);
     rules = List.copyOf(rules);
   }
 
@@ -39,12 +39,12 @@ public record SearchRequest(
   public SearchRequest(
       String file,
       String text,
-      Set<PromiseKind> promises,
+      Set<PropertyKind> properties,
       List<RuleGroup> rules,
       String rulesName,
       Duration grace,
       int runs,
       long seed) {
-    this(file, text, promises, rules, rulesName, grace, runs, seed, Optional.empty());
+    this(file, text, properties, rules, rulesName, grace, runs, seed, Optional.empty());
   }
 }

@@ -3,27 +3,27 @@ package dev.skew.rehearse.search;
 import java.util.List;
 
 /**
- * What a search has come to.
+ * The result of a search.
  *
- * @param runs schedules that were tried
- * @param broken how many of them broke a promise
- * @param noise alerts that fire when nothing is wrong, and were not counted as pages
- * @param blind alerts that had nothing to read in any run, and so can page nobody here
- * @param findings the most frequent first
- * @param tried everything that the search can try, in the order of the kinds
- * @param pairs of kinds that can be tried together
+ * @param runs schedules tried
+ * @param failedRuns runs that violated a property
+ * @param noise alerts that fire without a fault and did not count as pages
+ * @param blind alerts that had no data in any run
+ * @param findings most frequent first
+ * @param coverage every fault variant, ordered by kind
+ * @param pairs every pair of kinds
  * @param warnings about the routing of pages
  * @param failure why the search fails even without findings; empty if it does not
  */
 public record SearchResult(
     String scenario,
     int runs,
-    int broken,
+    int failedRuns,
     List<String> noise,
     List<SilentAlert> blind,
     List<Finding> findings,
-    List<Tried> tried,
-    List<TriedPair> pairs,
+    List<FaultCoverage> coverage,
+    List<PairCoverage> pairs,
     List<String> warnings,
     String failure) {
 
@@ -31,7 +31,7 @@ public record SearchResult(
     noise = List.copyOf(noise);
     blind = List.copyOf(blind);
     findings = List.copyOf(findings);
-    tried = List.copyOf(tried);
+    coverage = List.copyOf(coverage);
     pairs = List.copyOf(pairs);
     warnings = List.copyOf(warnings);
   }

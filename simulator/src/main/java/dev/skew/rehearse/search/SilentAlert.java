@@ -1,22 +1,21 @@
 package dev.skew.rehearse.search;
 
 /**
- * An alert that could have paged somebody, and did not while a run went on.
+ * A paging alert that did not page during a run.
  *
- * @param name of the alert
- * @param reason for people
+ * @param reason a human-readable explanation
  */
 public record SilentAlert(String name, Cause cause, String reason) {
 
-  /** Why it was silent; the nearer to a page, the earlier. */
+  /** Why it did not page, closest to paging first. */
   public enum Cause {
     /** It fired, but routing notified no one. */
     UNDELIVERED,
-    /** Its condition held, and not for as long as the rule wants. */
+    /** Its condition held for less than the rule's {@code for}. */
     WAITING,
-    /** Its condition held, and something else in the rule took it back. */
+    /** Its condition held, but an {@code and} or {@code unless} clause suppressed it. */
     MUTED,
-    /** It saw its series, and they did not say what the rule looks for. */
+    /** Its series existed, but the condition was never true. */
     UNMET,
     /** It was not tested: series are missing, or it failed to evaluate. */
     BLIND

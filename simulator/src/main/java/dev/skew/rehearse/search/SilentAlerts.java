@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Asks the alerts that paged nobody in a run why they did not. */
+/** Diagnoses why alerts did not page in a run. */
 final class SilentAlerts {
 
   private final PromqlEngine engine;
@@ -45,16 +45,16 @@ final class SilentAlerts {
     this.endMillis = alerts.dates().millisAt(endNanos);
   }
 
-  /** All of them, who came nearest to a page first. */
+  /** The silent alerts, closest to paging first. */
   static List<SilentAlert> of(
       Monitoring monitoring, AlertAudit audit, AlertHistory alerts, long endNanos) {
-    SilentAlerts asked = new SilentAlerts(monitoring, audit, alerts, endNanos);
+    SilentAlerts analysis = new SilentAlerts(monitoring, audit, alerts, endNanos);
     List<SilentAlert> silent = new ArrayList<>();
     List<Rule.Alerting> paging = audit.pagingRules();
     for (RuleGroup group : monitoring.ruleGroups()) {
       for (Rule rule : group.rules()) {
         if (rule instanceof Rule.Alerting alert && paging.contains(alert)) {
-          asked.why(alert, group.intervalMillis()).ifPresent(silent::add);
+          analysis.diagnose(alert, group.intervalMillis()).ifPresent(silent::add);
         }
       }
     }
@@ -62,7 +62,7 @@ final class SilentAlerts {
     return silent;
   }
 
-  private Optional<SilentAlert> why(Rule.Alerting alert, long intervalMillis) {
+  private Optional<SilentAlert> diagnose(Rule.Alerting alert, long intervalMillis) {
     List<AlertEpisode> episodes =
         alerts.episodes().stream()
             .filter(
@@ -88,13 +88,14 @@ final class SilentAlerts {
         episodes.stream().mapToLong(each -> heldMillis(each, intervalMillis)).max().orElse(-1);
     if (longest >= 0) {
       String reason =
-          "pending for only %s (for: %s)".formatted(words(longest), words(alert.forMillis()));
+          "pending for only %s (for: %s)"
+              .formatted(formatDuration(longest), formatDuration(alert.forMillis()));
       return Optional.of(new SilentAlert(alert.name(), Cause.WAITING, reason));
     }
     return Optional.of(unmet(alert, intervalMillis));
   }
 
-  /** An alert is over at the first evaluation that no longer finds its condition. */
+  /** An alert ends at the first evaluation at which its condition is false. */
   private long heldMillis(AlertEpisode alert, long intervalMillis) {
     long lastMillis =
         alert.endedAtMillis().isPresent()
@@ -103,29 +104,29 @@ final class SilentAlerts {
     return lastMillis - alert.activeAtMillis();
   }
 
-  private static String words(long millis) {
+  private static String formatDuration(long millis) {
     return Quantities.duration(Duration.ofSeconds(millis / 1000));
   }
 
-  private static String shown(Expr expression) {
+  private static String formatExpression(Expr expression) {
     return PromqlEngine.format(expression).replaceAll("\\s+", " ");
   }
 
   private SilentAlert unmet(Rule.Alerting alert, long stepMillis) {
-    Expr condition = bare(alert.expression());
+    Expr condition = stripParentheses(alert.expression());
     if (condition instanceof Expr.Binary binary
         && (binary.operator() == BinaryOperator.UNLESS || binary.operator() == BinaryOperator.AND)
         && nearest(binary.left(), BinaryOperator.GREATER, stepMillis).isPresent()) {
       String reason =
           "condition was true but suppressed by `%s %s`"
-              .formatted(binary.operator().symbol(), shown(binary.right()));
+              .formatted(binary.operator().symbol(), formatExpression(binary.right()));
       return new SilentAlert(alert.name(), Cause.MUTED, reason);
     }
-    return new SilentAlert(alert.name(), Cause.UNMET, distance(condition, stepMillis));
+    return new SilentAlert(alert.name(), Cause.UNMET, describeDistance(condition, stepMillis));
   }
 
-  /** How near a value came to a threshold. */
-  private String distance(Expr condition, long stepMillis) {
+  /** Describes how close the value came to the threshold. */
+  private String describeDistance(Expr condition, long stepMillis) {
     if (condition instanceof Expr.Binary binary
         && binary.operator().isComparison()
         && !binary.isBool()
@@ -138,7 +139,7 @@ final class SilentAlerts {
                 isUpwards(binary.operator()) ? "maximum" : "minimum",
                 Quantities.number(rounded(nearest.getAsDouble())),
                 binary.operator().symbol(),
-                shown(binary.right()));
+                formatExpression(binary.right()));
       }
     }
     return "condition was never true";
@@ -152,7 +153,7 @@ final class SilentAlerts {
     return Math.rint(value * 10_000) / 10_000;
   }
 
-  /** The value of a run that was nearest to meet a comparison; empty where there was none. */
+  /** The value that came closest to satisfying a comparison; empty if there were no samples. */
   private OptionalDouble nearest(Expr expression, BinaryOperator operator, long stepMillis) {
     OptionalDouble nearest = OptionalDouble.empty();
     try {
@@ -176,7 +177,7 @@ final class SilentAlerts {
     return nearest;
   }
 
-  private static Expr bare(Expr expression) {
-    return expression instanceof Expr.Parens parens ? bare(parens.inner()) : expression;
+  private static Expr stripParentheses(Expr expression) {
+    return expression instanceof Expr.Parens parens ? stripParentheses(parens.inner()) : expression;
   }
 }

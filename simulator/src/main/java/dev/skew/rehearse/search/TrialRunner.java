@@ -26,14 +26,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lives through schedules, each as the file that a user would run.
+ * Runs schedules, each as the file that a user would run.
  *
  * @param alerting without rules if no property needs alerts
  */
 record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringProfile profile) {
 
-  /** Empty where there can be no such scenario, as when a group has become too small for it. */
-  Optional<Trial> run(Schedule schedule, List<String> expectations) {
+  /** Empty if the scenario is invalid, for example because a group has become too small. */
+  Optional<SearchTrial> run(Schedule schedule, List<String> expectations) {
     Scenario scenario;
     try {
       scenario = ScenarioReader.read("search", schedule.scenario("search", expectations));
@@ -41,27 +41,32 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
       return Optional.empty();
     }
     RunRequest request = RunRequest.of(scenario.withMonitoring(profile), schedule.seed());
-    Watch watch = new Watch(request, alerting);
-    Report report = runner.run(request, watch);
+    TrialListener listener = new TrialListener(request, alerting);
+    Report report = runner.run(request, listener);
     Map<String, ExpectationResult> expected = new HashMap<>();
     for (int i = 0; i < expectations.size(); i++) {
       expected.put(expectations.get(i), report.expectations().get(i));
     }
-    AlertHistory alerts = watch.alerts(report);
+    AlertHistory alerts = listener.alerts(report);
     return Optional.of(
-        new Trial(
-            schedule, report, expected, watch.outages.get(), alerts, watch.paging(alerts, report)));
+        new SearchTrial(
+            schedule,
+            report,
+            expected,
+            listener.outages.get(),
+            alerts,
+            listener.paging(alerts, report)));
   }
 
-  /** Sees what users and people on call see. */
-  private static final class Watch implements RunListener {
+  /** Collects outages, alerts and pages. */
+  private static final class TrialListener implements RunListener {
 
     private final @Nullable Monitoring monitoring;
     private final @Nullable RuleErrors errors;
     private final AlertingConfig config;
     private Supplier<List<Outage>> outages = List::of;
 
-    Watch(RunRequest request, AlertingConfig config) {
+    TrialListener(RunRequest request, AlertingConfig config) {
       this.config = config;
       this.monitoring = config.rules().isEmpty() ? null : new Monitoring(request, config.rules());
       if (monitoring != null) {
@@ -72,7 +77,7 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
 
     @Override
     public List<Onlooker> onlookers(Cluster cluster) {
-      outages = Outage.watch(cluster);
+      outages = Outage.track(cluster);
       return monitoring == null || errors == null
           ? List.of()
           : Stream.concat(monitoring.onlookers(cluster).stream(), Stream.of(errors)).toList();

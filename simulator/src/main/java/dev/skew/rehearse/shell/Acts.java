@@ -6,15 +6,15 @@ import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.util.function.Function;
 
-/** What tools change, as lines of the fault grammar. */
+/** Builds the operator actions by which tools change the cluster, as lines of the fault grammar. */
 public final class Acts {
 
   private Acts() {}
 
   /**
-   * An act that a tool has put into words.
+   * Performs an action and continues with its outcome.
    *
-   * @param line must be one that the grammar understands
+   * @param line must be valid in the fault grammar
    */
   public static Turn of(String line, Function<Outcome, Turn> then) {
     try {
@@ -24,12 +24,12 @@ public final class Acts {
     }
   }
 
-  /** One whose tool prints a text when it is done, or else why it is not, behind a word. */
-  public static Turn of(String line, String success, String complaint) {
+  /** Performs an action, then prints the success text or the prefixed reason for failure. */
+  public static Turn of(String line, String success, String errorPrefix) {
     return of(
         line,
         outcome ->
-            outcome.isDone() ? Turn.print(success) : Turn.fail(1, complaint + outcome.said()));
+            outcome.isDone() ? Turn.print(success) : Turn.fail(1, errorPrefix + outcome.said()));
   }
 
   public static Turn of(FaultScript script, Function<Outcome, Turn> then) {
@@ -43,7 +43,7 @@ public final class Acts {
     return new Turn.Act(FaultGrammar.render(script), isInjection, isAnswered, then);
   }
 
-  /** {@code chaos ...}, as scenarios have it. */
+  /** The {@code chaos} tool, with the same syntax as in scenarios. */
   static Turn chaos(Call call) {
     String line = ("chaos " + String.join(" ", call.words())).strip();
     if (call.words().isEmpty()) {

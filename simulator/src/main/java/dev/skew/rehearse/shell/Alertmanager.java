@@ -4,7 +4,7 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Silence;
 import java.util.List;
 
-/** The routing and the silences of a run, which belong to whatever drives the shell. */
+/** The routing and silences of a run, owned by the shell's driver. */
 public interface Alertmanager {
 
   /** A silence with its author and reason. */
@@ -25,7 +25,7 @@ public interface Alertmanager {
     return readOnly();
   }
 
-  /** One whose silences are managed elsewhere. */
+  /** An instance whose silences are managed elsewhere. */
   static Alertmanager readOnly(Routing routing, List<Entry> silences) {
     return new Alertmanager() {
       @Override

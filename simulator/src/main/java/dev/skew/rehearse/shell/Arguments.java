@@ -3,7 +3,7 @@ package dev.skew.rehearse.shell;
 import java.util.List;
 import java.util.Optional;
 
-/** The parsed arguments of a call. Ask for an option by any declared alias, with its dashes. */
+/** The parsed arguments of a call. Options are looked up by any declared alias, with its dashes. */
 public final class Arguments {
 
   /** The value of a flag that was switched off with {@code =false}. */

@@ -29,16 +29,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run and everybody who types at it, each at a shell of their own. Time passes as it is told to,
- * and while a tool waits the others may type. What is typed becomes commands of the run, so that a
- * run of these commands is the same history without anybody at the keyboard.
+ * A run with one shell per user. The caller advances time, and other users can type while a tool
+ * waits. Changes become commands of the run, so replaying those reproduces its history.
  */
 public final class Bastion implements AutoCloseable {
 
-  private static final Outcome TOO_LATE = Outcome.refused("the run has ended and is read-only");
+  private static final Outcome RUN_ENDED = Outcome.refused("the run has ended and is read-only");
 
-  /** Longer than any tool waits for its answer. */
-  private static final long LONGEST_ANSWER_NANOS = 60 * SimTime.MINUTE;
+  /** Longer than any tool's timeout. */
+  private static final long MAX_WAIT_NANOS = 60 * SimTime.MINUTE;
 
   private static final long STEP_NANOS = 10 * SimTime.MILLISECOND;
 
@@ -54,25 +53,23 @@ public final class Bastion implements AutoCloseable {
   private final Checklists checklists;
   private long sequence;
 
-  /** Something that goes on at an instant. */
+  /** A scheduled action. */
   private record Step(long atNanos, long sequence, Runnable action) {}
 
-  /** Whether somebody may do something; asked just before it is done. */
+  /** Authorizes each operator action just before it is performed. */
   @FunctionalInterface
   public interface Permission {
 
     /**
-     * Whether it may be done.
-     *
-     * @param number of the command that it will be, counted from 0
+     * @param number the command's index in the run, from 0
      */
-    boolean isGiven(Turn.Act act, int number);
+    boolean isGranted(Turn.Act act, int number);
   }
 
   /**
-   * Begins a run; no time has passed then.
+   * Starts a run at time zero.
    *
-   * @param runbooks that lie there, for all to tick together
+   * @param runbooks whose checklists all users share
    */
   public Bastion(
       RunRequest request, List<Runbook> runbooks, AlertingConfig alerting, RunListener listener) {
@@ -83,12 +80,13 @@ public final class Bastion implements AutoCloseable {
     this.run =
         Run.begin(
             request,
-            new Listeners(List.of(site, monitoring, alerting, new Outcomes(events), listener)));
+            new Listeners(
+                List.of(site, monitoring, alerting, new FaultEventCollector(events), listener)));
     this.checklists = new Checklists(runbooks, site, monitoring);
   }
 
-  /** Keeps what came of each act. */
-  private record Outcomes(List<FaultEvent> events) implements RunListener {
+  /** Collects the fault events of actions. */
+  private record FaultEventCollector(List<FaultEvent> events) implements RunListener {
 
     @Override
     public Optional<TraceListener> traceListener() {
@@ -101,23 +99,23 @@ public final class Bastion implements AutoCloseable {
     }
   }
 
-  /** The alerts and notifications up to an instant, with the silences of this run. */
+  /** The alerts and notifications up to the given time, with this run's silences. */
   public AlertHistory alerts(long atNanos) {
-    return monitoring.alerts(alertmanager.routing(), alertmanager.muting(), atNanos);
+    return monitoring.alerts(alertmanager.routing(), alertmanager.pagerSilences(), atNanos);
   }
 
   public Run run() {
     return run;
   }
 
-  /** The shell of somebody, who sits down when first asked for. */
-  public Shell shellOf(String who) {
-    return session(who).shell;
+  /** A user's shell, created on first use. */
+  public Shell shellOf(String user) {
+    return session(user).shell;
   }
 
-  private Session session(String who) {
+  private Session session(String user) {
     return sessions.computeIfAbsent(
-        who,
+        user,
         name -> {
           Shell shell = new Shell(site, monitoring, checklists, this::alerts);
           shell.connect(() -> alertmanager);
@@ -126,40 +124,40 @@ public final class Bastion implements AutoCloseable {
   }
 
   /**
-   * Has somebody type a line at an instant, or when the line before it is at its end.
+   * Schedules a user's command line, which waits for the previous one to finish.
    *
-   * @param atNanos not before the instant at which the run stands
-   * @param then is told what was printed, at the end of the line
+   * @param atNanos not before the run's current time
+   * @param then receives the output when the line finishes
    */
   public void type(
-      String who, long atNanos, String line, Permission permission, Consumer<ShellAnswer> then) {
-    at(atNanos, () -> session(who).take(new Line(line, permission, then)));
+      String user, long atNanos, String line, Permission permission, Consumer<ShellAnswer> then) {
+    at(atNanos, () -> session(user).handle(new Line(line, permission, then)));
   }
 
-  /** Interrupts somebody's waiting line, as Ctrl-C does. Lines typed ahead then run. */
-  public void cancel(String who) {
-    session(who).cancel();
+  /** Interrupts a user's waiting line, as Ctrl-C does. Lines typed ahead then run. */
+  public void cancel(String user) {
+    session(user).cancel();
   }
 
   private void at(long atNanos, Runnable action) {
     steps.add(new Step(atNanos, sequence++, action));
   }
 
-  /** Moves the run to an instant with everything that is typed and goes on until then. */
+  /** Advances the run to the given time, executing the steps that are due. */
   public void advanceTo(long nanos) {
     while (!steps.isEmpty() && steps.element().atNanos() <= nanos) {
-      goOn();
+      runNextStep();
     }
     run.advanceTo(Math.max(nanos, run.nowNanos()));
   }
 
-  /** The instant of the next thing that is to be done. */
+  /** The time of the next step. */
   long nextNanos() {
     return steps.element().atNanos();
   }
 
-  /** Does the next thing that is to be done. */
-  void goOn() {
+  /** Executes the next step. */
+  void runNextStep() {
     Step next = steps.remove();
     run.advanceTo(Math.max(next.atNanos(), run.nowNanos()));
     next.action().run();
@@ -167,30 +165,30 @@ public final class Bastion implements AutoCloseable {
 
   private record Line(String text, Permission permission, Consumer<ShellAnswer> then) {}
 
-  /** One person's shell with what is typed ahead. */
+  /** One user's shell and queued lines. */
   private final class Session {
 
     private final Shell shell;
     private final Deque<Line> lines = new ArrayDeque<>();
 
-    /** The step at which the current line goes on. */
+    /** The step that resumes the current line. */
     private @Nullable Step waiting;
 
     Session(Shell shell) {
       this.shell = shell;
     }
 
-    void take(Line line) {
+    void handle(Line line) {
       lines.addLast(line);
       if (lines.size() == 1) {
-        follow(shell.type(line.text()));
+        drive(shell.type(line.text()));
       }
     }
 
     void cancel() {
       if (!lines.isEmpty()) {
         steps.removeIf(step -> step.equals(waiting));
-        follow(Turn.done(shell.cancel()));
+        drive(Turn.done(shell.cancel()));
       }
     }
 
@@ -199,23 +197,23 @@ public final class Bastion implements AutoCloseable {
       steps.add(waiting);
     }
 
-    private void follow(@Nullable Turn first) {
+    private void drive(@Nullable Turn first) {
       Turn turn = first;
       while (turn != null) {
-        turn = turn instanceof Turn.Done done ? next(done.answer()) : take(turn);
+        turn = turn instanceof Turn.Done done ? next(done.answer()) : handle(turn);
       }
     }
 
-    /** Ends a line, and begins the next if there is one. */
+    /** Finishes a line and starts the next, if any. */
     private @Nullable Turn next(ShellAnswer answer) {
       lines.remove().then().accept(answer);
       return lines.isEmpty() ? null : shell.type(lines.element().text());
     }
 
-    /** Does what a turn asks for; null if the line has to wait. */
-    private @Nullable Turn take(Turn turn) {
+    /** Executes a turn; null if the line has to wait. */
+    private @Nullable Turn handle(Turn turn) {
       if (turn instanceof Turn.Sleep sleep) {
-        resumeAt(after(sleep.time()), () -> follow(sleep.then().get()));
+        resumeAt(after(sleep.time()), () -> drive(sleep.then().get()));
         return null;
       }
       if (turn instanceof Turn.Tick tick) {
@@ -227,17 +225,20 @@ public final class Bastion implements AutoCloseable {
         return request.then().apply(ShellAnswer.failure(1, refusal));
       }
       Turn.Act act = (Turn.Act) turn;
-      if (run.isOver()) {
-        return act.then().apply(TOO_LATE);
+      if (run.isFinished()) {
+        return act.then().apply(RUN_ENDED);
       }
-      return lines.element().permission().isGiven(act, run.performedCount())
-          ? await(act, perform(act.line()), run.nowNanos() + LONGEST_ANSWER_NANOS)
+      return lines.element().permission().isGranted(act, run.performedCount())
+          ? await(act, perform(act.line()), run.nowNanos() + MAX_WAIT_NANOS)
           : act.then().apply(Outcome.refused("only the trainer can inject faults"));
     }
 
     private @Nullable Turn await(Turn.Act act, String id, long deadlineNanos) {
-      if (act.isAnswered() && !isAnswered(id) && run.nowNanos() < deadlineNanos && !run.isOver()) {
-        resumeAt(run.nowNanos() + STEP_NANOS, () -> follow(await(act, id, deadlineNanos)));
+      if (act.isAnswered()
+          && !isAnswered(id)
+          && run.nowNanos() < deadlineNanos
+          && !run.isFinished()) {
+        resumeAt(run.nowNanos() + STEP_NANOS, () -> drive(await(act, id, deadlineNanos)));
         return null;
       }
       return act.then()
@@ -253,7 +254,7 @@ public final class Bastion implements AutoCloseable {
     try {
       return run.perform(line);
     } catch (FaultSyntaxException e) {
-      throw new IllegalStateException("a tool wrote a line that nobody understands", e);
+      throw new IllegalStateException("a tool generated an invalid command", e);
     }
   }
 

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
  *
  * @param isProgram whether it is a separate program on a real machine
  */
-record Builtin(String name, String about, String usage, boolean isProgram, Body body) {
+record Builtin(String name, String summary, String usage, boolean isProgram, Body body) {
 
-  /** What a builtin does with its arguments. */
+  /** The implementation of a builtin. */
   @FunctionalInterface
   interface Body {
     Task<Integer> run(Context context, List<String> words);
@@ -40,13 +40,13 @@ record Builtin(String name, String about, String usage, boolean isProgram, Body 
   }
 
   /** A builtin of bash, named by the first word of its usage. */
-  static Builtin of(String usage, String about, Body body) {
-    return new Builtin(usage.split("\\s", -1)[0], about, usage + "\n", false, body);
+  static Builtin of(String usage, String summary, Body body) {
+    return new Builtin(usage.split("\\s", -1)[0], summary, usage + "\n", false, body);
   }
 
   /** A program, named in the same way. */
-  static Builtin program(String usage, String about, Body body) {
-    return new Builtin(usage.split("\\s", -1)[0], about, usage + "\n", true, body);
+  static Builtin program(String usage, String summary, Body body) {
+    return new Builtin(usage.split("\\s", -1)[0], summary, usage + "\n", true, body);
   }
 
   /** Parses arguments; a usage error fails the command. */

@@ -3,7 +3,7 @@ package dev.skew.rehearse.shell;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A table as kubectl prints it: columns three blanks apart, all to the left. */
+/** A table in kubectl's format: left-aligned columns, three spaces apart. */
 public final class Columns {
 
   private final List<List<String>> rows = new ArrayList<>();
@@ -16,8 +16,8 @@ public final class Columns {
     rows.add(List.of(cells));
   }
 
-  /** The same without the columns from one on, which only {@code -o wide} has. */
-  public String upTo(int count) {
+  /** Renders the first columns; only {@code -o wide} shows the rest. */
+  public String render(int count) {
     StringBuilder text = new StringBuilder();
     for (List<String> row : rows) {
       for (int i = 0; i < count; i++) {

@@ -3,7 +3,7 @@ package dev.skew.rehearse.shell;
 import static java.util.stream.Collectors.joining;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.shell.syntax.Assignment;
 import dev.skew.rehearse.shell.syntax.Command;
 import dev.skew.rehearse.shell.syntax.Escapes;
@@ -105,7 +105,7 @@ final class Commands {
     if (state.aliases.containsKey(first) && !state.expanding.contains(first)) {
       return alias(context, first, command);
     }
-    state.substituted = 0;
+    state.substitutionStatus = 0;
     return new Expander(context)
         .fields(command.words())
         .then(
@@ -145,7 +145,9 @@ final class Commands {
         .then(
             assigned ->
                 Redirections.around(
-                    context, command.redirects(), inner -> Task.of(context.state().substituted)));
+                    context,
+                    command.redirects(),
+                    inner -> Task.of(context.state().substitutionStatus)));
   }
 
   private static Task<Integer> execute(
@@ -182,7 +184,9 @@ final class Commands {
 
   /** Prints a line for {@code set -x}. */
   static Task<Integer> trace(Context context, String line) {
-    return context.state().options.contains("xtrace") ? context.complain(0, "+ " + line) : Task.OK;
+    return context.state().options.contains("xtrace")
+        ? context.printError(0, "+ " + line)
+        : Task.OK;
   }
 
   private static Task<Integer> functionOrProgram(Context context, List<String> words) {
@@ -205,7 +209,7 @@ final class Commands {
   static Task<Integer> program(Context context, List<String> words) {
     return Task.attempt(
         () -> context.job().commands.start(context, words.get(0), words.subList(1, words.size())),
-        jump -> context.complain(jump.only(Jump.Kind.FAILURE).number, jump.complaint));
+        jump -> context.printError(jump.only(Jump.Kind.FAILURE).number, jump.errorText));
   }
 
   /** Runs a program as a child process, which cannot change this shell. */
@@ -226,7 +230,7 @@ final class Commands {
     if (installed != null && isInstalled(name, context.state().host)) {
       context.job().spend(TOOL_STEPS);
       Call call = context.call(name, words);
-      return paced(context, call, () -> context.follow(installed.tool().run(call)));
+      return paced(context, call, () -> context.drive(installed.tool().run(call)));
     }
     if (name.contains("/")) {
       return script(context, name, words);
@@ -234,7 +238,7 @@ final class Commands {
     throw Jump.failure(NOT_FOUND, missing(context.state(), name));
   }
 
-  /** Runs a tool after the pause that {@link #beforeTool} asks for. */
+  /** Runs a tool after the pause that {@link #beforeTool} returns. */
   static Task<Integer> paced(Context context, Call call, Supplier<Task<Integer>> tool) {
     Job job = context.job();
     boolean isFree = job.paced > 0 || (call.hasInput() && Pipelines.FILTERS.contains(call.tool()));
@@ -297,7 +301,7 @@ final class Commands {
     String hint =
         name.startsWith("--")
             ? "; to continue the previous line, end it with \\"
-            : name.length() < 3 || name.length() > 100 ? "" : Nearest.hint(name, names(state));
+            : name.length() < 3 || name.length() > 100 ? "" : Suggestions.hint(name, names(state));
     return name + ": command not found" + hint;
   }
 }

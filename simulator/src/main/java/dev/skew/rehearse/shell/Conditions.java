@@ -24,7 +24,7 @@ final class Conditions {
   private final Context context;
   private final String name;
   private final List<String> words;
-  private int at;
+  private int position;
 
   private Conditions(Context context, String name, List<String> words) {
     this.context = context;
@@ -33,7 +33,7 @@ final class Conditions {
   }
 
   static Task<Integer> test(Context context, List<String> words) {
-    return Task.of(new Conditions(context, "test", words).whole() ? 0 : 1);
+    return Task.of(new Conditions(context, "test", words).evaluate() ? 0 : 1);
   }
 
   static Task<Integer> bracket(Context context, List<String> words) {
@@ -41,7 +41,7 @@ final class Conditions {
       throw Jump.failure(2, "bash: [: missing `]'");
     }
     return Task.of(
-        new Conditions(context, "[", words.subList(0, words.size() - 1)).whole() ? 0 : 1);
+        new Conditions(context, "[", words.subList(0, words.size() - 1)).evaluate() ? 0 : 1);
   }
 
   static Task<Integer> compare(Context context, Command.Comparison comparison) {
@@ -64,7 +64,7 @@ final class Conditions {
         };
     return Task.attempt(
         () -> expander.text(operands.get(0)).then(rest).map(isTrue -> isTrue ? 0 : 1),
-        jump -> context.complain(jump.only(Jump.Kind.FAILURE).number, jump.complaint));
+        jump -> context.printError(jump.only(Jump.Kind.FAILURE).number, jump.errorText));
   }
 
   private boolean matches(String text, String operator, String pattern) {
@@ -101,7 +101,7 @@ final class Conditions {
     return product;
   }
 
-  private boolean whole() {
+  private boolean evaluate() {
     if (words.size() > MAX_WORDS) {
       throw error("too many arguments");
     }
@@ -110,7 +110,7 @@ final class Conditions {
       return isLeft == words.get(1).equals("-a") ? !words.get(2).isEmpty() : isLeft;
     }
     boolean isTrue = !words.isEmpty() && or();
-    if (at < words.size()) {
+    if (position < words.size()) {
       throw error(
           switch (words.size()) {
             case 2 -> words.get(0) + ": unary operator expected";
@@ -123,7 +123,7 @@ final class Conditions {
 
   private boolean or() {
     boolean isTrue = and();
-    while (take("-o")) {
+    while (accept("-o")) {
       isTrue |= and();
     }
     return isTrue;
@@ -131,39 +131,39 @@ final class Conditions {
 
   private boolean and() {
     boolean isTrue = term();
-    while (take("-a")) {
+    while (accept("-a")) {
       isTrue &= term();
     }
     return isTrue;
   }
 
   private boolean term() {
-    int left = words.size() - at;
-    if (left >= 3 && BINARY.contains(words.get(at + 1))) {
-      at += 3;
-      return binary(words.get(at - 3), words.get(at - 2), words.get(at - 1));
+    int left = words.size() - position;
+    if (left >= 3 && BINARY.contains(words.get(position + 1))) {
+      position += 3;
+      return binary(words.get(position - 3), words.get(position - 2), words.get(position - 1));
     }
-    if (take("!")) {
+    if (accept("!")) {
       return !term();
     }
-    if (take("(")) {
+    if (accept("(")) {
       boolean isTrue = or();
-      if (at == words.size() || !words.get(at++).equals(")")) {
+      if (position == words.size() || !words.get(position++).equals(")")) {
         throw error("`)' expected");
       }
       return isTrue;
     }
-    String word = words.get(at++);
+    String word = words.get(position++);
     return (left >= 2 && word.matches("-[a-zA-Z]"))
-        ? unary(word, words.get(at++))
+        ? unary(word, words.get(position++))
         : !word.isEmpty();
   }
 
   /** Consumes an operator that has an operand after it. */
-  private boolean take(String operator) {
-    boolean isThere = at + 1 < words.size() && words.get(at).equals(operator);
-    at += isThere ? 1 : 0;
-    return isThere;
+  private boolean accept(String operator) {
+    boolean isPresent = position + 1 < words.size() && words.get(position).equals(operator);
+    position += isPresent ? 1 : 0;
+    return isPresent;
   }
 
   private boolean unary(String operator, String operand) {
@@ -229,7 +229,7 @@ final class Conditions {
     } catch (NumberFormatException e) {
       throw error(text + ": integer expression expected");
     } catch (Jump jump) {
-      throw Jump.failure(1, jump.only(Jump.Kind.ABORT).complaint);
+      throw Jump.failure(1, jump.only(Jump.Kind.ABORT).errorText);
     }
   }
 

@@ -7,10 +7,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Everything in which a command runs.
+ * The execution context of a command.
  *
  * @param depth the number of enclosing functions, scripts and remote commands
- * @param isTested whether a failure is being tested for, so that {@code set -e} ignores it
+ * @param isTested whether it runs as a condition, so that {@code set -e} ignores a failure
  */
 record Context(Job job, ShellState state, Streams streams, int depth, boolean isTested) {
 
@@ -33,8 +33,8 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
     return with(streams.with(1, sink));
   }
 
-  Context tested(boolean is) {
-    return new Context(job, state, streams, depth, is);
+  Context tested(boolean value) {
+    return new Context(job, state, streams, depth, value);
   }
 
   Context deeper() {
@@ -52,7 +52,7 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
     return job.session.files();
   }
 
-  /** The call of a tool from here. */
+  /** Builds a tool call in this context. */
   Call call(String tool, List<String> words) {
     Call.Environment environment =
         new Call.Environment(
@@ -71,7 +71,7 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
   }
 
   /** Writes a line, if there is one, to standard error. */
-  Task<Integer> complain(int status, String line) {
+  Task<Integer> printError(int status, String line) {
     return emit(ShellAnswer.failure(status, line));
   }
 
@@ -88,31 +88,31 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
     return text.isEmpty() ? Task.OK : sink.write(text);
   }
 
-  /** Runs a tool to its end, passing on what it asks of the simulation. */
-  Task<Integer> follow(Turn turn) {
+  /** Runs a tool to completion, forwarding its requests to the simulation. */
+  Task<Integer> drive(Turn turn) {
     job.spend(1);
     if (turn instanceof Turn.Output output) {
-      return emit(output.printed()).then(written -> follow(output.then().get()));
+      return emit(output.printed()).then(written -> drive(output.then().get()));
     }
     if (turn instanceof Turn.Sleep sleep) {
-      return job.sleep(sleep.time()).then(woken -> follow(sleep.then().get()));
+      return job.sleep(sleep.time()).then(woken -> drive(sleep.then().get()));
     }
     if (turn instanceof Turn.Act act) {
       return job.<Outcome>await(
               0, resume -> new Turn.Act(act.line(), act.isInjection(), act.isAnswered(), resume))
-          .then(outcome -> follow(act.then().apply(outcome)));
+          .then(outcome -> drive(act.then().apply(outcome)));
     }
     if (turn instanceof Turn.Tick tick) {
       return job.<Integer>await(
               0, resume -> new Turn.Tick(tick.runbook(), tick.step(), () -> resume.apply(0)))
-          .then(ticked -> follow(tick.then().get()));
+          .then(ticked -> drive(tick.then().get()));
     }
     if (turn instanceof Turn.Request request) {
       return job.<ShellAnswer>await(0, resume -> new Turn.Request(request.call(), resume))
-          .then(answer -> follow(request.then().apply(answer)));
+          .then(answer -> drive(request.then().apply(answer)));
     }
     if (turn instanceof Turn.Offload offload) {
-      return job.<Supplier<Turn>>suspend(offload::continuing).then(then -> follow(then.get()));
+      return job.<Supplier<Turn>>suspend(offload::continuing).then(then -> drive(then.get()));
     }
     return emit(((Turn.Done) turn).answer());
   }
@@ -120,7 +120,7 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
   /** Parses a script and runs it in this shell. */
   Task<Integer> evaluate(String script) {
     if (script.length() > MAX_SCRIPT) {
-      return complain(
+      return printError(
           2,
           "skew: a script is limited to %d characters, got %d"
               .formatted(MAX_SCRIPT, script.length()));
@@ -129,7 +129,7 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
     try {
       return Interpreter.run(this, Parser.parse(script));
     } catch (SyntaxException e) {
-      return complain(2, String.valueOf(e.getMessage()));
+      return printError(2, String.valueOf(e.getMessage()));
     }
   }
 
@@ -139,9 +139,9 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
     return with(state.copy()).process(body);
   }
 
-  /** Runs a body as the whole life of this shell, which {@code exit} ends. */
+  /** Runs a body as this shell's process, which {@code exit} ends. */
   Task<Integer> process(Function<Context, Task<Integer>> body) {
-    return Task.attempt(() -> body.apply(this), this::ended)
+    return Task.attempt(() -> body.apply(this), this::handleJump)
         .then(
             status -> {
               String trap = state.exitTrap;
@@ -149,15 +149,15 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
               state.status = status;
               return trap.isEmpty()
                   ? Task.of(status)
-                  : Task.attempt(() -> evaluate(trap).yielding(status), this::ended);
+                  : Task.attempt(() -> evaluate(trap).yielding(status), this::handleJump);
             });
   }
 
-  private Task<Integer> ended(Jump jump) {
+  private Task<Integer> handleJump(Jump jump) {
     return switch (jump.kind) {
       case STOP, TIMEOUT -> throw jump;
       case BREAK, CONTINUE -> Task.OK;
-      case RETURN, FAILURE, EXIT, ABORT -> complain(jump.number, jump.complaint);
+      case RETURN, FAILURE, EXIT, ABORT -> printError(jump.number, jump.errorText);
     };
   }
 }

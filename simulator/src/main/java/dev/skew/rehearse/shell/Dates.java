@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Dates as programs write them; all machines keep UTC. */
+/** Formats and parses dates as real programs do; all machines use UTC. */
 public final class Dates {
 
   private static final DateTimeFormatter ISO = pattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'");
@@ -81,7 +81,7 @@ public final class Dates {
     return Instant.EPOCH.plusNanos(nanos).atZone(ZoneOffset.UTC);
   }
 
-  /** With milliseconds, as logs have it. */
+  /** ISO 8601 with milliseconds, as in logs. */
   public static String iso(long millis) {
     return ISO.format(at(millis * SimTime.MILLISECOND));
   }
@@ -96,16 +96,16 @@ public final class Dates {
         + date.getYear();
   }
 
-  /** As the programs of ntp date their messages ({@code humanlogtime}). */
+  /** The timestamp format of ntp's messages ({@code humanlogtime}). */
   public static String humanLog(long nanos) {
     ZonedDateTime date = at(nanos);
     return "%2d".formatted(date.getDayOfMonth()) + pattern(" MMM HH:mm:ss").format(date);
   }
 
   /**
-   * By a format of {@code date +FORMAT}.
+   * Formats as {@code date +FORMAT} does.
    *
-   * @throws IllegalArgumentException for a directive that is not known here
+   * @throws IllegalArgumentException for an unsupported directive
    */
   public static String format(long nanos, String format) {
     return format(nanos, format, ZoneOffset.UTC);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Turns words into arguments: braces, substitutions, field splitting and globs, in that order. */
 final class Expander {
 
-  /** Process substitutions take turns at this many names. */
+  /** Process substitutions rotate through this many names. */
   private static final int PIPE_NAMES = 50;
 
   private final Context context;
@@ -31,25 +31,26 @@ final class Expander {
         words, word -> Task.flat(braces(word), each -> pieces(each).map(this::arguments)));
   }
 
-  /** A word as one text, as in an assignment. */
+  /** Expands a word to a single string, as in an assignment. */
   Task<String> text(Word word) {
     return pieces(word).map(Expander::joined);
   }
 
   /** A word as a pattern, in which only unquoted characters are special. */
   Task<String> pattern(Word word) {
-    return pieces(word).map(pieces -> pieces.stream().map(Piece::pattern).collect(joining()));
+    return pieces(word)
+        .map(pieces -> pieces.stream().map(WordFragment::pattern).collect(joining()));
   }
 
   Task<Long> number(Word expression) {
     return text(expression).map(text -> Assignments.calculate(context, text));
   }
 
-  Task<List<Piece>> pieces(Word word) {
+  Task<List<WordFragment>> pieces(Word word) {
     return Task.flat(word.parts(), part -> part(part).map(this::counted));
   }
 
-  private List<Piece> counted(List<Piece> pieces) {
+  private List<WordFragment> counted(List<WordFragment> pieces) {
     long length = pieces.stream().mapToLong(piece -> piece.text().length() + 1L).sum();
     characters += length;
     if (characters > Job.MAX_CHARACTERS) {
@@ -69,26 +70,27 @@ final class Expander {
     }
   }
 
-  private Task<List<Piece>> part(Word.Part part) {
+  private Task<List<WordFragment>> part(Word.Part part) {
     if (part instanceof Word.Literal literal) {
       return Task.of(
           List.of(
-              new Piece(
-                  literal.text(), literal.isQuoted() ? Piece.Kind.QUOTED : Piece.Kind.TYPED)));
+              new WordFragment(
+                  literal.text(),
+                  literal.isQuoted() ? WordFragment.Kind.QUOTED : WordFragment.Kind.LITERAL)));
     }
     if (part instanceof Word.Parameter parameter) {
       return new Parameters(context, this, parameter).expand();
     }
     if (part instanceof Word.Calculation calculation) {
       return number(calculation.expression())
-          .map(value -> List.of(Piece.of(String.valueOf(value), true)));
+          .map(value -> List.of(WordFragment.of(String.valueOf(value), true)));
     }
     if (part instanceof Word.Substitution substitution) {
       return output(substitution.command())
-          .map(text -> List.of(Piece.of(withoutLineEnds(text), substitution.isQuoted())));
+          .map(text -> List.of(WordFragment.of(withoutLineEnds(text), substitution.isQuoted())));
     }
     return output(((Word.ProcessSubstitution) part).command())
-        .map(text -> List.of(Piece.of(pipe(text), true)));
+        .map(text -> List.of(WordFragment.of(pipe(text), true)));
   }
 
   private Task<String> output(Command command) {
@@ -102,7 +104,7 @@ final class Expander {
             })
         .map(
             status -> {
-              context.state().substituted = status;
+              context.state().substitutionStatus = status;
               return buffer.text();
             });
   }
@@ -140,10 +142,11 @@ final class Expander {
     return text.substring(0, end);
   }
 
-  private List<String> arguments(List<Piece> pieces) {
+  private List<String> arguments(List<WordFragment> pieces) {
     List<String> arguments = new ArrayList<>();
-    for (List<Piece> field : Piece.split(pieces, context.variables().value("IFS", " \t\n"))) {
-      String pattern = field.stream().map(Piece::pattern).collect(joining());
+    for (List<WordFragment> field :
+        WordFragment.split(pieces, context.variables().value("IFS", " \t\n"))) {
+      String pattern = field.stream().map(WordFragment::pattern).collect(joining());
       context.job().spendOn(4L * pattern.length());
       boolean isGlob =
           !context.state().options.contains("noglob") && new Glob(pattern).hasWildcards();
@@ -185,7 +188,7 @@ final class Expander {
     }
   }
 
-  private static String joined(List<Piece> pieces) {
-    return pieces.stream().map(Piece::text).collect(joining());
+  private static String joined(List<WordFragment> pieces) {
+    return pieces.stream().map(WordFragment::text).collect(joining());
   }
 }

@@ -3,7 +3,7 @@ package dev.skew.rehearse.shell;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Runs a {@link Task} on a stack of its own, from one wait to the next. */
+/** Runs a {@link Task} on its own stack, from one suspension to the next. */
 final class Fiber {
 
   private final Deque<Task<?>> stack = new ArrayDeque<>();
@@ -15,7 +15,7 @@ final class Fiber {
 
   private Turn last = Turn.done(ShellAnswer.NOTHING);
 
-  /** Runs to the first wait or to the end, whose turn is the value of the task. */
+  /** Runs until the task suspends or ends, and returns that turn. */
   Turn start(Task<Turn> task) {
     return run(task);
   }
@@ -23,7 +23,7 @@ final class Fiber {
   /** Resumes a waiting task by raising a jump where it waits. */
   Turn raise(Jump jump) {
     return run(
-        Task.later(
+        Task.defer(
             () -> {
               throw jump;
             }));
@@ -69,6 +69,6 @@ final class Fiber {
   }
 
   private static <T> Task<T> handle(Task.Rescue<T> rescue, Jump jump) {
-    return Task.later(() -> rescue.handler().apply(jump));
+    return Task.defer(() -> rescue.handler().apply(jump));
   }
 }

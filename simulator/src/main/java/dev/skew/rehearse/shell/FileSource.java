@@ -6,7 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files that show simulated state. They are read-only unless the source turns a change into an act.
+ * Files that expose simulated state. They are read-only unless the source maps a change to an
+ * operator action.
  */
 @FunctionalInterface
 public interface FileSource {
@@ -33,23 +34,24 @@ public interface FileSource {
   }
 
   /**
-   * Asked before every write, to any path.
+   * Called before every write, to any path.
    *
    * @param path absolute
-   * @return how this source carries it out, as for truncating a log; empty to leave it to others
-   * @throws FileException to refuse it, as a full disk does
+   * @return the turn that performs it, such as truncating a log; empty if this source does not
+   *     handle it
+   * @throws FileException to reject it, as a full disk does
    */
   default Optional<Turn> write(Call call, String path, String text, boolean isAppend)
       throws FileException {
     return Optional.empty();
   }
 
-  /** Asked before every removal of a file or directory tree, in the same way. */
+  /** Likewise, called before a file or directory tree is removed. */
   default Optional<Turn> remove(Call call, String path) throws FileException {
     return Optional.empty();
   }
 
-  /** Asked before a tool creates a directory that does not exist, in the same way. */
+  /** Likewise, called before a tool creates a new directory. */
   default Optional<Turn> createDirectory(Call call, String path) throws FileException {
     return Optional.empty();
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** Builtins that direct the flow of a script. */
+/** Control flow builtins. */
 final class FlowBuiltins {
 
   private FlowBuiltins() {}
@@ -62,7 +62,7 @@ final class FlowBuiltins {
   private static Task<Integer> leaveLoops(Context context, Kind kind, List<String> words) {
     String name = "bash: " + kind.name().toLowerCase(Locale.ROOT);
     if (context.state().loops == 0) {
-      return context.complain(0, name + ": only meaningful in a `for', `while', or `until' loop");
+      return context.printError(0, name + ": only meaningful in a `for', `while', or `until' loop");
     }
     int count = words.isEmpty() ? 1 : Builtin.count(name, words.get(0));
     throw new Jump(kind, Math.min(count, context.state().loops));
@@ -127,7 +127,7 @@ final class FlowBuiltins {
     }
     return conditions.size() == 1 && conditions.get(0).matches("EXIT|0")
         ? Task.OK
-        : context.complain(
+        : context.printError(
             0, "skew: trap: conditions other than EXIT are not supported and are ignored");
   }
 
@@ -138,7 +138,7 @@ final class FlowBuiltins {
         last = Assignments.calculate(context, word);
       }
     } catch (Jump jump) {
-      throw Jump.failure(1, jump.only(Kind.ABORT).complaint);
+      throw Jump.failure(1, jump.only(Kind.ABORT).errorText);
     }
     return Task.of(last == 0 ? 1 : 0);
   }

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The machines of a cluster, as somebody finds them who connects to them. */
+/** The machines of a cluster, as seen by a connecting client. */
 public final class Hosts {
 
-  /** What becomes of a connection. */
+  /** The result of a connection attempt. */
   public enum Reach {
-    /** The process takes it. */
+    /** The process accepts it. */
     ANSWERS,
-    /** The machine is there, and nobody listens. */
+    /** The machine is up, but the process is not listening. */
     REFUSES,
-    /** Nothing comes back. */
+    /** The attempt times out. */
     SILENT
   }
 
@@ -31,7 +31,7 @@ public final class Hosts {
     return premises;
   }
 
-  /** Machines with servers, in their order; clients are somebody else's. */
+  /** The server machines, in topology order. */
   List<Machine> servers() {
     return premises.machines().stream().filter(each -> each.handle() != null).toList();
   }
@@ -62,7 +62,7 @@ public final class Hosts {
     return "10.244.0." + (node.index() + 10);
   }
 
-  /** Whether a name or address is that of a node. */
+  /** Whether a name or address belongs to a node. */
   public static boolean isCalled(NodeId node, String name) {
     return name.equals(node.name()) || name.equals(address(node)) || name.equals(podAddress(node));
   }
@@ -76,9 +76,9 @@ public final class Hosts {
   }
 
   /**
-   * Tries a machine's process.
+   * Attempts a connection to a machine's process.
    *
-   * @param from where the connection begins; null for the bastion, whose network has no faults
+   * @param from the source; null for the bastion, whose network has no faults
    */
   public Reach reach(@Nullable NodeId from, NodeId to) {
     NodeHandle handle = machine(to).handle();

@@ -2,7 +2,7 @@ package dev.skew.rehearse.shell;
 
 import org.jspecify.annotations.Nullable;
 
-/** Standard input, shared by the commands that inherit it: what one reads, the next does not. */
+/** Standard input, whose read position is shared by the commands that inherit it. */
 public final class Input {
 
   private final String text;
@@ -35,7 +35,7 @@ public final class Input {
     return position < text.length() ? text.charAt(position++) : -1;
   }
 
-  /** The same input for one tool, which may ask for it more than once. */
+  /** A view for one tool, which may read it more than once. */
   Input forTool() {
     Input view = new Input(text, isTerminal);
     view.position = position;

@@ -12,7 +12,7 @@ final class InputBuiltins {
           .values("-a", "-d", "-n", "-p", "-t", "-u")
           .unsupported("-N -i");
 
-  /** Stands before a character that a backslash has quoted. */
+  /** Marks the next character as escaped by a backslash. */
   private static final char QUOTE = '\uffff';
 
   private InputBuiltins() {}
@@ -59,8 +59,8 @@ final class InputBuiltins {
     return Task.of(c < 0 ? 1 : 0);
   }
 
-  /** Splits a line into at most a number of values, of which the last takes the rest. */
-  private static List<String> split(String line, String separators, int most) {
+  /** Splits a line into a limited number of values; the last takes the rest. */
+  private static List<String> split(String line, String separators, int limit) {
     String blanks = separators.replaceAll("\\S", "");
     List<String> values = new ArrayList<>();
     int end = line.length();
@@ -79,7 +79,7 @@ final class InputBuiltins {
       if (next < end && separators.indexOf(line.charAt(next)) >= 0) {
         next = skip(line, next + 1, blanks);
       }
-      boolean takesRest = values.size() == most - 1 && next < end;
+      boolean takesRest = values.size() == limit - 1 && next < end;
       values.add(line.substring(at, takesRest ? end : stop).replace(String.valueOf(QUOTE), ""));
       at = takesRest ? end : next;
     }

@@ -15,7 +15,7 @@ final class Interpreter {
   private Interpreter() {}
 
   static Task<Integer> run(Context context, Command command) {
-    return Task.later(() -> dispatch(context, command))
+    return Task.defer(() -> dispatch(context, command))
         .map(
             status -> {
               context.state().status = status;
@@ -69,7 +69,7 @@ final class Interpreter {
       return run(context, timed.command())
           .then(
               status ->
-                  context.complain(
+                  context.printError(
                       status, times(context.job().elapsedNanos() - before, timed.isPosix())));
     }
     context.job().spend(1);
@@ -108,7 +108,7 @@ final class Interpreter {
               new Expander(context)
                   .number(calculation.expression())
                   .map(value -> value == 0 ? 1 : 0),
-          jump -> context.complain(1, jump.only(Kind.ABORT).complaint));
+          jump -> context.printError(1, jump.only(Kind.ABORT).errorText));
     }
     if (command instanceof Command.Conditional conditional) {
       return run(context.tested(true), conditional.expression());
@@ -128,43 +128,44 @@ final class Interpreter {
     return loop(context, advance, loop.body(), new Command.Sequence(List.of()));
   }
 
-  /** How one pass of a loop ended. */
-  private record Pass(boolean isLast, int status) {}
+  /** The result of one loop iteration. */
+  private record Iteration(boolean isLast, int status) {}
 
   private static Task<Integer> loop(
-      Context context, Supplier<Task<Boolean>> goesOn, Command body, Command step) {
+      Context context, Supplier<Task<Boolean>> condition, Command body, Command step) {
     context.state().loops++;
-    return Task.always(() -> passes(context, goesOn, body, step, 0), () -> context.state().loops--);
+    return Task.always(
+        () -> iterate(context, condition, body, step, 0), () -> context.state().loops--);
   }
 
-  private static Task<Integer> passes(
-      Context context, Supplier<Task<Boolean>> goesOn, Command body, Command step, int last) {
+  private static Task<Integer> iterate(
+      Context context, Supplier<Task<Boolean>> condition, Command body, Command step, int last) {
     context.job().spend(1);
     return Task.attempt(
             () ->
-                goesOn
+                condition
                     .get()
                     .then(
-                        isOn ->
-                            isOn
-                                ? run(context, body).map(status -> new Pass(false, status))
-                                : Task.of(new Pass(true, last))),
-            Interpreter::jumped)
+                        isTrue ->
+                            isTrue
+                                ? run(context, body).map(status -> new Iteration(false, status))
+                                : Task.of(new Iteration(true, last))),
+            Interpreter::handleLoopJump)
         .then(
-            pass -> {
-              if (pass.isLast()) {
-                return Task.of(pass.status());
+            iteration -> {
+              if (iteration.isLast()) {
+                return Task.of(iteration.status());
               }
               return dispatch(context, step)
-                  .then(stepped -> passes(context, goesOn, body, step, pass.status()));
+                  .then(stepped -> iterate(context, condition, body, step, iteration.status()));
             });
   }
 
-  private static Task<Pass> jumped(Jump jump) {
+  private static Task<Iteration> handleLoopJump(Jump jump) {
     if (jump.only(Kind.BREAK, Kind.CONTINUE).number > 1) {
       throw new Jump(jump.kind, jump.number - 1);
     }
-    return Task.of(new Pass(jump.kind == Kind.BREAK, 0));
+    return Task.of(new Iteration(jump.kind == Kind.BREAK, 0));
   }
 
   private static Task<Integer> select(

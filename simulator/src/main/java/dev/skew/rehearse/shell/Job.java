@@ -13,14 +13,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One line while it runs: its output, its clock and its limits. */
+/** A running command line: its output, clock and limits. */
 final class Job {
 
   static final int MAX_CHARACTERS = 4_000_000;
   static final int MAX_STEPS = 100_000;
   static final Duration MAX_TIME = Duration.ofHours(2);
 
-  /** A loop that waits between its passes does not run out of steps. */
+  /** A loop that waits between iterations does not run out of steps. */
   private static final long NANOS_PER_REFUNDED_STEP = 5 * SimTime.MILLISECOND;
 
   static final int CHARACTERS_PER_STEP = 2_000;
@@ -28,10 +28,10 @@ final class Job {
   final ToolSpec.Session session;
   final Commands commands;
 
-  /** What runs before each wait, to pass on output that would otherwise be held back. */
+  /** Run before each wait, to flush buffered output. */
   final Deque<Supplier<Task<Integer>>> flushes = new ArrayDeque<>();
 
-  /** What runs at the end. */
+  /** Run when the line ends. */
   final List<Runnable> cleanups = new ArrayList<>();
 
   /** The value of {@link #elapsedNanos} at which the innermost {@code timeout} expires. */
@@ -50,7 +50,7 @@ final class Job {
   private long elapsedNanos;
   private boolean isCancelled;
 
-  Job(Workstation session, Commands commands, @Nullable Job root) {
+  Job(ToolSession session, Commands commands, @Nullable Job root) {
     this.session = session;
     this.commands = commands;
     this.root = root;
@@ -63,10 +63,10 @@ final class Job {
 
   /** Adds to what the terminal shows. */
   void print(boolean isError, String text) {
-    int room = (int) Math.min(text.length(), Math.max(0, MAX_CHARACTERS - characters));
-    chunks.add(new Chunk(isError, text.substring(0, room)));
-    characters += room;
-    if (room < text.length()) {
+    int length = (int) Math.min(text.length(), Math.max(0, MAX_CHARACTERS - characters));
+    chunks.add(new Chunk(isError, text.substring(0, length)));
+    characters += length;
+    if (length < text.length()) {
       throw tooMuchOutput();
     }
   }
@@ -79,7 +79,7 @@ final class Job {
     return new ShellAnswer(chunks, 0);
   }
 
-  /** The output so far, which is then forgotten. */
+  /** Returns and clears the output so far. */
   ShellAnswer takeOutput() {
     ShellAnswer output = output();
     chunks.clear();
@@ -125,7 +125,7 @@ final class Job {
     return elapsedNanos;
   }
 
-  /** Lets virtual time pass. */
+  /** Waits in virtual time. */
   Task<Integer> sleep(Duration wanted) {
     Duration time = Collections.min(List.of(wanted, MAX_TIME.plusSeconds(1)));
     return Task.each(List.copyOf(flushes), Supplier::get)
@@ -152,10 +152,10 @@ final class Job {
   }
 
   /**
-   * Hands a turn to the caller of the shell.
+   * Yields a turn to the shell's caller.
    *
-   * @param nanos the time that counts as passed even if the run has ended and its clock stands
-   *     still
+   * @param nanos the time that counts as elapsed even if the run has ended and its clock has
+   *     stopped
    */
   <T> Task<T> await(long nanos, Function<Function<T, Turn>, Turn> turn) {
     Task<T> suspension = suspend(turn);
@@ -172,7 +172,7 @@ final class Job {
         });
   }
 
-  /** Hands over a turn whose duration neither counts as waiting nor gives steps back. */
+  /** Yields a turn whose duration neither counts as waiting nor refunds steps. */
   <T> Task<T> suspend(Function<Function<T, Turn>, Turn> turn) {
     if (isCancelled) {
       throw new Jump(Jump.Kind.STOP, Jump.INTERRUPTED);

@@ -2,7 +2,7 @@ package dev.skew.rehearse.shell;
 
 import java.util.List;
 
-/** Leaves the running commands up to the construct that handles its kind. */
+/** Unwinds running commands up to the construct that handles its kind. */
 final class Jump extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -10,7 +10,7 @@ final class Jump extends RuntimeException {
   static final int INTERRUPTED = 130;
   static final int BROKEN_PIPE = 141;
 
-  /** What is left. */
+  /** The construct to exit. */
   enum Kind {
     /** Loops; the number counts them. */
     BREAK,
@@ -34,33 +34,33 @@ final class Jump extends RuntimeException {
   /** An exit status, or a number of loops. */
   final int number;
 
-  /** What the handler prints on standard error; empty for nothing. */
-  final String complaint;
+  /** The text for standard error; may be empty. */
+  final String errorText;
 
-  Jump(Kind kind, int number, String complaint) {
-    super(kind + " " + complaint, null, false, false);
+  Jump(Kind kind, int number, String errorText) {
+    super(kind + " " + errorText, null, false, false);
     this.kind = kind;
     this.number = number;
-    this.complaint = complaint;
+    this.errorText = errorText;
   }
 
   Jump(Kind kind, int number) {
     this(kind, number, "");
   }
 
-  static Jump failure(int status, String complaint) {
-    return new Jump(Kind.FAILURE, status, complaint);
+  static Jump failure(int status, String errorText) {
+    return new Jump(Kind.FAILURE, status, errorText);
   }
 
-  static Jump abort(String complaint) {
-    return new Jump(Kind.ABORT, 1, complaint);
+  static Jump abort(String errorText) {
+    return new Jump(Kind.ABORT, 1, errorText);
   }
 
-  static Jump limit(String complaint) {
-    return new Jump(Kind.STOP, 1, "skew: " + complaint);
+  static Jump limit(String errorText) {
+    return new Jump(Kind.STOP, 1, "skew: " + errorText);
   }
 
-  /** Passes the jump on unless it is of one of these kinds. */
+  /** Rethrows the jump unless it is of one of these kinds. */
   Jump only(Kind... kinds) {
     if (!List.of(kinds).contains(kind)) {
       throw this;

@@ -29,8 +29,8 @@ final class LocalAlertmanager implements Alertmanager {
     return List.copyOf(entries);
   }
 
-  /** The silences as the pager takes them. */
-  List<Silence> muting() {
+  /** The silences in the pager's format. */
+  List<Silence> pagerSilences() {
     return entries.stream().map(Entry::silence).toList();
   }
 

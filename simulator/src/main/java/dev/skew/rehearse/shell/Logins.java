@@ -1,6 +1,6 @@
 package dev.skew.rehearse.shell;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.table.Machine;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
@@ -114,13 +114,13 @@ final class Logins {
                                     ShellState.login(context.job().session, host, user),
                                     arguments)),
                 jump ->
-                    context.complain(
+                    context.printError(
                         jump.only(Jump.Kind.FAILURE).number,
-                        arguments.has("-q") ? "" : jump.complaint));
+                        arguments.has("-q") ? "" : jump.errorText));
     return Commands.paced(context, context.call("ssh", words), session);
   }
 
-  /** As the real ssh does, this joins the words for the remote shell and uses up its own input. */
+  /** Like the real ssh, joins the words for the remote shell and consumes standard input. */
   private static Task<Integer> remote(Context context, ShellState shell, Arguments arguments) {
     if (arguments.operands().isEmpty()) {
       return enter(context, shell);
@@ -144,7 +144,7 @@ final class Logins {
       throw Jump.failure(
           SSH_FAILED,
           "ssh: Could not resolve hostname %s: Name or service not known%s"
-              .formatted(name, Nearest.hint(name, hosts.names())));
+              .formatted(name, Suggestions.hint(name, hosts.names())));
     }
     Machine machine = found.get();
     String failure = "ssh: connect to host " + name + " port " + port + ": Connection ";
@@ -181,10 +181,10 @@ final class Logins {
     }
     return Task.each(arguments.operands(), operand -> locate(context, operand, arguments))
         .then(
-            places ->
+            locations ->
                 Task.each(
-                    places.subList(0, places.size() - 1),
-                    source -> copy(context, source, places.get(places.size() - 1))))
+                    locations.subList(0, locations.size() - 1),
+                    source -> copy(context, source, locations.get(locations.size() - 1))))
         .map(statuses -> statuses.stream().allMatch(status -> status == 0) ? 0 : 1);
   }
 
@@ -216,9 +216,9 @@ final class Logins {
           isDirectory
               ? target.path() + "/" + source.path().substring(source.path().lastIndexOf('/') + 1)
               : target.path();
-      return context.follow(files.write(target.call(), failing, text, false));
+      return context.drive(files.write(target.call(), failing, text, false));
     } catch (FileException e) {
-      return context.complain(1, "scp: " + failing + ": " + e.getMessage());
+      return context.printError(1, "scp: " + failing + ": " + e.getMessage());
     }
   }
 
@@ -244,7 +244,7 @@ final class Logins {
     }
     return arguments.has("-v")
         ? Task.OK
-        : context.complain(1, "usage: sudo [-u USER] [-E] [-i] [-s] [COMMAND]");
+        : context.printError(1, "usage: sudo [-u USER] [-E] [-i] [-s] [COMMAND]");
   }
 
   private static Task<Integer> su(Context context, List<String> words) {

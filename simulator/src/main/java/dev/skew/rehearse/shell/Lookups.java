@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Commands that tell what the shell knows: its commands, history, environment and user. */
+/** Builtins that show commands, history, the environment and the user. */
 final class Lookups {
 
   private Lookups() {}
@@ -79,7 +79,7 @@ final class Lookups {
     return name.contains("/") && context.files().isExecutable(context.call(), name) ? name : "";
   }
 
-  private static String described(Context context, String name) {
+  private static String describe(Context context, String name) {
     Command.Definition function = context.state().functions.get(name);
     return switch (kind(context, name)) {
       case "" -> "";
@@ -90,17 +90,17 @@ final class Lookups {
     };
   }
 
-  /** Prints a line for each name that has one; the status tells whether all do. */
+  /** Prints a line for each name; the status is 1 if any has none. */
   private static Task<Integer> report(
       Context context,
       List<String> names,
       UnaryOperator<String> line,
-      UnaryOperator<String> complaint) {
+      UnaryOperator<String> errorText) {
     return Task.each(
             names,
             name ->
                 line.apply(name).isEmpty()
-                    ? context.complain(1, complaint.apply(name))
+                    ? context.printError(1, errorText.apply(name))
                     : context.print(line.apply(name) + "\n"))
         .map(statuses -> statuses.contains(1) ? 1 : 0);
   }
@@ -112,7 +112,7 @@ final class Lookups {
       return report(
           context,
           arguments.operands(),
-          name -> described(context, name),
+          name -> describe(context, name),
           name -> "bash: type: " + name + ": not found");
     }
     return report(

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.shell;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.rehearse.handbook.PlainText;
@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What {@code help} and {@code man} print. */
+/** The text of {@code help} and {@code man}. */
 public final class Manual {
 
-  /** The index of the pages for people on call. */
+  /** The index of the operations handbook. */
   private static final String OPERATIONS = "operations";
 
   private static final String SHELL = "shell";
@@ -53,8 +53,9 @@ public final class Manual {
     commands.tools.forEach((name, tool) -> tools.put(name, tool.spec().about()));
     Builtin.all().values().stream()
         .filter(each -> FEATURED.contains(each.name()))
-        .forEach(each -> tools.put(each.name(), each.about()));
-    tools.forEach((name, about) -> text.append("  %-12s %s".formatted(name, about)).append('\n'));
+        .forEach(each -> tools.put(each.name(), each.summary()));
+    tools.forEach(
+        (name, summary) -> text.append("  %-12s %s".formatted(name, summary)).append('\n'));
     text.append("\nAlso:");
     for (String name : new TreeSet<>(Builtin.all().keySet())) {
       if (!FEATURED.contains(name)) {
@@ -75,15 +76,15 @@ public final class Manual {
   public static Optional<String> find(String tool) {
     Builtin builtin = Builtin.all().get(tool);
     return builtin != null
-        ? Optional.of(page(tool, builtin.about(), builtin.usage()))
-        : OwnTools.ALL.stream()
+        ? Optional.of(page(tool, builtin.summary(), builtin.usage()))
+        : StandardTools.ALL.stream()
             .filter(each -> each.name().equals(tool))
             .findFirst()
             .map(each -> page(tool, each.about(), each.usage()));
   }
 
-  private static String page(String tool, String about, String usage) {
-    return tool + " - " + about + "\n\n" + usage;
+  private static String page(String tool, String summary, String usage) {
+    return tool + " - " + summary + "\n\n" + usage;
   }
 
   /** {@code man}. A section number before the name is ignored. */
@@ -114,11 +115,12 @@ public final class Manual {
             .toList();
     return handbook
         .find(name)
-        .or(() -> handbook.onAlert(name))
+        .or(() -> handbook.forAlert(name))
         .map(page -> ShellAnswer.of(PlainText.of(page.markdown())))
         .orElseGet(
             () ->
-                ShellAnswer.failure(16, "No manual entry for " + name + Nearest.hint(name, known)));
+                ShellAnswer.failure(
+                    16, "No manual entry for " + name + Suggestions.hint(name, known)));
   }
 
   /** The pages that are not about a command. */

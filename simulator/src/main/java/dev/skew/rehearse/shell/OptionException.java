@@ -16,7 +16,7 @@ public final class OptionException extends Exception {
     this.isHelp = isHelp;
   }
 
-  /** Whether the arguments ask for the manual. */
+  /** Whether the arguments request help. */
   public boolean isHelp() {
     return isHelp;
   }

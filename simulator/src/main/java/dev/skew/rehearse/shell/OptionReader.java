@@ -64,7 +64,7 @@ final class OptionReader {
       if (isGnu) {
         throw usage("option '" + name + "' doesn't allow an argument");
       }
-      truth(option, name, value);
+      addBoolean(option, name, value);
     } else if (option.kind() == Kind.VALUE && value == null) {
       String missing =
           isGnu ? "option '" + name + "' requires an argument" : "flag needs an argument: " + name;
@@ -108,7 +108,7 @@ final class OptionReader {
         continue;
       }
       if (option.kind() == Kind.FLAG) {
-        truth(option, "-" + letter, rest.substring(1));
+        addBoolean(option, "-" + letter, rest.substring(1));
       } else if (option.kind() == Kind.VALUE && rest.isEmpty()) {
         String missing =
             isGnu
@@ -139,7 +139,7 @@ final class OptionReader {
     return option;
   }
 
-  private void truth(Option option, String name, String value) throws OptionException {
+  private void addBoolean(Option option, String name, String value) throws OptionException {
     if (value.matches("1|t|T|true|True|TRUE")) {
       given.add(new Given(option.name(), ""));
     } else if (value.matches("0|f|F|false|False|FALSE")) {
@@ -163,7 +163,7 @@ final class OptionReader {
         isGnu ? message + "\nTry '" + options.tool + " --help' for more information." : message);
   }
 
-  /** The real tool may well have the option, so this must not read as a typing error only. */
+  /** The real tool may have the option, so the error must not suggest only a typo. */
   private OptionException undeclared(String message) {
     return options.error(
         message

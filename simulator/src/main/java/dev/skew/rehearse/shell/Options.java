@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public final class Options {
 
-  /** The library whose error messages a tool has. */
+  /** The library whose error messages a tool imitates. */
   enum Style {
     GNU,
     COBRA
@@ -42,9 +42,9 @@ public final class Options {
   final Settings settings;
 
   /**
-   * How the words are read.
+   * Parser settings.
    *
-   * @param numeric the option that {@code -5} stands for, or empty
+   * @param numeric the option that {@code -5} abbreviates, or empty
    */
   record Settings(int exitCode, boolean stopsAtOperand, String numeric) {}
 

@@ -7,19 +7,19 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /**
- * What came of an act.
+ * The result of an operator action.
  *
- * @param isDone false when it was refused or failed
- * @param said the reason, the answer of whoever did it, or the nodes that were chosen; may be empty
+ * @param isDone false if it was refused or failed
+ * @param said the failure reason, the process's response or the selected nodes; may be empty
  */
 public record Outcome(boolean isDone, String said) {
 
-  /** It was not to be, for a reason such as {@code only the trainer can inject faults}. */
+  /** A refusal, with a reason such as {@code only the trainer can inject faults}. */
   public static Outcome refused(String reason) {
     return new Outcome(false, reason);
   }
 
-  /** What events of one act tell; the last that says anything decides. */
+  /** Derives the outcome from one action's events; the last relevant event wins. */
   public static Outcome of(List<? extends FaultEvent> events) {
     Outcome outcome = new Outcome(true, "");
     for (FaultEvent event : events) {

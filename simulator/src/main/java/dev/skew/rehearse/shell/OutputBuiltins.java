@@ -176,7 +176,7 @@ final class OutputBuiltins {
       long value = Assignments.calculate(context, expression);
       return context.print(value + "\n").yielding(value == 0 ? 1 : 0);
     } catch (Jump jump) {
-      throw Jump.failure(2, jump.only(Jump.Kind.ABORT).complaint.replaceFirst("^bash", "expr"));
+      throw Jump.failure(2, jump.only(Jump.Kind.ABORT).errorText.replaceFirst("^bash", "expr"));
     }
   }
 
@@ -256,7 +256,7 @@ final class OutputBuiltins {
         return context.print(path + "\n");
       }
       return context
-          .follow(context.files().write(context.call(), path.toString(), "", true))
+          .drive(context.files().write(context.call(), path.toString(), "", true))
           .then(created -> context.print(path + "\n"));
     } catch (FileException e) {
       throw Jump.failure(

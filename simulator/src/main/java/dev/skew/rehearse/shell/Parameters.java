@@ -13,12 +13,12 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
 
   private static final int PID = 4242;
 
-  Task<List<Piece>> expand() {
+  Task<List<WordFragment>> expand() {
     Word index = parameter.index();
     return (index == null ? Task.of("0") : expander.text(index)).then(this::expand);
   }
 
-  private Task<List<Piece>> expand(String index) {
+  private Task<List<WordFragment>> expand(String index) {
     String name = parameter.name();
     String all =
         name.equals("@") || name.equals("*")
@@ -93,7 +93,7 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
         });
   }
 
-  private Task<List<Piece>> fallback(List<String> values, String all, String index) {
+  private Task<List<WordFragment>> fallback(List<String> values, String all, String index) {
     String operator = parameter.operator();
     Word argument = parameter.arguments().get(0);
     boolean isMissing =
@@ -130,9 +130,10 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
                     : pieces.stream().map(this::expanded).toList());
   }
 
-  private Piece expanded(Piece piece) {
-    boolean isFixed = piece.kind() == Piece.Kind.QUOTED || piece.kind() == Piece.Kind.BOUNDARY;
-    return isFixed ? piece : Piece.of(piece.text(), parameter.isQuoted());
+  private WordFragment expanded(WordFragment piece) {
+    boolean isFixed =
+        piece.kind() == WordFragment.Kind.QUOTED || piece.kind() == WordFragment.Kind.BOUNDARY;
+    return isFixed ? piece : WordFragment.of(piece.text(), parameter.isQuoted());
   }
 
   private Task<List<String>> transformed(List<String> values, boolean isAll) {
@@ -203,20 +204,20 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
   }
 
   /** The values as pieces; {@code all} is {@code @}, {@code *} or empty for a single value. */
-  private List<Piece> pieces(List<String> values, String all) {
+  private List<WordFragment> pieces(List<String> values, String all) {
     if (all.equals("*") && parameter.isQuoted()) {
       String separators = context.variables().value("IFS", " ");
       return List.of(
-          Piece.of(
+          WordFragment.of(
               String.join(separators.substring(0, Math.min(1, separators.length())), values),
               true));
     }
-    List<Piece> pieces = new ArrayList<>();
+    List<WordFragment> pieces = new ArrayList<>();
     for (String value : values) {
       if (!pieces.isEmpty()) {
-        pieces.add(Piece.BOUNDARY);
+        pieces.add(WordFragment.BOUNDARY);
       }
-      pieces.add(Piece.of(value, parameter.isQuoted()));
+      pieces.add(WordFragment.of(value, parameter.isQuoted()));
     }
     return pieces;
   }

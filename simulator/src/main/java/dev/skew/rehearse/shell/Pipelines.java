@@ -119,18 +119,18 @@ final class Pipelines {
   }
 
   private boolean allAfter(int index, Predicate<String> test) {
-    return stages.stream().skip(index + 1L).map(this::typed).allMatch(test);
+    return stages.stream().skip(index + 1L).map(this::toolCommandLine).allMatch(test);
   }
 
   private long linesRead(Command reader) {
-    Matcher head = HEAD.matcher(typed(reader));
+    Matcher head = HEAD.matcher(toolCommandLine(reader));
     return !head.matches()
         ? Long.MAX_VALUE
         : head.group(1) == null ? 10 : Long.parseLong(head.group(1));
   }
 
   /** The text of a stage that only runs a tool; empty for any other. */
-  private String typed(Command stage) {
+  private String toolCommandLine(Command stage) {
     if (!(stage instanceof Command.Simple simple) || !simple.redirects().isEmpty()) {
       return "";
     }

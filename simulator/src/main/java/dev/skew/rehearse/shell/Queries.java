@@ -1,6 +1,6 @@
 package dev.skew.rehearse.shell;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.dashboard.DashboardText;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.promql.Expr;
@@ -30,10 +30,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Questions about telemetry and records: {@code promql}, {@code sql}. */
+/** The query tools, such as {@code promql} and {@code sql}. */
 public final class Queries {
 
-  /** A value that a page leaves to its reader. */
+  /** A {@code ?} placeholder in a query copied from the docs. */
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
           "\\bfrom\\s+(?<table>\\w+)\\b[^']{0,1000}?\\b(?<column>\\w{1,64})\\s{0,64}=\\s*\\?",
@@ -41,13 +41,13 @@ public final class Queries {
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
-  /** Nobody reads more on a terminal, and a run that is live waits for its answer. */
+  /** Enough for a terminal, and short because a live run waits for the result. */
   private static final SqlLimits LIMITS = new SqlLimits(1_000, 5, 512);
 
   /** The samples of a PromQL query are on the heap that all sandboxes share. */
   private static final long MAX_SAMPLES = 10_000_000;
 
-  /** What work costs in the steps of a line. A query creates a database and copies rows to it. */
+  /** Costs in steps. A query creates a database and copies rows to it. */
   private static final int QUERY_STEPS = 400;
 
   private static final int ROWS_PER_STEP = 500;
@@ -79,7 +79,7 @@ public final class Queries {
     alertmanager = actual;
   }
 
-  /** Leaves SQL queries to the caller of the shell. */
+  /** Delegates SQL queries to the shell's caller. */
   void offload() {
     isOffloaded = true;
   }
@@ -109,14 +109,14 @@ public final class Queries {
     return evaluate(String.join(" ", call.words()));
   }
 
-  /** Evaluates an expression over what was scraped until now. */
+  /** Evaluates an expression over the samples scraped so far. */
   Turn evaluate(String expression) {
     PromqlEngine engine = engine();
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
     try {
       Expr parsed = engine.parse(expression);
       String answer = text(engine.instant(parsed, monitoring.series(), nowMillis));
-      String hints = Expressions.hints(expression) + strangers(parsed, nowMillis);
+      String hints = PromqlHints.hints(expression) + unknownMetricHints(parsed, nowMillis);
       String adapted = monitoring.builtInQueries().adapt(expression);
       if (answer.equals(NO_SERIES) && !adapted.equals(expression)) {
         hints += "hint: with this monitoring profile, try " + adapted + "\n";
@@ -127,13 +127,13 @@ public final class Queries {
     }
   }
 
-  /** {@code dashboard NAME}: what the panels show now. */
+  /** {@code dashboard NAME}: the current values of the panels. */
   public Turn dashboard(Call call) {
     Map<String, String> titles = Dashboards.titles();
     if (call.words().isEmpty()) {
       Columns list = new Columns("NAME", "TITLE");
       titles.forEach(list::add);
-      return Turn.print(list.upTo(2));
+      return Turn.print(list.render(2));
     }
     String name = call.words().get(0);
     if (!titles.containsKey(name)) {
@@ -142,7 +142,7 @@ public final class Queries {
           "dashboard: unknown dashboard \""
               + name
               + "\""
-              + Nearest.hint(name, List.copyOf(titles.keySet())));
+              + Suggestions.hint(name, List.copyOf(titles.keySet())));
     }
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
     String text =
@@ -150,7 +150,7 @@ public final class Queries {
             new Dashboards(engine(), monitoring.builtInQueries()::adapt)
                 .view(name, monitoring.series(), nowMillis),
             Dates.iso(nowMillis),
-            DashboardText.Ink.NONE);
+            DashboardText.Styler.NONE);
     String hints =
         monitoring.dashboardWarning(name, nowMillis).map(each -> "hint: " + each + "\n").orElse("");
     return Turn.done(ShellAnswer.of(text).withHints(hints));
@@ -162,8 +162,8 @@ public final class Queries {
         : Turn.fail(2, "usage: alerts");
   }
 
-  /** Names that nothing here has exported yet, which an empty answer does not tell. */
-  private String strangers(Expr expression, long nowMillis) {
+  /** Hints about metrics that no target has exported, which an empty result would hide. */
+  private String unknownMetricHints(Expr expression, long nowMillis) {
     StringBuilder hints = new StringBuilder();
     if (expression instanceof Expr.VectorSelector selector && !selector.metric().isEmpty()) {
       LabelMatcher name = LabelMatcher.equal(Labels.NAME, selector.metric());
@@ -178,7 +178,7 @@ public final class Queries {
             .append('\n');
       }
     }
-    expression.children().forEach(part -> hints.append(strangers(part, nowMillis)));
+    expression.children().forEach(part -> hints.append(unknownMetricHints(part, nowMillis)));
     return hints.toString();
   }
 
@@ -216,21 +216,21 @@ public final class Queries {
   }
 
   public Turn sql(Call call) {
-    String question = call.words().isEmpty() ? call.input() : String.join(" ", call.words());
-    return question.isBlank() ? Turn.fail(2, "usage: sql 'QUERY'; try SHOW TABLES") : ask(question);
+    String query = call.words().isEmpty() ? call.input() : String.join(" ", call.words());
+    return query.isBlank() ? Turn.fail(2, "usage: sql 'QUERY'; try SHOW TABLES") : ask(query);
   }
 
-  /** Asks what operators have on record, as it is now. */
-  Turn ask(String question) {
-    return ask(question, answer -> answer);
+  /** Runs a SQL query on the current operational tables. */
+  Turn ask(String query) {
+    return ask(query, answer -> answer);
   }
 
   /**
-   * The same, where not all of the answer is wanted. What the replicas say is asked of them, since
-   * the record is as old as the last check.
+   * Runs a SQL query and transforms its result. Replica status is read live, since the table is
+   * only as recent as the last check.
    */
-  public Turn ask(String question, UnaryOperator<SqlAnswer> choice) {
-    Matcher placeholder = PLACEHOLDER.matcher(question);
+  public Turn ask(String query, UnaryOperator<SqlAnswer> transform) {
+    Matcher placeholder = PLACEHOLDER.matcher(query);
     if (placeholder.find()) {
       return Turn.fail(
           1,
@@ -238,21 +238,21 @@ public final class Queries {
               + " SELECT DISTINCT %s FROM %s;"
                   .formatted(placeholder.group("column"), placeholder.group("table")));
     }
-    List<Table> tables = site.tablesFor(SqlDatabase.bare(question));
+    List<Table> tables = site.tablesFor(SqlDatabase.stripTerminator(query));
     SqlDatabase database = new SqlDatabase(tables, site.nowNanos(), LIMITS, Optional.empty());
     Supplier<Supplier<Turn>> work =
         () -> {
           try {
-            SqlAnswer answer = database.ask(question, List.of());
-            return () -> charged(database, printed(choice.apply(answer)));
+            SqlAnswer answer = database.execute(query, List.of());
+            return () -> charge(database, print(transform.apply(answer)));
           } catch (SqlQueryException e) {
-            return () -> charged(database, Turn.fail(1, "ERROR: " + e.getMessage()));
+            return () -> charge(database, Turn.fail(1, "ERROR: " + e.getMessage()));
           }
         };
     return isOffloaded ? new Turn.Offload(work) : work.get().get();
   }
 
-  private Turn charged(SqlDatabase database, Turn turn) {
+  private Turn charge(SqlDatabase database, Turn turn) {
     // Only a server counts CPU time, so that a script has the same result on every machine.
     long slowMillis =
         isOffloaded ? Math.max(0, database.cpuTime().toMillis() - FREE_QUERY_MILLIS) : 0;
@@ -261,7 +261,7 @@ public final class Queries {
     return turn;
   }
 
-  private static Turn printed(SqlAnswer answer) {
+  private static Turn print(SqlAnswer answer) {
     StringBuilder hints = new StringBuilder();
     if (answer.isCut()) {
       hints
@@ -273,7 +273,7 @@ public final class Queries {
     return Turn.done(ShellAnswer.of(text(answer)).withHints(hints.toString()));
   }
 
-  /** An answer as the MySQL client prints it. */
+  /** Formats a result as the MySQL client does. */
   public static String text(SqlAnswer answer) {
     if (answer.rows().isEmpty()) {
       return "Empty set\n";
@@ -296,7 +296,7 @@ public final class Queries {
     return answer.columns().stream().mapToInt(each -> each.name().length()).max().orElse(0);
   }
 
-  /** The lines of an answer in the vertical format of MySQL. */
+  /** The lines of a result in MySQL's vertical format. */
   public static List<String> vertical(SqlAnswer answer) {
     int width = nameWidth(answer);
     String stars = "*".repeat(27);
@@ -312,7 +312,7 @@ public final class Queries {
     return lines;
   }
 
-  /** As MySQL's client draws it: numbers to the right, all else to the left. */
+  /** As in the MySQL client, numbers are right-aligned and other values left-aligned. */
   private static String table(SqlAnswer answer) {
     List<Integer> widths = new ArrayList<>();
     StringBuilder rule = new StringBuilder("+");
@@ -347,7 +347,7 @@ public final class Queries {
     out.append(' ').append(isRight ? space + text : text + space).append(" |");
   }
 
-  /** A value on one line, whatever is in it. */
+  /** Formats a value on one line, replacing control characters. */
   public static String shown(@Nullable Object value) {
     return value == null ? "NULL" : CONTROL.matcher(value.toString()).replaceAll(" ");
   }

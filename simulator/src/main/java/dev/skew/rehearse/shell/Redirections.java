@@ -41,7 +41,7 @@ final class Redirections {
                 () ->
                     context
                         .with(open.streams)
-                        .complain(jump.only(Jump.Kind.FAILURE).number, jump.complaint),
+                        .printError(jump.only(Jump.Kind.FAILURE).number, jump.errorText),
                 other -> open.close(0).map(closed -> other.only(Jump.Kind.FAILURE).number)));
   }
 
@@ -60,7 +60,7 @@ final class Redirections {
       String end = redirect.kind() == Redirect.Kind.HERE_STRING ? "\n" : "";
       return expander
           .text(target)
-          .then(text -> become(streams.with(redirect.descriptor(), Input.of(text + end))));
+          .then(text -> setStreams(streams.with(redirect.descriptor(), Input.of(text + end))));
     }
     return expander
         .fields(List.of(target))
@@ -84,14 +84,14 @@ final class Redirections {
     }
     if (redirect.kind() == Redirect.Kind.READ) {
       try {
-        return become(
+        return setStreams(
             streams.with(descriptor, Input.of(context.files().read(context.call(), path))));
       } catch (FileException e) {
         throw Jump.failure(1, "bash: " + path + ": " + e.getMessage());
       }
     }
     return path.equals(VirtualFiles.NULL)
-        ? become(streams.with(descriptor, Sink.NULL))
+        ? setStreams(streams.with(descriptor, Sink.NULL))
         : create(descriptor, path, redirect.kind() == Redirect.Kind.APPEND);
   }
 
@@ -125,48 +125,49 @@ final class Redirections {
                     }
                     return Task.OK;
                   };
-              return become(streams.with(descriptor, unsent).with(descriptor, Input.of("")));
+              return setStreams(streams.with(descriptor, unsent).with(descriptor, Input.of("")));
             });
   }
 
   private Task<Integer> duplicate(int descriptor, String other) {
     if (other.equals("-")) {
-      return become(streams.with(descriptor, Sink.NULL).with(descriptor, Input.of("")));
+      return setStreams(streams.with(descriptor, Sink.NULL).with(descriptor, Input.of("")));
     }
     int source = other.matches("\\d") ? Integer.parseInt(other) : -1;
     Sink sink = streams.outputs().get(source);
     Input input = streams.inputs().get(source);
     if (sink != null) {
-      return become(streams.with(descriptor, sink));
+      return setStreams(streams.with(descriptor, sink));
     }
     if (input == null) {
       throw Jump.failure(1, "bash: " + other + ": Bad file descriptor");
     }
-    return become(streams.with(descriptor, input));
+    return setStreams(streams.with(descriptor, input));
   }
 
   private Task<Integer> create(int descriptor, String path, boolean isAppend) {
     Call call = context.call();
     if (context.files().isSimulated(call, path)) {
-      // A change to simulated state is one act, so its source gets the whole text at once.
+      // A change to simulated state is one action, so its source gets the whole text at once.
       Sink.Buffer buffer = new Sink.Buffer();
       closings.add(() -> write(call, path, buffer.text(), isAppend));
-      return become(streams.with(descriptor, buffer));
+      return setStreams(streams.with(descriptor, buffer));
     }
     Sink file = text -> write(call, path, text, true);
-    return write(call, path, "", isAppend).then(created -> become(streams.with(descriptor, file)));
+    return write(call, path, "", isAppend)
+        .then(created -> setStreams(streams.with(descriptor, file)));
   }
 
   private Task<Integer> write(Call call, String path, String text, boolean isAppend) {
     try {
       context.job().spend(1);
-      return context.follow(context.files().write(call, path, text, isAppend));
+      return context.drive(context.files().write(call, path, text, isAppend));
     } catch (FileException e) {
       throw Jump.failure(1, "bash: " + path + ": " + e.getMessage());
     }
   }
 
-  private Task<Integer> become(Streams changed) {
+  private Task<Integer> setStreams(Streams changed) {
     streams = changed;
     return Task.OK;
   }

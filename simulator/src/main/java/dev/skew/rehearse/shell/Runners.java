@@ -20,7 +20,7 @@ final class Runners {
   private static final int TIMED_OUT = 124;
   private static final int RUNNER_FAILED = 125;
 
-  /** Without a terminal nobody can press Ctrl-C. */
+  /** Ends {@code watch} where there is no terminal for Ctrl-C. */
   private static final int MAX_UPDATES = 60;
 
   private static final Pattern INTERVAL =
@@ -191,7 +191,7 @@ final class Runners {
         return Task.OK;
       }
       return number == MAX_UPDATES
-          ? context.complain(
+          ? context.printError(
               arguments.has("-g") ? 1 : 0, "watch: stopped after " + MAX_UPDATES + " updates")
           : context.job().sleep(pause).then(woken -> update(number + 1, now));
     }

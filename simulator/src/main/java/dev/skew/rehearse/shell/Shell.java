@@ -1,6 +1,6 @@
 package dev.skew.rehearse.shell;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.runbook.Checklists;
@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The shell of one person on call, on a bastion beside the cluster. It reads the run as it is when
- * a command runs, and leaves all changes to the caller, who takes its {@link Turn}s.
+ * One on-call engineer's shell on a bastion host. It reads the run's current state and leaves all
+ * changes to the caller, which executes its {@link Turn}s.
  *
- * <p>Used by the thread of the run alone; so are the continuations in a turn.
+ * <p>Confined to the run's thread, as are the continuations of its turns.
  */
 public final class Shell {
 
@@ -31,22 +31,22 @@ public final class Shell {
 
   private final Checklists checklists;
   private final Commands commands;
-  private final Workstation session;
+  private final ToolSession session;
   private Job job;
   private Fiber fiber = new Fiber();
   private ShellAnswer answer = ShellAnswer.NOTHING;
   private boolean isBusy;
-  private boolean isLeft;
+  private boolean hasExited;
 
   /** The line before this one, if it was PromQL. */
   private String expression = "";
 
   /**
-   * Begins a session.
+   * Starts a session.
    *
-   * @param site follows the run, which has begun
-   * @param monitoring does so too
-   * @param checklists are told what is typed
+   * @param site attached to a started run
+   * @param monitoring attached to the same run
+   * @param checklists notified of typed lines
    * @param alerts the history that the {@code alerts} command shows, by virtual time
    */
   public Shell(
@@ -55,11 +55,11 @@ public final class Shell {
       Checklists checklists,
       LongFunction<AlertHistory> alerts) {
     this.checklists = checklists;
-    this.session = new Workstation(site, monitoring, checklists, alerts, this::nested);
+    this.session = new ToolSession(site, monitoring, checklists, alerts, this::nested);
     this.commands = new Commands(session.hosts());
     this.job = new Job(session, commands, null);
 
-    OwnTools.ALL.forEach(this::install);
+    StandardTools.ALL.forEach(this::install);
     commands.logins.push(ShellState.login(session, null, ShellState.USER));
   }
 
@@ -68,13 +68,13 @@ public final class Shell {
   }
 
   /** Adds a command to this session, on all hosts. */
-  public void install(String name, String about, String usage, Tool tool) {
-    install(new ToolSpec(name, about, usage, ToolSpec.EVERYWHERE, ignored -> tool));
+  public void install(String name, String summary, String usage, Tool tool) {
+    install(new ToolSpec(name, summary, usage, ToolSpec.EVERYWHERE, ignored -> tool));
   }
 
   /** Adds a command that the caller of {@link #type} answers, as a {@link Turn.Request}. */
-  public void delegate(String name, String about, String usage) {
-    install(name, about, usage, call -> new Turn.Request(call, Turn::done));
+  public void delegate(String name, String summary, String usage) {
+    install(name, summary, usage, call -> new Turn.Request(call, Turn::done));
   }
 
   /**
@@ -106,7 +106,7 @@ public final class Shell {
     session.queries().connect(alertmanager);
   }
 
-  /** What stands before the cursor. */
+  /** The prompt text. */
   public String prompt() {
     ShellState state = commands.logins.element();
     String home = state.variables.value("HOME", "/");
@@ -115,9 +115,9 @@ public final class Shell {
     return state.user + "@" + state.hostName() + ":" + directory + (state.uid() == 0 ? "# " : "$ ");
   }
 
-  /** Whether the session is over because {@code exit} was typed. */
-  public boolean isLeft() {
-    return isLeft;
+  /** Whether {@code exit} has ended the session. */
+  public boolean hasExited() {
+    return hasExited;
   }
 
   /** The lines typed so far, oldest first. */
@@ -145,7 +145,7 @@ public final class Shell {
 
   /**
    * Interrupts the waiting line, as Ctrl-C does. Its pending continuation then returns the same
-   * answer. An act that was already handed out is not taken back.
+   * answer. An action that was already issued is not undone.
    *
    * @return the output so far with exit code 130, or the last answer if no line is waiting
    */
@@ -158,19 +158,19 @@ public final class Shell {
   }
 
   /**
-   * Whether a line goes on in the next one: an open quote or loop, a pipe to nowhere, SQL without
-   * end.
+   * Whether a line needs a continuation: an open quote or loop, a trailing pipe or unterminated
+   * SQL.
    */
   public static boolean isUnfinished(String text) {
     if (text.length() > Context.MAX_SCRIPT) {
-      return false; // it is refused as it stands
+      return false; // rejected without reading more
     }
     String typed = text.replace("\r\n", "\n").stripTrailing();
-    if (Pasted.isStatement(typed, Shell::isStandard)) {
+    if (QueryDetector.isStatement(typed, Shell::isStandard)) {
       return !typed.endsWith(";") && !typed.endsWith("\\G");
     }
-    if (Pasted.isExpression(typed, Shell::isStandard)) {
-      return Pasted.isUnfinished(typed);
+    if (QueryDetector.isExpression(typed, Shell::isStandard)) {
+      return QueryDetector.isUnfinished(typed);
     }
     try {
       Parser.parse(typed);
@@ -180,20 +180,21 @@ public final class Shell {
     }
   }
 
-  /** What is wrong with a line whatever the run: its syntax, or a command that does not exist. */
-  public static Optional<String> complaintOn(String line) {
-    if (Pasted.isStatement(line, Shell::isStandard)
-        || Pasted.isExpression(line, Shell::isStandard)) {
+  /** Checks a line statically for syntax errors and unknown commands. */
+  public static Optional<String> validate(String line) {
+    if (QueryDetector.isStatement(line, Shell::isStandard)
+        || QueryDetector.isExpression(line, Shell::isStandard)) {
       return Optional.empty();
     }
     try {
       List<String> known =
-          Stream.concat(OwnTools.ALL.stream().map(ToolSpec::name), Builtin.all().keySet().stream())
+          Stream.concat(
+                  StandardTools.ALL.stream().map(ToolSpec::name), Builtin.all().keySet().stream())
               .toList();
       return Parser.programs(line).stream()
           .filter(name -> !known.contains(name))
           .findFirst()
-          .map(name -> "unknown command \"" + name + "\"" + Nearest.hint(name, known));
+          .map(name -> "unknown command \"" + name + "\"" + Suggestions.hint(name, known));
     } catch (SyntaxException e) {
       return Optional.of(String.valueOf(e.getMessage()).replaceFirst("^(bash|skew): ", ""));
     }
@@ -203,10 +204,7 @@ public final class Shell {
     return Manual.find(name).isPresent();
   }
 
-  /**
-   * Takes a line or a script, and goes as far as it can without changing anything. Cancels a line
-   * that still waits.
-   */
+  /** Runs a line or script up to its first {@link Turn}. Cancels a line that is still waiting. */
   public Turn type(String line) {
     cancel();
     isBusy = true;
@@ -220,7 +218,7 @@ public final class Shell {
             () ->
                 accept(context, line.replace("\r\n", "\n"))
                     .map(status -> finish(context, status, "")),
-            jump -> Task.of(stopped(context, jump))));
+            jump -> Task.of(handleJump(context, jump))));
   }
 
   private Task<Integer> accept(Context context, String typed) {
@@ -230,18 +228,18 @@ public final class Shell {
     if (typed
         .chars()
         .anyMatch(each -> Character.isISOControl(each) && "\t\r\n".indexOf(each) < 0)) {
-      return context.complain(BAD_SYNTAX, "skew: a line must not contain control characters");
+      return context.printError(BAD_SYNTAX, "skew: a line must not contain control characters");
     }
     String line = commands.history.expand(typed);
     if (line.length() > Context.MAX_SCRIPT) {
-      return context.complain(
+      return context.printError(
           BAD_SYNTAX,
           "skew: a line is limited to %d characters, got %d"
               .formatted(Context.MAX_SCRIPT, line.length()));
     }
     commands.history.add(line.strip());
-    checklists.typed(line);
-    return context.complain(0, line.equals(typed) ? "" : line).then(shown -> run(context, line));
+    checklists.onTyped(line);
+    return context.printError(0, line.equals(typed) ? "" : line).then(shown -> run(context, line));
   }
 
   private Task<Integer> run(Context context, String line) {
@@ -249,12 +247,12 @@ public final class Shell {
         name -> commands.tools.containsKey(name) || commands.names(context.state()).contains(name);
     String before = expression;
     expression = "";
-    if (Pasted.isStatement(line, isCommand)) {
+    if (QueryDetector.isStatement(line, isCommand)) {
       return query(context, "sql", line);
     }
-    if (!before.isEmpty() && Pasted.isContinuation(line)) {
+    if (!before.isEmpty() && QueryDetector.isContinuation(line)) {
       expression = before + "\n" + line;
-    } else if (Pasted.isExpression(line, isCommand)) {
+    } else if (QueryDetector.isExpression(line, isCommand)) {
       expression = line;
     }
     return expression.isEmpty() ? context.evaluate(line) : query(context, "promql", expression);
@@ -267,21 +265,21 @@ public final class Shell {
         List.of(tool, text.startsWith("-") ? " " + text : text));
   }
 
-  private Turn stopped(Context context, Jump jump) {
+  private Turn handleJump(Context context, Jump jump) {
     if (jump.kind == Jump.Kind.EXIT) {
-      isLeft = commands.logins.size() == 1;
-      if (!isLeft) {
+      hasExited = commands.logins.size() == 1;
+      if (!hasExited) {
         commands.logins.pop();
       }
     }
-    return finish(context, jump.number, jump.complaint);
+    return finish(context, jump.number, jump.errorText);
   }
 
-  private Turn finish(Context context, int status, String complaint) {
+  private Turn finish(Context context, int status, String errorText) {
     job.cleanups.forEach(Runnable::run);
     context.state().status = status;
     isBusy = false;
-    answer = job.takeOutput().then(ShellAnswer.failure(status, complaint));
+    answer = job.takeOutput().then(ShellAnswer.failure(status, errorText));
     return Turn.done(answer);
   }
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a command printed.
+ * The output and exit code of a command.
  *
  * @param chunks standard output and standard error, in the order written
  * @param exitCode 0 for success
@@ -29,11 +29,11 @@ public record ShellAnswer(List<Chunk> chunks, int exitCode) {
 
   /** Success, with these lines. A missing final line feed is added. */
   public static ShellAnswer of(String out) {
-    return new ShellAnswer(ended(out), "", 0);
+    return new ShellAnswer(withFinalNewline(out), "", 0);
   }
 
   public static ShellAnswer failure(int exitCode, String err) {
-    return new ShellAnswer("", ended(err), exitCode);
+    return new ShellAnswer("", withFinalNewline(err), exitCode);
   }
 
   /** Standard output. */
@@ -46,7 +46,7 @@ public record ShellAnswer(List<Chunk> chunks, int exitCode) {
     return chunks.stream().filter(Chunk::isError).map(Chunk::text).collect(joining());
   }
 
-  /** What a terminal shows. */
+  /** Both streams interleaved, as on a terminal. */
   public String text() {
     return chunks.stream().map(Chunk::text).collect(joining());
   }
@@ -60,14 +60,14 @@ public record ShellAnswer(List<Chunk> chunks, int exitCode) {
     return new ShellAnswer(chunks, code);
   }
 
-  /** One after the other; the exit code is the later one's. */
+  /** Concatenates two outputs, keeping the later exit code. */
   public ShellAnswer then(ShellAnswer next) {
     List<Chunk> both = new ArrayList<>(chunks);
     both.addAll(next.chunks);
     return new ShellAnswer(both, next.exitCode);
   }
 
-  /** What follows the first characters of {@link #text}, which a terminal has already shown. */
+  /** Drops the first characters of {@link #text}, which a terminal has already shown. */
   public ShellAnswer after(int shown) {
     List<Chunk> rest = new ArrayList<>();
     int toSkip = shown;
@@ -100,7 +100,7 @@ public record ShellAnswer(List<Chunk> chunks, int exitCode) {
     return List.copyOf(merged);
   }
 
-  private static String ended(String text) {
+  private static String withFinalNewline(String text) {
     return text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
   }
 }

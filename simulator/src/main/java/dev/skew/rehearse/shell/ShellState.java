@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What one shell process remembers. A subshell has a copy. */
+/** The state of one shell process; a subshell gets a copy. */
 final class ShellState {
 
   static final String USER = "oncall";
@@ -38,7 +38,7 @@ final class ShellState {
   int status;
 
   /** The status of the last command substitution in the current command. */
-  int substituted;
+  int substitutionStatus;
 
   /** The number of enclosing loops. */
   int loops;

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.shell;
 
-/** Where a file descriptor writes to. */
+/** The destination of a file descriptor. */
 @FunctionalInterface
 interface Sink {
 

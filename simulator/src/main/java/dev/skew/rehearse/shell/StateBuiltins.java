@@ -53,7 +53,7 @@ final class StateBuiltins {
             (context, words) -> context.print(context.state().directory + "\n")));
   }
 
-  private static Builtin declaration(String usage, String about, String attribute) {
+  private static Builtin declaration(String usage, String summary, String attribute) {
     String name = usage.substring(0, usage.indexOf(' '));
     Options options =
         Builtin.options(name)
@@ -62,7 +62,7 @@ final class StateBuiltins {
     Options all = name.equals("export") ? options.flags("-n") : options;
     return Builtin.of(
         usage,
-        about,
+        summary,
         (context, words) -> declare(context, name, attribute, Builtin.parse(all, words)));
   }
 
@@ -133,14 +133,14 @@ final class StateBuiltins {
             .append(variable.attributes().isEmpty() ? "-" : variable.attributes());
         text.append(' ')
             .append(name)
-            .append(variable.elements().isEmpty() ? "" : "=" + shown(variable))
+            .append(variable.elements().isEmpty() ? "" : "=" + formatValue(variable))
             .append('\n');
       }
     }
     return context.print(text.toString());
   }
 
-  private static String shown(Variable variable) {
+  private static String formatValue(Variable variable) {
     UnaryOperator<String> quoted = value -> '"' + value.replaceAll("[\"$`\\\\]", "\\\\$0") + '"';
     if (variable.elements().keySet().equals(Set.of("0")) && !variable.is('a')) {
       return quoted.apply(variable.elements().getOrDefault("0", ""));
@@ -291,7 +291,7 @@ final class StateBuiltins {
             ? state.variables.value(isBack ? "OLDPWD" : "HOME", "")
             : operands.get(0);
     if (path.isEmpty()) {
-      return isBack ? context.complain(1, "bash: cd: OLDPWD not set") : Task.OK;
+      return isBack ? context.printError(1, "bash: cd: OLDPWD not set") : Task.OK;
     }
     Optional<VirtualFile> target = context.files().find(context.call(), path);
     if (target.isEmpty() || !target.get().isDirectory()) {

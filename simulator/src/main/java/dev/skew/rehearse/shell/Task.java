@@ -21,7 +21,7 @@ sealed interface Task<T> {
 
   record Rescue<T>(Task<T> body, Function<Jump, Task<T>> handler) implements Task<T> {}
 
-  /** Hands a turn to the caller of the shell, given the function that resumes the task. */
+  /** Yields a turn to the shell's caller, given the function that resumes the task. */
   record Suspend<T>(Function<Function<T, Turn>, Turn> turn) implements Task<T> {}
 
   static <T> Task<T> of(T value) {
@@ -29,13 +29,13 @@ sealed interface Task<T> {
   }
 
   /** A task that is built only when it is reached. */
-  static <T> Task<T> later(Supplier<Task<T>> task) {
+  static <T> Task<T> defer(Supplier<Task<T>> task) {
     return OK.then(ignored -> task.get());
   }
 
   /** Runs a body, and a handler if a jump leaves it. */
   static <T> Task<T> attempt(Supplier<Task<T>> body, Function<Jump, Task<T>> handler) {
-    return new Rescue<>(later(body), handler);
+    return new Rescue<>(defer(body), handler);
   }
 
   /** Runs a body, and then a cleanup however the body ends. */
@@ -55,7 +55,7 @@ sealed interface Task<T> {
 
   /** Runs a task for each item in order, and collects the results. */
   static <A, T> Task<List<T>> each(List<A> items, Function<A, Task<T>> task) {
-    return later(() -> each(items.iterator(), task, new ArrayList<>()));
+    return defer(() -> each(items.iterator(), task, new ArrayList<>()));
   }
 
   private static <A, T> Task<List<T>> each(

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.shell;
 
-/** A program that can be typed. */
+/** A program in the simulated shell. */
 @FunctionalInterface
 public interface Tool {
 
-  /** Runs it; what is wrong with the call is part of the answer, in the words of the real tool. */
+  /** Runs the tool; errors are part of the output, worded as in the real tool. */
   Turn run(Call call);
 }

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * A tool that a {@link Toolbox} adds to the shell.
  *
  * @param about one line for {@code help}
- * @param usage the forms that it understands, one a line, for {@code man}; its subcommands and
- *     options are also offered for completion
+ * @param usage its forms, one per line, for {@code man}; its subcommands and options are also
+ *     offered for completion
  * @param role the nodes that have it besides the bastion: a role, {@link #EVERYWHERE} or {@link
  *     #BASTION}
- * @param factory makes it for one session
+ * @param factory creates it for one session
  * @param completer offers more words than the usage names
  */
 public record ToolSpec(
@@ -46,7 +46,9 @@ public record ToolSpec(
     List<String> candidates(Session session, List<String> before);
   }
 
-  /** What a tool can reach. Its changes go through {@link Acts}, so that they are recorded. */
+  /**
+   * The services available to a tool. Changes go through {@link Acts}, so that they are recorded.
+   */
   public interface Session {
 
     Hosts hosts();

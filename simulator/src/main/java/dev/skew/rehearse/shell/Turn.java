@@ -5,32 +5,32 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * How far a line has come: to its end, or to something that others must do before it goes on. So
- * whoever keeps a journal can write an act down first, and whoever has a clock lets time pass.
+ * The result of running a line until it ends or needs the caller. This lets the caller journal an
+ * action before performing it, and control the clock.
  */
 public sealed interface Turn {
 
-  /** The line is at its end. */
+  /** The line has finished. */
   record Done(ShellAnswer answer) implements Turn {}
 
   /**
-   * Something is to be changed.
+   * A request to change the cluster.
    *
    * @param line in the fault grammar, with its nodes
-   * @param isInjection whether it is a fault that no tool of an operator makes: for trainers
-   * @param isAnswered whether a process answers, later than at once ({@code FaultEvent.Answered})
-   * @param then goes on
+   * @param isInjection whether it is a fault that only trainers may inject
+   * @param isAnswered whether a process responds asynchronously ({@code FaultEvent.Answered})
+   * @param then the continuation
    */
   record Act(String line, boolean isInjection, boolean isAnswered, Function<Outcome, Turn> then)
       implements Turn {}
 
-  /** Time is to pass. */
+  /** A request to advance virtual time. */
   record Sleep(Duration time, Supplier<Turn> then) implements Turn {}
 
   /**
-   * A step of a runbook is to be ticked by hand, which changes nothing in the run.
+   * A request to mark a runbook step as done, which does not affect the run.
    *
-   * @param step counted from 1; 0 to begin anew
+   * @param step from 1; 0 resets the checklist
    */
   record Tick(String runbook, int step, Supplier<Turn> then) implements Turn {}
 
@@ -61,7 +61,7 @@ public sealed interface Turn {
     }
   }
 
-  /** Goes on with the answer, once there is one. */
+  /** Continues with the final output, once it is available. */
   default Turn andThen(Function<ShellAnswer, Turn> next) {
     if (this instanceof Act act) {
       return new Act(
@@ -88,17 +88,17 @@ public sealed interface Turn {
     return next.apply(((Done) this).answer());
   }
 
-  /** The end, with an answer. */
+  /** Finishes with the given output. */
   static Turn done(ShellAnswer answer) {
     return new Done(answer);
   }
 
-  /** The end, with success and these lines. */
+  /** Finishes successfully with these lines. */
   static Turn print(String out) {
     return new Done(ShellAnswer.of(out));
   }
 
-  /** The end, with a complaint. */
+  /** Finishes with an error message. */
   static Turn fail(int exitCode, String err) {
     return new Done(ShellAnswer.failure(exitCode, err));
   }

@@ -22,7 +22,7 @@ final class Variables {
   private final Map<String, Variable> visible = new TreeMap<>();
   private final Deque<Scope> scopes = new ArrayDeque<>();
 
-  /** Of the visible and the hidden variables. */
+  /** The total size of visible and hidden variables. */
   private long characters;
 
   static boolean isName(String name) {

@@ -5,12 +5,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A file or directory of a simulated host. Size and content are computed when they are asked for.
+ * A file or directory of a simulated host, with lazily computed size and content.
  *
  * @param path absolute and normalized
  * @param modifiedNanos since the Unix epoch
  * @param size in bytes; a large log can have more than its content shows
- * @param target what a link in {@code /proc} points to; empty for other files
+ * @param target the target of a link in {@code /proc}; empty for other files
  */
 public record VirtualFile(
     String path,

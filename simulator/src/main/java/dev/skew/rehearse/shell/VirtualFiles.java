@@ -16,9 +16,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filesystems of all hosts, as one session sees them: what it wrote, in memory and bounded, and
- * the files of the {@link FileSource}s. Paths are resolved on the host and in the working directory
- * of a call.
+ * One session's view of all hosts' filesystems: its own writes, in bounded memory, and the files of
+ * the {@link FileSource}s. Paths are resolved on the host and in the working directory of a call.
  */
 public final class VirtualFiles {
 
@@ -153,7 +152,7 @@ public final class VirtualFiles {
     return Turn.print("");
   }
 
-  /** Creates a directory of the session, and does not ask the sources. */
+  /** Creates a directory of the session, bypassing the sources. */
   public void makeDirectory(Call call, String path, boolean withParents) throws FileException {
     String absolute = resolve(call, path);
     checkLength(absolute);
@@ -217,7 +216,7 @@ public final class VirtualFiles {
     }
   }
 
-  /** Stores a file in a directory that need not exist, and does not ask the sources. */
+  /** Stores a file in a directory that need not exist, bypassing the sources. */
   void store(Call call, String path, String text, boolean isAppend) throws FileException {
     VirtualFile old = own(call.host()).get(path);
     FileText before =

@@ -47,7 +47,7 @@ final class Xargs {
     }
     List<String> words = words(batches.next());
     return context
-        .complain(
+        .printError(
             0,
             arguments.has("-t")
                 ? String.join(" ", words.stream().map(Escapes::quote).toList())
@@ -58,7 +58,7 @@ final class Xargs {
             status ->
                 switch (status) {
                   case 255 ->
-                      context.complain(
+                      context.printError(
                           124, "xargs: " + words.get(0) + ": exited with status 255; aborting");
                   case Commands.NOT_FOUND, Jump.BROKEN_PIPE -> Task.of(status);
                   default -> runAll(batches, status == 0 ? soFar : 123);
@@ -122,11 +122,11 @@ final class Xargs {
   private List<String> items(String line) {
     List<String> items = new ArrayList<>();
     StringBuilder item = new StringBuilder();
-    boolean isBegun = false;
+    boolean isInItem = false;
     for (int i = 0; i < line.length(); i++) {
       char c = line.charAt(i);
-      boolean isSeparator = (c == ' ' || c == '\t') && (marker.isEmpty() || !isBegun);
-      if (isSeparator && isBegun) {
+      boolean isSeparator = (c == ' ' || c == '\t') && (marker.isEmpty() || !isInItem);
+      if (isSeparator && isInItem) {
         items.add(item.toString());
         item.setLength(0);
       } else if (c == '\'' || c == '"') {
@@ -142,9 +142,9 @@ final class Xargs {
       } else if (!isSeparator) {
         item.append(c == '\\' && i + 1 < line.length() ? line.charAt(++i) : c);
       }
-      isBegun = !isSeparator;
+      isInItem = !isSeparator;
     }
-    if (isBegun) {
+    if (isInItem) {
       items.add(item.toString());
     }
     return items;

@@ -7,17 +7,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A time in which an alert calls a person, whatever the hour.
+ * A period in which an alert pages the on-call engineer.
  *
- * @param toNanos when it was over; {@link Long#MAX_VALUE} while it lasts
+ * @param toNanos when it resolved; {@link Long#MAX_VALUE} while it is firing
  */
 public record Alarm(String alert, long fromNanos, long toNanos) {
 
-  /** Severities that wait until somebody looks. */
-  private static final Set<String> WAKES_NOBODY =
-      Set.of("info", "none", "ticket", "warn", "warning");
+  /** Severities that do not page. */
+  private static final Set<String> NON_PAGING = Set.of("info", "none", "ticket", "warn", "warning");
 
-  /** The alarms of a run so far, in the order in which their alerts began. */
+  /** The alarms of a run so far, in order of their alerts' start. */
   public static List<Alarm> of(AlertHistory alerts) {
     return alerts.episodes().stream()
         .filter(Alarm::isRaisedBy)
@@ -36,9 +35,9 @@ public record Alarm(String alert, long fromNanos, long toNanos) {
     return alert.firedAtMillis().isPresent() && isFor(alert.labels().get("severity"));
   }
 
-  /** Whether alerts of a severity are for a person at once. */
+  /** Whether alerts of a severity page. */
   public static boolean isFor(String severity) {
-    return !WAKES_NOBODY.contains(severity);
+    return !NON_PAGING.contains(severity);
   }
 
   /** Whether the severity of a rule allows it to page. */

@@ -7,13 +7,13 @@ import java.util.List;
 /**
  * The alerts of a run.
  *
- * @param dates in which the episodes and the pages are told
- * @param episodes in the order in which they began
- * @param pages who was told of them, and when
+ * @param dates converts the timestamps of episodes and pages
+ * @param episodes in order of start
+ * @param pages the notifications sent
  */
 public record AlertHistory(RunDates dates, List<AlertEpisode> episodes, List<Page> pages) {
 
-  /** Of a run without alert rules. */
+  /** The history of a run without alert rules. */
   public static final AlertHistory NONE = new AlertHistory(new RunDates(0), List.of(), List.of());
 
   public AlertHistory {
@@ -21,7 +21,7 @@ public record AlertHistory(RunDates dates, List<AlertEpisode> episodes, List<Pag
     pages = List.copyOf(pages);
   }
 
-  /** The virtual instant of a date. */
+  /** Converts epoch milliseconds to virtual time. */
   public long nanosAt(long millis) {
     return dates.nanosAt(millis);
   }

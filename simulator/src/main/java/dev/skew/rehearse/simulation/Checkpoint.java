@@ -1,7 +1,7 @@
 package dev.skew.rehearse.simulation;
 
 /**
- * How far a history had come at a virtual instant, once everything due at or before it had run.
+ * The state of the trace at a virtual time, after all events due by then.
  *
  * @param events trace events recorded so far
  * @param hash the trace hash so far, sixteen hexadecimal digits

@@ -53,10 +53,10 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that lives in one sandbox, wired together. */
+/** All components of one simulated cluster, wired together. */
 public final class Cluster {
 
-  /** A machine, from all sides. */
+  /** A machine's actor, handle and software. */
   public record Host(
       NodeId id, ActorRef<NodeActor.Command> actor, NodeHandle handle, ServerSoftware software) {}
 
@@ -83,7 +83,7 @@ public final class Cluster {
   private final Set<NodeId> writtenNodes = new TreeSet<>();
   private Set<NodeId> cordoned = Set.of(); // never iterated
   private Supplier<List<Injection>> injections = List::of;
-  private final Set<NodeId> outside = new TreeSet<>();
+  private final Set<NodeId> nonMembers = new TreeSet<>();
   private final @Nullable StepObserver[] observers; // by node index
 
   public Cluster(
@@ -142,7 +142,7 @@ public final class Cluster {
     return members;
   }
 
-  /** The nodes of a role, in their order. */
+  /** The nodes of a role, in topology order. */
   public List<NodeId> withRole(String role) {
     List<NodeId> ids = new ArrayList<>();
     for (FaultTargets.Member member : members) {
@@ -190,7 +190,7 @@ public final class Cluster {
     return deployments.stream().map(Deployment::health).allMatch(condition);
   }
 
-  /** The faults and operator measures in force, in the order of injection. For checkers only. */
+  /** The active faults and operator actions, in injection order. For checkers only. */
   public List<Injection> injections() {
     return injections.get();
   }
@@ -246,14 +246,14 @@ public final class Cluster {
     return new WalDisk<>(queue, profile, seed.fork("disk", node.name()).random(), image);
   }
 
-  /** Machines, in the order of their nodes. */
+  /** The machines, in node order. */
   public Iterable<Host> hosts() {
     return hosts.values();
   }
 
   /** The host of a server. */
   public OperatingSystem operatingSystem(NodeId node) {
-    return Objects.requireNonNull(operatingSystems.get(node), () -> node + " is no machine");
+    return Objects.requireNonNull(operatingSystems.get(node), () -> node + " is not a server");
   }
 
   public Collection<OperatingSystem> operatingSystems() {
@@ -272,18 +272,18 @@ public final class Cluster {
     return host(node).software();
   }
 
-  /** A machine as it is seen from outside, null for an address without one. */
+  /** A machine's external view; null for a client address. */
   public @Nullable NodeHandle handle(NodeId node) {
     return handles[node.index()];
   }
 
-  /** Whether a node's process runs; addresses of clients are always up. */
+  /** Whether a node's process is running; clients are always up. */
   public boolean isUp(NodeId node) {
     NodeHandle handle = handles[node.index()];
     return handle == null || handle.isUp();
   }
 
-  /** Whether a node's process runs or is being loaded. */
+  /** Whether a node's process is running or starting. */
   public boolean isUpOrBooting(NodeId node) {
     NodeHandle handle = handles[node.index()];
     return handle == null || !handle.isDown();
@@ -303,7 +303,7 @@ public final class Cluster {
     return clients.values().stream().flatMap(List::stream).toList();
   }
 
-  /** The front through which clients write. */
+  /** The gate through which client writes pass. */
   public WriteGate writeGate() {
     return writeGate;
   }
@@ -313,7 +313,7 @@ public final class Cluster {
     return Collections.unmodifiableSet(clients.keySet());
   }
 
-  /** Takes these nodes and no others out of the balancers. */
+  /** Replaces the set of nodes that load balancers skip. */
   public void cordon(Set<NodeId> nodes) {
     cordoned = Set.copyOf(nodes);
   }
@@ -322,41 +322,43 @@ public final class Cluster {
     return cordoned.contains(node);
   }
 
-  /** A node stands by: it is in no group, and has no process. */
+  /** Marks a node as a standby, which has no group and no process. */
   public void standsBy(NodeId node) {
-    outside.add(node);
+    nonMembers.add(node);
   }
 
   public boolean isOutside(NodeId node) {
-    return outside.contains(node);
+    return nonMembers.contains(node);
   }
 
-  /** A node belongs to its group from now on, and its process is started. */
+  /** Marks a node as a member of its group and starts its process. */
   public void joined(NodeId node) {
-    outside.remove(node);
+    nonMembers.remove(node);
     tell(node, new NodeActor.Start());
   }
 
-  /** A node belongs to its group no more. */
+  /** Marks a node as removed from its group. */
   public void left(NodeId node) {
-    outside.add(node);
+    nonMembers.add(node);
   }
 
   public Set<NodeId> cordoned() {
     return cordoned;
   }
 
-  /** Of some nodes those that a balancer may choose; all of them where none is left. */
+  /** Those of the nodes that a load balancer may choose, or all of them if none qualifies. */
   public List<NodeId> balanced(List<NodeId> nodes) {
-    if (cordoned.isEmpty() && outside.isEmpty()) {
+    if (cordoned.isEmpty() && nonMembers.isEmpty()) {
       return nodes;
     }
-    List<NodeId> left =
-        nodes.stream().filter(node -> !cordoned.contains(node) && !outside.contains(node)).toList();
-    return left.isEmpty() ? nodes : left;
+    List<NodeId> eligible =
+        nodes.stream()
+            .filter(node -> !cordoned.contains(node) && !nonMembers.contains(node))
+            .toList();
+    return eligible.isEmpty() ? nodes : eligible;
   }
 
-  /** What the clients of one kind of store asked and were told. */
+  /** The client operation history of a workload target. */
   public History history(String target) {
     return histories.computeIfAbsent(target, t -> new History());
   }
@@ -375,7 +377,7 @@ public final class Cluster {
     }
   }
 
-  /** Whom to tell after every step of some nodes. */
+  /** Registers an observer that is called after each step of the given nodes. */
   public void observe(List<NodeId> nodes, StepObserver observer) {
     for (NodeId node : nodes) {
       StepObserver earlier = observers[node.index()];
@@ -401,7 +403,7 @@ public final class Cluster {
     return false;
   }
 
-  /** Nodes of which clients have asked a write so far. */
+  /** The nodes that have received a client write. */
   public Set<NodeId> writtenNodes() {
     return Collections.unmodifiableSet(writtenNodes);
   }
@@ -419,7 +421,7 @@ public final class Cluster {
     clients.computeIfAbsent(workload, name -> new ArrayList<>()).add(client);
   }
 
-  /** Those that put load on the cluster, in the order in which they were made. */
+  /** The client processes, in creation order. */
   public List<ClientProcess> clientProcesses() {
     return Collections.unmodifiableList(clientProcesses);
   }
@@ -435,7 +437,7 @@ public final class Cluster {
     }
   }
 
-  /** The machine at an address, null at one of clients. */
+  /** The machine at an address; null for a client. */
   public @Nullable Host hostIfMachine(NodeId node) {
     return hosts.get(node);
   }
@@ -445,7 +447,7 @@ public final class Cluster {
   }
 
   private Host host(NodeId node) {
-    return Objects.requireNonNull(hosts.get(node), () -> node + " is no machine");
+    return Objects.requireNonNull(hosts.get(node), () -> node + " is not a server");
   }
 
   /** Estimated heap of queued events, the network, nodes, clients and requests in flight. */

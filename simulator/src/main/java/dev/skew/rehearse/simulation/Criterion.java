@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * One success criterion of a chaos experiment, judged over one run.
+ * One success criterion of a chaos experiment, evaluated over one run.
  *
- * @param name as programs know it
- * @param title as people know it
- * @param detail why it was judged so, with the figures
- * @param figures by name, in the order in which they should be read
+ * @param name machine-readable
+ * @param title human-readable
+ * @param detail the reason for the result, with the figures
+ * @param figures by name, in display order
  */
 public record Criterion(
     String name, String title, Judgement judgement, String detail, Map<String, Number> figures) {
@@ -19,7 +19,7 @@ public record Criterion(
   public enum Judgement {
     MET,
     NOT_MET,
-    /** There was nothing to judge, or no way to. */
+    /** The criterion could not be evaluated. */
     NOT_APPLICABLE
   }
 

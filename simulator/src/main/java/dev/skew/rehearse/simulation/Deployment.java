@@ -115,7 +115,7 @@ public abstract class Deployment {
   /** The active mitigations have changed. */
   public void onMitigations(List<Mitigation.InForce> active) {}
 
-  /** Sets how one of its nodes lies, in a {@code ByzantineSystem}. */
+  /** Sets the Byzantine behavior of a node, in a {@code ByzantineSystem}. */
   public void lie(NodeId node, FaultTargets.Dishonesty dishonesty, RandomSource random) {}
 
   /** Frees history once a virtual second. It must not affect the run. */

@@ -5,7 +5,7 @@ import dev.skew.observe.alert.RuleGroup;
 import java.util.List;
 import java.util.Optional;
 
-/** Several listeners of one run. */
+/** Combines several listeners of one run. */
 public record Listeners(List<RunListener> all) implements RunListener {
 
   public Listeners {

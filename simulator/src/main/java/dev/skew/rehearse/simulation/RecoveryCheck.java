@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says what keeps one system of a drill from being resolved. Shared code already checks client
- * requests, stopped servers, clocks and the faults in force. A system without a check is judged by
- * its {@code HealthCheck}. A check must not change the run.
+ * Reports why a system in a drill has not recovered. Shared code already checks client requests,
+ * stopped servers, clocks and active faults. A system without a check is evaluated by its {@code
+ * HealthCheck}. A check must not change the run.
  */
 public interface RecoveryCheck {
 
-  /** What is wrong now. Called once a second, from the first fault on. */
-  List<Problem> problems(long atNanos);
+  /** The current problems. Called once a second, from the first fault on. */
+  List<RecoveryProblem> problems(long atNanos);
 
-  /** Whether the system depends on a node, as it does not on a removed member or a spare. */
+  /** Whether the system depends on a node; false for a removed member or a spare. */
   default boolean isInService(NodeId node) {
     return true;
   }
 
-  /** Whether {@link #problems} shows all effects of a fault, so that it may stay in force. */
+  /** Whether {@link #problems} shows all effects of a fault, so that it may stay active. */
   default boolean covers(Fault fault) {
     return false;
   }

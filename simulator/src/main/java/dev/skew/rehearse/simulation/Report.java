@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is known when a run has ended.
+ * The result of a run.
  *
  * @param scenario the scenario's name
  * @param traceHash sixteen hexadecimal digits
- * @param virtualNanos the virtual instant at which the run ended
+ * @param virtualNanos when the run ended
  * @param events trace events recorded
- * @param queueEvents events that the queue ran: deliveries, timers, disks and processors
- * @param violationCount how many violations were seen
- * @param violations the first of them, in the order in which they were seen
- * @param criteria the five success criteria of a chaos experiment, judged
- * @param measures what was measured, by name, in the order of the names
- * @param timeline what a person should read, in the order of time
+ * @param queueEvents events that the queue ran: deliveries, timers, disks and CPUs
+ * @param violationCount how many violations were detected
+ * @param violations the first of them, in order
+ * @param criteria the results of the five success criteria of a chaos experiment
+ * @param measures sorted by name
+ * @param timeline the notable events, in time order
  * @param model under which it ran
  */
 public record Report(
@@ -78,17 +78,17 @@ public record Report(
         Model.DEFAULT);
   }
 
-  /** Whether the run did what its scenario expects of it. */
+  /** Whether the run met its scenario's expectations. */
   public enum Verdict {
     PASSED,
     FAILED
   }
 
   /**
-   * One expectation of the scenario, judged.
+   * The result of one expectation.
    *
-   * @param what the expectation as a person would say it
-   * @param detail why it was met or not: the value found, and when
+   * @param what a human-readable description
+   * @param detail the value found, and when
    * @param untested whether the run could not exercise it, in which case it is not met
    */
   public record ExpectationResult(
@@ -109,7 +109,7 @@ public record Report(
       return detail.startsWith(NOT_TESTED) ? detail.substring(NOT_TESTED.length()) : detail;
     }
 
-    /** Whether this alone makes the run a failed one. */
+    /** Whether this result alone fails the run. */
     public boolean failsTheRun() {
       return untested ? scope != Scope.NO_SEED : !met && scope == Scope.EVERY_SEED;
     }
@@ -119,17 +119,16 @@ public record Report(
   public enum Scope implements Keyword {
     /** In each of them. */
     EVERY_SEED,
-    /** In at least one: how a scenario says that what it does can go wrong. */
+    /** In at least one, to show that a failure is possible. */
     SOME_SEED,
-    /** In none: somebody wanted no more of the run before its time had come. */
+    /** In none: the run was stopped before the expectation applied. */
     NO_SEED
   }
 
   /**
-   * A promise of the system that a checker saw broken.
+   * An invariant violation found by a checker.
    *
-   * @param lastEvents the trace events before it, oldest first; empty when the run was not stopped
-   *     by it
+   * @param lastEvents the trace events before it, oldest first; empty unless it stopped the run
    */
   public record ViolationReport(
       long atNanos, String invariant, String detail, List<String> lastEvents) {
@@ -139,18 +138,18 @@ public record Report(
     }
   }
 
-  /** A line of the history as a person reads it. */
+  /** A human-readable timeline line. */
   public record TimelineEntry(long atNanos, Level level, String text) {}
 
-  /** What sort of line it is. */
+  /** The type of a timeline entry. */
   public enum Level {
-    /** Worth knowing: an election won, a replica caught up. */
+    /** Informational, such as a won election. */
     NOTE,
-    /** The scenario or the operator broke something. */
+    /** The scenario or the operator injected a fault. */
     FAULT,
-    /** The scenario or the operator mended something. */
+    /** The scenario or the operator repaired a fault. */
     HEAL,
-    /** A promise was broken. */
+    /** An invariant was violated. */
     VIOLATION
   }
 }

@@ -3,18 +3,18 @@ package dev.skew.rehearse.simulation;
 import dev.skew.kernel.SimTime;
 
 /**
- * Dates of a run, as its monitoring gives them, and the virtual instants that they stand for.
+ * Converts between virtual time and the timestamps of a run's monitoring.
  *
- * @param startMillis the date of virtual time zero, since the epoch
+ * @param startMillis virtual time zero, since the epoch
  */
 public record RunDates(long startMillis) {
 
-  /** The date of an instant of the run, in milliseconds since the epoch. */
+  /** Converts virtual time to epoch milliseconds. */
   public long millisAt(long nanos) {
     return startMillis + nanos / SimTime.MILLISECOND;
   }
 
-  /** The virtual instant of a date. */
+  /** Converts epoch milliseconds to virtual time. */
   public long nanosAt(long millis) {
     return (millis - startMillis) * SimTime.MILLISECOND;
   }

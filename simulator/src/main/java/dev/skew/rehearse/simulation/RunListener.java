@@ -5,34 +5,37 @@ import dev.skew.observe.alert.RuleGroup;
 import java.util.List;
 import java.util.Optional;
 
-/** Watches a run from outside. What it does must not reach back into the run. */
+/** Observes a run, and must not affect it. */
 public interface RunListener {
 
-  /** Watches nothing. */
+  /** A listener that does nothing. */
   RunListener NONE = new RunListener() {};
 
   /**
-   * A whole {@link Checkpoint#INTERVAL_NANOS} has passed, or the run has ended: every multiple of
-   * the interval in turn, then the end unless it is one of them.
+   * Called at every multiple of {@link Checkpoint#INTERVAL_NANOS}, and at the end of the run unless
+   * it is such a multiple.
    */
   default void onCheckpoint(Checkpoint checkpoint) {}
 
   /**
-   * Whether the run should end now, as a resolved drill does. Asked at every whole second, after
-   * the onlookers. It does not change the history up to that second.
+   * Whether the run should end now, as a resolved drill does. Called every whole second, after the
+   * onlookers. It does not change the history up to that second.
    */
   default boolean endsRun(long atNanos) {
     return false;
   }
 
-  /** Who wants every trace event; asked once, before the run, so that nobody pays for nothing. */
+  /**
+   * A listener for all trace events; requested once, before the run, so that unused tracing costs
+   * nothing.
+   */
   default Optional<TraceListener> traceListener() {
     return Optional.empty();
   }
 
   /**
-   * Who wants to see more of a run than its trace; asked once, when the cluster is built and
-   * nothing has happened yet.
+   * Observers of the cluster's state; requested once, after the cluster is built and before it
+   * starts.
    */
   default List<Onlooker> onlookers(Cluster cluster) {
     return List.of();
@@ -43,10 +46,7 @@ public interface RunListener {
     return List.of();
   }
 
-  /**
-   * The alert rules by which the run is judged, where its scenario expects alerts; the shipped ones
-   * where there are none.
-   */
+  /** The rules for the scenario's alert expectations; if empty, the built-in ones apply. */
   default List<RuleGroup> ruleGroups() {
     return List.of();
   }

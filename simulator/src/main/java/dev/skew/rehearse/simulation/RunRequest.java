@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * All that decides a history. Two equal requests give equal trace hashes on any machine.
+ * The inputs that determine a run. Equal requests give equal trace hashes on any machine.
  *
- * @param commands what an operator did, in the order of their instants; empty for a run that nobody
- *     touched
- * @param untilNanos where to stop instead of at the scenario's own duration; empty for the whole of
- *     it
+ * @param commands the operator's commands, in time order
+ * @param untilNanos when to stop; empty for the scenario's duration
  */
 public record RunRequest(
     Scenario scenario, long seed, List<TimedCommand> commands, OptionalLong untilNanos) {
@@ -24,7 +22,7 @@ public record RunRequest(
     }
   }
 
-  /** The scenario as it stands in its file, to its end, with no operator. */
+  /** A request for the whole scenario, without operator commands. */
   public static RunRequest of(Scenario scenario, long seed) {
     return new RunRequest(scenario, seed, List.of(), OptionalLong.empty());
   }

@@ -1,9 +1,6 @@
 package dev.skew.rehearse.simulation;
 
-/**
- * Lives through a scenario. One call runs on the calling thread alone; calls on different threads
- * do not disturb each other.
- */
+/** Runs a scenario on the calling thread. Concurrent calls are independent. */
 @FunctionalInterface
 public interface SimulationRunner {
 

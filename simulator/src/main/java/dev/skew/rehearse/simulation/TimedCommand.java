@@ -1,9 +1,9 @@
 package dev.skew.rehearse.simulation;
 
 /**
- * An operator's act, as it was typed.
+ * An operator command, as typed.
  *
- * @param atNanos the virtual instant at which it enters the queue
+ * @param atNanos the virtual time at which it is queued
  */
 public record TimedCommand(long atNanos, String line) {
 

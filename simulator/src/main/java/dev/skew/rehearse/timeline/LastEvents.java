@@ -7,7 +7,7 @@ import dev.skew.kernel.TraceFields;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The last trace events of a run as text, to be shown when something went wrong. */
+/** Formats a run's last trace events for a failure report. */
 public final class LastEvents {
 
   private LastEvents() {}

@@ -8,56 +8,54 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The lines of a timeline. Only notes may become too many: then repetitions give way, those first
- * that have been told most often.
- */
+/** The lines of a timeline. Only notes are limited, and the most repeated are dropped first. */
 final class TimelineLines {
 
-  static final int MOST_NOTES = 200;
+  static final int MAX_NOTES = 200;
 
   /**
-   * A line and how often it has been told with it.
+   * A line with its occurrence number.
    *
-   * @param times 0 for what always stays
+   * @param occurrence 0 for a line that is never dropped
    */
-  private record Line(TimelineEntry entry, int times) {}
+  private record Line(TimelineEntry entry, int occurrence) {}
 
   private final List<Line> lines = new ArrayList<>();
-  private final Map<String, Integer> told = new HashMap<>(); // never iterated
+  private final Map<String, Integer> noteCounts = new HashMap<>(); // never iterated
   private int notes;
   private long omitted;
 
-  /** Adds a line that stays. */
+  /** Adds a line that is never dropped. */
   void add(TimelineEntry entry) {
     lines.add(new Line(entry, 0));
   }
 
   void addNote(TimelineEntry entry) {
-    if (told.size() == MOST_NOTES && !told.containsKey(entry.text())) { // all others are as new
+    if (noteCounts.size() == MAX_NOTES
+        && !noteCounts.containsKey(entry.text())) { // every retained note is unique too
       omitted++;
       return;
     }
-    lines.add(new Line(entry, told.merge(entry.text(), 1, Integer::sum)));
+    lines.add(new Line(entry, noteCounts.merge(entry.text(), 1, Integer::sum)));
     notes++;
-    if (notes > MOST_NOTES) {
+    if (notes > MAX_NOTES) {
       omitMostRepeated();
     }
   }
 
   private void omitMostRepeated() {
-    int most = 0;
+    int mostRepeated = 0;
     for (int i = 1; i < lines.size(); i++) {
-      if (lines.get(i).times() >= lines.get(most).times()) {
-        most = i;
+      if (lines.get(i).occurrence() >= lines.get(mostRepeated).occurrence()) {
+        mostRepeated = i;
       }
     }
-    lines.remove(most);
+    lines.remove(mostRepeated);
     notes--;
     omitted++;
   }
 
-  /** All lines, and at the end how many there are no more. */
+  /** All lines, followed by the number of dropped ones. */
   List<TimelineEntry> entries(long endNanos) {
     List<TimelineEntry> entries = new ArrayList<>(lines.stream().map(Line::entry).toList());
     if (omitted > 0) {

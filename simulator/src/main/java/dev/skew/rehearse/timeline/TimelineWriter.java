@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Picks from the trace what a person should read, and says it in a line each. */
+/** Selects notable trace events and describes each in one line. */
 public final class TimelineWriter implements TimelineSink {
 
-  /** Of each invariant. */
-  private static final int MOST_VIOLATIONS = 5;
+  /** Per invariant. */
+  private static final int MAX_VIOLATIONS = 5;
 
   private final TimelineLines lines = new TimelineLines();
   private final Map<String, Integer> violations = new LinkedHashMap<>();
@@ -48,25 +48,25 @@ public final class TimelineWriter implements TimelineSink {
     } else if (event instanceof MachineChanged changed) {
       onMachine(atNanos, changed);
     } else if (event instanceof ProcessPanicked panicked) {
-      add(atNanos, Level.FAULT, panicked.node() + " panicked: " + panicked.complaint());
+      add(atNanos, Level.FAULT, panicked.node() + " panicked: " + panicked.message());
     } else if (event instanceof WritesLost lost) {
       String torn = lost.torn() ? ", starting with a torn write" : "";
       String records = Sentences.count(lost.records(), "unsynced log record");
       add(atNanos, Level.FAULT, lost.node() + " lost " + records + torn);
     } else if (event instanceof ClockStepped stepped) {
-      if (!stepped.program().equals("date")) { // which is told as the command that it was
-        add(atNanos, Level.HEAL, ClockSentences.of(stepped));
+      if (!stepped.program().equals("date")) { // the date command has its own line
+        add(atNanos, Level.HEAL, ClockMessages.of(stepped));
       }
     } else if (event instanceof NtpdLogged logged) {
-      add(atNanos, Level.NOTE, ClockSentences.of(logged));
+      add(atNanos, Level.NOTE, ClockMessages.of(logged));
     } else if (event instanceof ChronydLogged logged) {
-      ClockSentences.of(logged).ifPresent(text -> add(atNanos, Level.NOTE, text));
+      ClockMessages.of(logged).ifPresent(text -> add(atNanos, Level.NOTE, text));
     }
   }
 
-  /** The first few of each invariant are told one by one, the others are counted. */
-  public void violated(Violation violation) {
-    if (violations.merge(violation.invariant(), 1, Integer::sum) > MOST_VIOLATIONS) {
+  /** Lists the first few violations of each invariant and counts the rest. */
+  public void onViolation(Violation violation) {
+    if (violations.merge(violation.invariant(), 1, Integer::sum) > MAX_VIOLATIONS) {
       return;
     }
     lines.add(
@@ -80,17 +80,17 @@ public final class TimelineWriter implements TimelineSink {
     List<TimelineEntry> all = lines.entries(endNanos);
     violations.forEach(
         (invariant, count) -> {
-          if (count > MOST_VIOLATIONS) {
-            String more = " violated: " + (count - MOST_VIOLATIONS) + " more not shown";
+          if (count > MAX_VIOLATIONS) {
+            String more = " violated: " + (count - MAX_VIOLATIONS) + " more not shown";
             all.add(new TimelineEntry(endNanos, Level.VIOLATION, invariant + more));
           }
         });
     return all;
   }
 
-  /** An alert begins to fire, or the last of its name is over. */
-  public void onAlert(long atNanos, String alert, boolean isBegun) {
-    add(atNanos, Level.NOTE, "alert " + alert + (isBegun ? " firing" : " resolved"));
+  /** Records that an alert started firing, or that the last one of its name resolved. */
+  public void onAlert(long atNanos, String alert, boolean isFiring) {
+    add(atNanos, Level.NOTE, "alert " + alert + (isFiring ? " firing" : " resolved"));
   }
 
   private void onFault(long atNanos, FaultEvent fault) {
@@ -102,15 +102,15 @@ public final class TimelineWriter implements TimelineSink {
     } else if (fault instanceof FaultEvent.Cleared cleared) {
       add(atNanos, Level.HEAL, "ended: " + cleared.line() + on(cleared.nodes()));
     } else if (fault instanceof FaultEvent.Refused refused) {
-      answer(atNanos, "refused: " + refused.line() + ": " + refused.reason());
+      addResponse(atNanos, "refused: " + refused.line() + ": " + refused.reason());
     } else if (fault instanceof FaultEvent.Answered answered) {
       String verdict = answered.done() ? "" : "Error: ";
-      answer(atNanos, answered.line() + ": " + verdict + answered.answer());
+      addResponse(atNanos, answered.line() + ": " + verdict + answered.answer());
     }
   }
 
-  /** What somebody was told who had typed a command stays, as the command does. */
-  private void answer(long atNanos, String text) {
+  /** Responses to commands are never dropped, like the commands. */
+  private void addResponse(long atNanos, String text) {
     lines.add(new TimelineEntry(atNanos, Level.NOTE, text));
   }
 

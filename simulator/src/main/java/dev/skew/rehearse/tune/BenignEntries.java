@@ -85,16 +85,16 @@ record BenignEntries(
   private static Duration end(TimelineEntry entry, Scenario scenario) {
     TimelineEntry.Repeat repeat = entry.repeat();
     Duration last = repeat == null ? entry.window().to() : repeat.until();
-    Duration lasting =
+    Duration longest =
         Collections.max(
             entry.script().steps().stream()
-                .map(step -> step.after().plus(lasting(step.command(), scenario)))
+                .map(step -> step.after().plus(durationOf(step.command(), scenario)))
                 .toList());
-    return Collections.min(List.of(last.plus(lasting), scenario.duration()));
+    return Collections.min(List.of(last.plus(longest), scenario.duration()));
   }
 
   /** The length of a deploy or an operator action is not known in advance. */
-  private static Duration lasting(FaultCommand command, Scenario scenario) {
+  private static Duration durationOf(FaultCommand command, Scenario scenario) {
     return command.fault() instanceof NodeFault.Restart restart
         ? restart.down()
         : command.duration().orElse(scenario.duration());

@@ -35,7 +35,7 @@ final class BenignEvidence {
 
   private final RuleRuns runs;
   private final Candidates candidates;
-  private final List<Outcome> benign;
+  private final List<TrialOutcome> benign;
   private final List<Longest> longest;
   private final Optional<Bound> peak;
   private final Optional<Bound> idlePeak;
@@ -48,10 +48,10 @@ final class BenignEvidence {
     this.longest =
         IntStream.range(0, candidates.expressions().size()).mapToObj(this::longest).toList();
     this.peak = peak(each -> true);
-    this.idlePeak = peak(Outcome::isIdle);
+    this.idlePeak = peak(TrialOutcome::isIdle);
     this.unboundedEvent =
         benign.stream()
-            .filter(each -> each.event().isPresent() && runs.in(each).reading().isWorsening())
+            .filter(each -> each.event().isPresent() && runs.in(each).proximity().isWorsening())
             .filter(
                 each ->
                     runs.episodes(each, candidates.own()).stream().anyMatch(Episode::isUnfinished))
@@ -63,7 +63,7 @@ final class BenignEvidence {
     String event = Noise.IDLE;
     long millis = 0;
     boolean isUnfinished = false;
-    for (Outcome outcome : benign) {
+    for (TrialOutcome outcome : benign) {
       for (Episode each : episodes(outcome, expression)) {
         if (each.millis() > millis) {
           millis = each.millis();
@@ -71,9 +71,9 @@ final class BenignEvidence {
         }
       }
     }
-    for (Outcome outcome : benign) {
+    for (TrialOutcome outcome : benign) {
       for (Episode each : episodes(outcome, expression)) {
-        // A condition that flickers is true at the end of some runs; longer episodes bound it.
+        // A flapping condition is true at the end of some runs; longer episodes bound it.
         isUnfinished |= each.isUnfinished() && MARGIN * each.millis() > millis;
       }
     }
@@ -81,10 +81,10 @@ final class BenignEvidence {
   }
 
   /**
-   * Whether a scrape or evaluation falls into the short gap between two restarts is chance, so such
-   * a gap does not end an episode. A condition that flickers without any event is left as it is.
+   * Whether a scrape or evaluation falls into the short gap between two restarts is random, so such
+   * a gap does not end an episode. A condition that flaps without any event is left as it is.
    */
-  private List<Episode> episodes(Outcome outcome, int expression) {
+  private List<Episode> episodes(TrialOutcome outcome, int expression) {
     List<Episode> episodes = runs.episodes(outcome, expression);
     if (episodes.size() < 2
         || outcome.event().isEmpty()
@@ -100,7 +100,7 @@ final class BenignEvidence {
   }
 
   /** Idle runs come first, so that an event is named only if it went further. */
-  private Optional<Bound> peak(Predicate<Outcome> counts) {
+  private Optional<Bound> peak(Predicate<TrialOutcome> counts) {
     return benign.stream()
         .filter(each -> !candidates.values().isEmpty() && counts.test(each))
         .sorted(Comparator.comparing(each -> !each.isIdle()))
@@ -109,7 +109,7 @@ final class BenignEvidence {
                 new Bound(
                     Bound.THRESHOLD,
                     each.sourceAt(Long.MAX_VALUE),
-                    runs.in(each).reading().worst()))
+                    runs.in(each).proximity().worst()))
         .filter(each -> !Double.isNaN(each.value()))
         .reduce((one, other) -> sign() * other.value() > sign() * one.value() ? other : one);
   }
@@ -176,7 +176,7 @@ final class BenignEvidence {
     return candidates
         .threshold()
         .map(Threshold::measured)
-        .filter(Expressions::countsEvents)
+        .filter(ExpressionTraits::countsEvents)
         .isPresent();
   }
 
@@ -189,8 +189,8 @@ final class BenignEvidence {
     if (peak.isEmpty() || peak.get().event().equals(Noise.IDLE)) {
       return false;
     }
-    double way = sign() * (candidates.values().get(candidates.own()) - idleValue());
-    return sign() * (peak.get().value() - idleValue()) >= NEAR_THRESHOLD * way;
+    double distance = sign() * (candidates.values().get(candidates.own()) - idleValue());
+    return sign() * (peak.get().value() - idleValue()) >= NEAR_THRESHOLD * distance;
   }
 
   /**

@@ -21,6 +21,6 @@ public record Bound(String setting, String event, double value) {
         ? "'for' is bounded by %s: the condition held for %s"
             .formatted(source, Durations.format(Math.round(value) * 1000))
         : "threshold is bounded by %s: the value reached %s"
-            .formatted(source, Silence.number(value));
+            .formatted(source, SilenceDiagnosis.number(value));
   }
 }

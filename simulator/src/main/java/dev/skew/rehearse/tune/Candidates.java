@@ -30,7 +30,7 @@ record Candidates(
 
   private static final double[] FACTORS = {0.1, 0.2, 0.35, 0.5, 0.75, 1.5, 2, 3, 5, 10, 20, 50};
 
-  private static final List<Long> HOLDS_MILLIS =
+  private static final List<Long> FOR_DURATIONS_MILLIS =
       LongStream.of(0, 30, 60, 120, 180, 300, 600, 900, 1200, 1800, 3600)
           .mapToObj(seconds -> seconds * 1000)
           .toList();
@@ -42,7 +42,7 @@ record Candidates(
       Rule.Alerting rule, RuleGroup group, long windowMillis, boolean variesThreshold) {
     Expr written = rule.expression();
     Optional<Threshold> found = Threshold.in(written);
-    if (!variesThreshold || found.filter(Threshold::isGradual).isEmpty()) {
+    if (!variesThreshold || found.filter(Threshold::isTunable).isEmpty()) {
       return new Candidates(rule, group, found, List.of(written), List.of(), 0, windowMillis);
     }
     Threshold threshold = found.orElseThrow();
@@ -62,7 +62,7 @@ record Candidates(
     double value = threshold.value();
     Expr measured = threshold.measured();
     boolean isCount = threshold.isCount();
-    double scale = Expressions.fullScale(measured);
+    double scale = ExpressionTraits.fullScale(measured);
     boolean isRatio = value > 0 && value < scale && Double.isFinite(scale);
     TreeSet<Double> values = new TreeSet<>(List.of(value));
     for (double factor : FACTORS) {
@@ -90,24 +90,25 @@ record Candidates(
   List<Setting> settings() {
     Set<Setting> settings = new LinkedHashSet<>(List.of(current()));
     for (int i = 0; i < expressions.size(); i++) {
-      for (long hold : holds()) {
-        settings.add(new Setting(i, hold));
+      for (long forMillis : forDurations()) {
+        settings.add(new Setting(i, forMillis));
       }
     }
     return List.copyOf(settings);
   }
 
-  private TreeSet<Long> holds() {
-    TreeSet<Long> holds = new TreeSet<>(HOLDS_MILLIS);
-    holds.add(rule.forMillis());
-    return holds;
+  private TreeSet<Long> forDurations() {
+    TreeSet<Long> forDurations = new TreeSet<>(FOR_DURATIONS_MILLIS);
+    forDurations.add(rule.forMillis());
+    return forDurations;
   }
 
-  Version version(Setting setting) {
-    TreeSet<Long> holds = holds();
-    int holdSteps =
-        holds.headSet(setting.forMillis).size() - holds.headSet(rule.forMillis()).size();
-    return new Version(
+  RuleVariant variant(Setting setting) {
+    TreeSet<Long> forDurations = forDurations();
+    int forSteps =
+        forDurations.headSet(setting.forMillis).size()
+            - forDurations.headSet(rule.forMillis()).size();
+    return new RuleVariant(
         new Rule.Alerting(
             rule.name(),
             expressions.get(setting.expression),
@@ -116,7 +117,7 @@ record Candidates(
             rule.labels(),
             rule.annotations(),
             rule.source()),
-        Math.abs(setting.expression - own) + Math.abs(holdSteps));
+        Math.abs(setting.expression - own) + Math.abs(forSteps));
   }
 
   /** Rules that fire exactly while each of the expressions is true. */

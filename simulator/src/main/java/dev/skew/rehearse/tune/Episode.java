@@ -51,20 +51,23 @@ record Episode(Labels labels, long fromMillis, long untilMillis, boolean isUnfin
    * Applies a rule's {@code for} and {@code keep_firing_for}, so that one query serves all
    * candidate durations.
    */
-  static List<Alarm> alarms(List<Episode> episodes, Rule.Alerting rule, long intervalMillis) {
-    long hold = roundedUp(rule.forMillis(), intervalMillis);
-    long keep = roundedUp(rule.keepFiringForMillis(), intervalMillis);
+  static List<FiringPeriod> alarms(
+      List<Episode> episodes, Rule.Alerting rule, long intervalMillis) {
+    long forMillis = roundedUp(rule.forMillis(), intervalMillis);
+    long keepFiringMillis = roundedUp(rule.keepFiringForMillis(), intervalMillis);
     Map<Labels, Long> firingUntil = new HashMap<>();
-    List<Alarm> alarms = new ArrayList<>();
+    List<FiringPeriod> alarms = new ArrayList<>();
     for (Episode each : episodes) {
       boolean continues = each.fromMillis <= firingUntil.getOrDefault(each.labels, -1L);
-      if (continues || hold < each.millis()) {
-        long until = each.isUnfinished ? Long.MAX_VALUE : each.untilMillis + keep;
-        alarms.add(new Alarm(each.fromMillis + (continues ? 0 : hold), until, each.fromMillis));
+      if (continues || forMillis < each.millis()) {
+        long until = each.isUnfinished ? Long.MAX_VALUE : each.untilMillis + keepFiringMillis;
+        alarms.add(
+            new FiringPeriod(
+                each.fromMillis + (continues ? 0 : forMillis), until, each.fromMillis));
         firingUntil.put(each.labels, until);
       }
     }
-    return Alarm.merged(alarms);
+    return FiringPeriod.merged(alarms);
   }
 
   /** Joins the episodes of each label set across gaps of up to the given length. */

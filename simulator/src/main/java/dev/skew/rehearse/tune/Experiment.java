@@ -67,8 +67,8 @@ public record Experiment(
   }
 
   /** The runs of a seed range: for each seed, its faults and an idle run. Every fault occurs. */
-  List<Trial> trials(long first, long last, boolean isHeldOut) {
-    List<Trial> trials = new ArrayList<>();
+  List<TuningTrial> trials(long first, long last, boolean isHeldOut) {
+    List<TuningTrial> trials = new ArrayList<>();
     List<Map.Entry<NamedFault, List<TimelineEntry>>> all = List.copyOf(faults.entrySet());
     long seeds = last - first + 1;
     for (long i = 0; i < seeds; i++) {
@@ -78,7 +78,7 @@ public record Experiment(
       for (long turn = from; turn < until; turn += rotates ? seeds : 1) {
         var fault = all.get(Math.floorMod(first + turn, all.size()));
         trials.add(
-            new Trial(
+            new TuningTrial(
                 with(fault.getValue()),
                 seed,
                 isHeldOut,
@@ -90,8 +90,8 @@ public record Experiment(
     return trials;
   }
 
-  Trial idle(long seed, boolean isHeldOut) {
-    return new Trial(with(List.of()), seed, isHeldOut, Optional.empty(), Optional.empty());
+  TuningTrial idle(long seed, boolean isHeldOut) {
+    return new TuningTrial(with(List.of()), seed, isHeldOut, Optional.empty(), Optional.empty());
   }
 
   private Scenario with(List<TimelineEntry> timeline) {

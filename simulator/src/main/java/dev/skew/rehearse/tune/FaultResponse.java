@@ -2,8 +2,8 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.pager.Undelivered;
-import dev.skew.rehearse.tune.Score.Found;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Score.Detection;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,11 +28,11 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
   }
 
   /** How one alert responded. */
-  public record Cell(String rule, Level level, Found found) {
+  public record Cell(String rule, Level level, Detection found) {
 
     /** The median time to fire, over the runs in which it fired. */
     public double seconds() {
-      return found.delaySeconds().get((found.times() - 1) / 2);
+      return found.delaySeconds().get((found.detectedCount() - 1) / 2);
     }
   }
 
@@ -67,12 +67,12 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
     Level undetected = evaluated(tuning, untested).isEmpty() ? Level.NOT_TESTED : Level.MISSED;
     List<FaultResponse> rows = new ArrayList<>();
     tuning
-        .whole()
-        .found()
+        .overall()
+        .detections()
         .forEach(
             (fault, all) -> {
               List<Cell> cells = new ArrayList<>();
-              for (OfRule rule : tuning.rules()) {
+              for (RuleTuning rule : tuning.rules()) {
                 if (!rule.isHeartbeat()) {
                   detection(rule.score(), fault)
                       .ifPresent(
@@ -83,14 +83,14 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
                   cells.stream()
                       .map(Cell::level)
                       .min(Comparator.naturalOrder())
-                      .orElse(all.of() == 0 ? Level.NOT_TESTED : undetected);
+                      .orElse(all.total() == 0 ? Level.NOT_TESTED : undetected);
               rows.add(new FaultResponse(fault, level, cells));
             });
     return rows;
   }
 
   /** The rules that were evaluated on data, without heartbeats. */
-  public static List<OfRule> evaluated(Tuning tuning, List<UntestedRule> untested) {
+  public static List<RuleTuning> evaluated(Tuning tuning, List<UntestedRule> untested) {
     Set<String> excluded =
         untested.stream()
             .filter(
@@ -105,14 +105,17 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
   }
 
   /** Empty if the fault was never detected. */
-  public static Optional<Found> detection(Score score, NamedFault fault) {
-    return Optional.ofNullable(score.found().get(fault)).filter(found -> found.times() > 0);
+  public static Optional<Detection> detection(Score score, NamedFault fault) {
+    return Optional.ofNullable(score.detections().get(fault))
+        .filter(found -> found.detectedCount() > 0);
   }
 
-  private static Level level(OfRule rule, NamedFault fault) {
+  private static Level level(RuleTuning rule, NamedFault fault) {
     if (detection(rule.delivery().paged(), fault).isPresent()) {
       return Level.PAGES;
     }
-    return detection(rule.delivery().told(), fault).isPresent() ? Level.WARNS : Level.UNDELIVERED;
+    return detection(rule.delivery().notified(), fault).isPresent()
+        ? Level.WARNS
+        : Level.UNDELIVERED;
   }
 }

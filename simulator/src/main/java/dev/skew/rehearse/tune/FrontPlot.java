@@ -1,8 +1,8 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.rehearse.review.HtmlPage;
-import dev.skew.rehearse.tune.Choice.Tried;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.SettingSweep.ScoredVariant;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * All settings of a rule in one picture: how long the faults that it can find go unnoticed, against
- * false alarms. Best is what lies at the bottom left.
+ * Plots undetected time against false positives for all settings of a rule; the best are at the
+ * bottom left.
  */
 public final class FrontPlot {
 
@@ -21,35 +21,37 @@ public final class FrontPlot {
   private static final int TOP = 30;
   private static final int BOTTOM = 200;
 
-  private final OfRule rule;
-  private final double mostInVain;
-  private final double longest;
+  private final RuleTuning rule;
+  private final double maxFalsePositives;
+  private final double maxUndetectedSeconds;
 
-  private FrontPlot(OfRule rule) {
+  private FrontPlot(RuleTuning rule) {
     this.rule = rule;
-    List<Tried> tried = rule.choice().tried();
-    this.mostInVain = Math.max(1, tried.stream().mapToDouble(FrontPlot::inVain).max().orElse(1));
-    this.longest = Math.max(1, tried.stream().mapToDouble(this::unnoticed).max().orElse(1));
+    List<ScoredVariant> tried = rule.sweep().tried();
+    this.maxFalsePositives =
+        Math.max(1, tried.stream().mapToDouble(FrontPlot::falsePositives).max().orElse(1));
+    this.maxUndetectedSeconds =
+        Math.max(1, tried.stream().mapToDouble(this::undetectedSeconds).max().orElse(1));
   }
 
-  public static String of(OfRule rule) {
+  public static String of(RuleTuning rule) {
     return new FrontPlot(rule).draw();
   }
 
-  private static double inVain(Tried tried) {
+  private static double falsePositives(ScoredVariant tried) {
     return tried.score().falseAlarmsPerWeek().value();
   }
 
-  private double unnoticed(Tried tried) {
-    return rule.choice().unnoticedSeconds(tried);
+  private double undetectedSeconds(ScoredVariant tried) {
+    return rule.sweep().meanUndetectedSeconds(tried);
   }
 
-  private double x(Tried tried) {
-    return LEFT + inVain(tried) / mostInVain * (RIGHT - LEFT);
+  private double x(ScoredVariant tried) {
+    return LEFT + falsePositives(tried) / maxFalsePositives * (RIGHT - LEFT);
   }
 
-  private double y(Tried tried) {
-    return BOTTOM - unnoticed(tried) / longest * (BOTTOM - TOP);
+  private double y(ScoredVariant tried) {
+    return BOTTOM - undetectedSeconds(tried) / maxUndetectedSeconds * (BOTTOM - TOP);
   }
 
   record Point(String x, String y, String title) {}
@@ -57,13 +59,15 @@ public final class FrontPlot {
   record Mark(Point point, String colour, String word, int x, int y, String anchor) {}
 
   private String draw() {
-    Choice choice = rule.choice();
+    SettingSweep choice = rule.sweep();
     List<Mark> marks = new ArrayList<>(List.of(mark(choice.tried().get(0), "bad", "current")));
     if (rule.advice().isPresent()) {
       choice.best().ifPresent(best -> marks.add(mark(best, "gold", "recommended")));
     }
-    List<Tried> front =
-        choice.front().stream().sorted(Comparator.comparingDouble(FrontPlot::inVain)).toList();
+    List<ScoredVariant> front =
+        choice.front().stream()
+            .sorted(Comparator.comparingDouble(FrontPlot::falsePositives))
+            .toList();
     return HtmlPage.render(
         FrontPlot.class,
         "front.mustache",
@@ -71,9 +75,9 @@ public final class FrontPlot {
             "name",
             rule.name(),
             "longest",
-            Figures.delay(longest),
+            TuningFormat.delay(maxUndetectedSeconds),
             "mostInVain",
-            Figures.number(mostInVain),
+            TuningFormat.number(maxFalsePositives),
             "front",
             front.stream().map(this::point).toList(),
             "points",
@@ -82,15 +86,15 @@ public final class FrontPlot {
             marks));
   }
 
-  private Point point(Tried tried) {
-    List<String> changes = Figures.changes(rule, tried.version());
+  private Point point(ScoredVariant tried) {
+    List<String> changes = TuningFormat.changes(rule, tried.variant());
     return new Point(
         String.format(Locale.ROOT, "%.1f", x(tried)),
         String.format(Locale.ROOT, "%.1f", y(tried)),
         changes.isEmpty() ? "current" : String.join(", ", changes));
   }
 
-  private Mark mark(Tried tried, String colour, String word) {
+  private Mark mark(ScoredVariant tried, String colour, String word) {
     boolean isLeft = 2 * x(tried) < LEFT + RIGHT;
     int x = (int) x(tried) + (isLeft ? 10 : -10);
     return new Mark(point(tried), colour, word, x, (int) y(tried) + 4, isLeft ? "start" : "end");

@@ -3,9 +3,9 @@ package dev.skew.rehearse.tune;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.monitor.ReferenceSeries;
-import dev.skew.rehearse.tune.Requirement.Judged;
+import dev.skew.rehearse.tune.Requirement.RequirementResult;
 import dev.skew.rehearse.tune.Requirement.Status;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,34 +34,37 @@ public record Gate(
   }
 
   /** The result of each requirement, followed by any implicit check that failed. */
-  public List<Judged> judge(
+  public List<RequirementResult> evaluate(
       Tuning tuning, List<UntestedRule> untested, Supplier<DeliveryCheck> routes) {
     if (requirements.isEmpty()) {
       return List.of();
     }
     boolean isVacuous =
-        tuning.whole().found().isEmpty() || FaultResponse.evaluated(tuning, untested).isEmpty();
+        tuning.overall().detections().isEmpty()
+            || FaultResponse.evaluated(tuning, untested).isEmpty();
     boolean isIncomplete = !untested.isEmpty() && !allowsUntested;
-    Score score = isRouted ? tuning.told() : tuning.whole();
-    List<Judged> results = new ArrayList<>();
+    Score score = isRouted ? tuning.notified() : tuning.overall();
+    List<RequirementResult> results = new ArrayList<>();
     for (Requirement each : requirements) {
       if (isVacuous) {
         results.add(
-            new Judged(each.text(), Status.NOT_TESTED, "no rule could be tested", List.of()));
+            new RequirementResult(
+                each.text(), Status.NOT_TESTED, "no rule could be tested", List.of()));
       } else if (each.isPerFault()) {
         Score counted = each.measure() == Requirement.Measure.PAGE_RECALL ? tuning.paged() : score;
         counted
-            .found()
+            .detections()
             .forEach(
                 (fault, found) ->
-                    results.add(explained(each.judge(fault, found), fault, tuning, isIncomplete)));
+                    results.add(
+                        explained(each.evaluate(fault, found), fault, tuning, isIncomplete)));
       } else {
-        results.addAll(each.judge(score));
+        results.addAll(each.evaluate(score));
       }
     }
     if (isIncomplete) {
       results.add(
-          new Judged(
+          new RequirementResult(
               ALL_TESTED,
               Status.NOT_TESTED,
               untested.size() + (untested.size() == 1 ? " rule" : " rules"),
@@ -73,20 +76,22 @@ public record Gate(
             : List.of();
     if (!dropped.isEmpty()) {
       results.add(
-          new Judged(ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
+          new RequirementResult(
+              ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
     }
     return results;
   }
 
-  private Judged explained(Judged result, NamedFault fault, Tuning tuning, boolean isIncomplete) {
+  private RequirementResult explained(
+      RequirementResult result, NamedFault fault, Tuning tuning, boolean isIncomplete) {
     if (result.status() != Status.NOT_MET) {
       return result;
     }
-    if (isIncomplete && FaultResponse.detection(tuning.whole(), fault).isEmpty()) {
-      return new Judged(
-          result.what(),
+    if (isIncomplete && FaultResponse.detection(tuning.overall(), fault).isEmpty()) {
+      return new RequirementResult(
+          result.subject(),
           Status.NOT_TESTED,
-          result.found(),
+          result.measured(),
           List.of("no tested rule detects it, but an untested rule might"));
     }
     List<String> reasons =
@@ -94,27 +99,28 @@ public record Gate(
             .filter(rule -> isRouted && FaultResponse.detection(rule.score(), fault).isPresent())
             .flatMap(
                 rule ->
-                    Figures.undelivered(rule).stream().map(reason -> rule.name() + ": " + reason))
+                    TuningFormat.undelivered(rule).stream()
+                        .map(reason -> rule.name() + ": " + reason))
             .toList();
-    return new Judged(result.what(), result.status(), result.found(), reasons);
+    return new RequirementResult(result.subject(), result.status(), result.measured(), reasons);
   }
 
   /** Inhibition is intended, and so is dropping heartbeats and informational alerts. */
-  private static List<String> dropped(List<OfRule> rules, DeliveryCheck check) {
+  private static List<String> dropped(List<RuleTuning> rules, DeliveryCheck check) {
     long start = ReferenceSeries.scenario().start().toEpochMilli();
     Set<String> reasons = new LinkedHashSet<>();
-    for (OfRule rule : rules) {
+    for (RuleTuning rule : rules) {
       if (Severity.of(rule.rule()) == Severity.INFO) {
         continue;
       }
       rule.delivery().problems().stream()
           .filter(each -> each.cause() != Undelivered.Cause.INHIBITED)
           .forEach(each -> reasons.add(rule.name() + ": " + each.message()));
-      if (!rule.score().findsAnything()) {
+      if (!rule.score().detectsAnything()) {
         // It never fired for a fault, so its route follows from the labels that it would have.
         check
-            .during(rule.rule(), start, start)
-            .flatMap(now -> check.always(rule.rule(), start))
+            .whyUndeliveredDuring(rule.rule(), start, start)
+            .flatMap(now -> check.whyNeverDelivered(rule.rule(), start))
             .ifPresent(reason -> reasons.add(rule.name() + ": " + reason));
       }
     }

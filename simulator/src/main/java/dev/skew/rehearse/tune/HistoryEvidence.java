@@ -10,8 +10,8 @@ import dev.skew.rehearse.backtest.Backtest;
 import dev.skew.rehearse.backtest.Firing;
 import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.backtest.RuleResult;
-import dev.skew.rehearse.tune.Outcome.Heard;
-import dev.skew.rehearse.tune.Outcome.Woken;
+import dev.skew.rehearse.tune.TrialOutcome.RuleSetResult;
+import dev.skew.rehearse.tune.TrialOutcome.SentNotification;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
@@ -34,22 +34,26 @@ final class HistoryEvidence {
     this.rules = rules;
     rules.candidates().forEach(each -> probes.put(each.rule(), each.probes()));
     this.backtest =
-        Backtest.run(history, rules.book().groups(), rule -> probes.getOrDefault(rule, List.of()));
+        Backtest.run(
+            history, rules.ruleSet().groups(), rule -> probes.getOrDefault(rule, List.of()));
   }
 
-  static Outcome of(History history, List<RuleEvaluator> books) {
-    List<Heard> heard =
-        books.stream().map(book -> new HistoryEvidence(history, book).heard()).toList();
+  static TrialOutcome of(History history, List<RuleEvaluator> evaluators) {
+    List<RuleSetResult> results =
+        evaluators.stream()
+            .map(evaluator -> new HistoryEvidence(history, evaluator).evaluate())
+            .toList();
     long millis =
-        heard.get(Study.TUNED).rules().stream()
+        results.get(TuningAnalysis.TUNED).rules().stream()
             .mapToLong(Observation::observedMillis)
             .max()
             .orElse(0);
-    return new Outcome(Optional.empty(), millis, true, List.of(), heard, Optional.empty());
+    return new TrialOutcome(Optional.empty(), millis, true, List.of(), results, Optional.empty());
   }
 
-  private Heard heard() {
-    return new Heard(rules.candidates().stream().map(this::observe).toList(), notifications());
+  private RuleSetResult evaluate() {
+    return new RuleSetResult(
+        rules.candidates().stream().map(this::observe).toList(), notifications());
   }
 
   private Observation observe(Candidates rule) {
@@ -66,18 +70,19 @@ final class HistoryEvidence {
       episodes.add(probe.map(found -> episodes(found.falsePositives())).orElse(unknown));
       incidents.add(probe.map(found -> episodes(found.incidentFirings())).orElse(List.of()));
     }
-    List<Alarm> alarms =
+    List<FiringPeriod> alarms =
         result.falsePositives().stream()
             .map(Firing::range)
-            .map(range -> new Alarm(range.fromMillis(), range.toMillis(), range.fromMillis()))
+            .map(
+                range -> new FiringPeriod(range.fromMillis(), range.toMillis(), range.fromMillis()))
             .toList();
     return new Observation(
         new RuleCoverage(true, false, List.of()),
         result.evidenceMillis(),
-        Alarm.merged(alarms),
+        FiringPeriod.merged(alarms),
         episodes,
         incidents,
-        new Reading(
+        new ThresholdProximity(
             rule.threshold().map(each -> worst(rule.rule(), each)).orElse(Double.NaN), 0, false),
         List.of(),
         notes("only partly", rule));
@@ -108,20 +113,20 @@ final class HistoryEvidence {
   }
 
   /** The first notification of each false positive to each receiver. */
-  private List<Woken> notifications() {
+  private List<SentNotification> notifications() {
     Map<List<Object>, Integer> ruleOf = new HashMap<>();
-    List<Rule.Alerting> alerts = rules.book().alerts();
+    List<Rule.Alerting> alerts = rules.ruleSet().alerts();
     for (int i = 0; i < alerts.size(); i++) {
       Optional<RuleResult> result =
-          backtest.of(alerts.get(i)).filter(each -> !Expressions.isHeartbeat(each.rule()));
+          backtest.of(alerts.get(i)).filter(each -> !ExpressionTraits.isHeartbeat(each.rule()));
       for (Firing each : result.map(RuleResult::falsePositives).orElse(List.of())) {
         ruleOf.put(
             List.of(backtest.withExternalLabels(each.labels()), each.range().fromMillis()), i);
       }
     }
-    Routing routing = rules.book().routing();
+    Routing routing = rules.ruleSet().routing();
     Set<List<Object>> sent = new HashSet<>();
-    List<Woken> woken = new ArrayList<>();
+    List<SentNotification> sentNotifications = new ArrayList<>();
     for (Page page : backtest.notifications(routing)) {
       for (Page.Alert alert : page.alerts()) {
         long fired = Math.max(alert.startedAtMillis(), backtest.history().range().fromMillis());
@@ -130,10 +135,11 @@ final class HistoryEvidence {
             && rule != null
             && sent.add(List.of(page.receiver(), alert.labels(), fired))) {
           boolean isPaging = PagingPolicy.isPaging(routing, page.receiver(), alert.labels());
-          woken.add(new Woken(page.receiver(), page.atMillis(), rule, fired, fired, isPaging));
+          sentNotifications.add(
+              new SentNotification(page.receiver(), page.atMillis(), rule, fired, fired, isPaging));
         }
       }
     }
-    return woken;
+    return sentNotifications;
   }
 }

@@ -9,18 +9,18 @@ public record Interval(double value, double low, double high) {
   private static final double Z = 1.959963984540054;
   private static final double TAIL = 0.025;
 
-  /** A share by Wilson's score; NaN between 0 and 1 where there is nothing to share. */
-  static Interval ofShare(int count, int total) {
+  /** A proportion with its Wilson score interval; NaN in [0, 1] if the total is 0. */
+  static Interval ofProportion(int count, int total) {
     if (total == 0) {
       return new Interval(Double.NaN, 0, 1);
     }
-    double share = (double) count / total;
+    double proportion = (double) count / total;
     double spread = Z * Z / total;
-    double centre = share + spread / 2;
-    double half = Z * Math.sqrt(share * (1 - share) / total + spread / (4 * total));
-    double low = count == 0 ? 0 : (centre - half) / (1 + spread);
-    double high = count == total ? 1 : (centre + half) / (1 + spread);
-    return new Interval(share, low, high);
+    double center = proportion + spread / 2;
+    double half = Z * Math.sqrt(proportion * (1 - proportion) / total + spread / (4 * total));
+    double low = count == 0 ? 0 : (center - half) / (1 + spread);
+    double high = count == total ? 1 : (center + half) / (1 + spread);
+    return new Interval(proportion, low, high);
   }
 
   /**
@@ -39,7 +39,7 @@ public record Interval(double value, double low, double high) {
     return new Interval(value, value - below, value + above);
   }
 
-  /** How often something comes in a unit of time: exact, by Garwood, for independent events. */
+  /** A rate of independent events with its exact (Garwood) interval. */
   static Interval ofRate(int count, double units) {
     double low = count == 0 ? 0 : GammaDistribution.of(count, 1).inverseCumulativeProbability(TAIL);
     double high = GammaDistribution.of(count + 1, 1).inverseCumulativeProbability(1 - TAIL);

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.tune.Score.Voice;
+import dev.skew.rehearse.tune.Score.AlarmSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param scenario empty for history
  * @param event a routine event, {@link #IDLE} or {@link #HISTORY}
- * @param weeks the production time that the runs stand for: their duration or, for a routine event,
+ * @param weeks the production time that the runs represent: their duration or, for a routine event,
  *     their number divided by its weekly rate
  */
 public record Noise(String scenario, String event, int firings, int runs, double weeks) {
@@ -31,12 +31,14 @@ public record Noise(String scenario, String event, int firings, int runs, double
   /**
    * Splits the alarms of fault-free runs by source. Runs without the alerts' series are ignored.
    */
-  static List<Noise> of(List<Outcome> outcomes, List<Voice> voices) {
+  static List<Noise> of(List<TrialOutcome> outcomes, List<AlarmSource> alarmSources) {
     Map<List<String>, Noise> sources = new LinkedHashMap<>();
-    for (Outcome outcome : outcomes) {
-      long millis = voices.stream().mapToLong(each -> each.observedMillis(outcome)).max().orElse(0);
+    for (TrialOutcome outcome : outcomes) {
+      long millis =
+          alarmSources.stream().mapToLong(each -> each.observedMillis(outcome)).max().orElse(0);
       if (outcome.fault().isEmpty() && millis > 0) {
-        List<Alarm> alarms = voices.stream().flatMap(each -> each.in(outcome).stream()).toList();
+        List<FiringPeriod> alarms =
+            alarmSources.stream().flatMap(each -> each.in(outcome).stream()).toList();
         for (Noise each : of(outcome, alarms, millis)) {
           sources.merge(List.of(each.scenario, each.event), each, Noise::plus);
         }
@@ -46,13 +48,14 @@ public record Noise(String scenario, String event, int firings, int runs, double
   }
 
   /** A condition that was true before a routine event started is not caused by it. */
-  private static List<Noise> of(Outcome outcome, List<Alarm> alarms, long observedMillis) {
+  private static List<Noise> of(
+      TrialOutcome outcome, List<FiringPeriod> alarms, long observedMillis) {
     String scenario = outcome.scenario();
     if (outcome.event().isEmpty()) {
       double weeks = observedMillis / MILLIS_PER_WEEK;
       return List.of(new Noise(scenario, outcome.sourceAt(0), alarms.size(), 1, weeks));
     }
-    Trial.Event event = outcome.event().get();
+    TuningTrial.Event event = outcome.event().get();
     int before =
         (int) alarms.stream().filter(each -> each.activeMillis() < event.fromMillis()).count();
     return List.of(

@@ -8,7 +8,7 @@ import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.rehearse.tune.Outcome.Woken;
+import dev.skew.rehearse.tune.TrialOutcome.SentNotification;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,15 +32,16 @@ final class Notifications {
   private final Map<Key, Firing> firings = new HashMap<>();
   private final Map<Integer, Set<Undelivered>> problems = new HashMap<>();
   private final Map<Integer, Set<String>> warnings = new HashMap<>();
-  private final List<Woken> delivered = new ArrayList<>();
+  private final List<SentNotification> delivered = new ArrayList<>();
 
-  /** Takes the transitions of each alerting rule of the book. */
+  /** Takes the transitions of each alerting rule of the rule set. */
   Notifications(
-      RuleBook book, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
-    this.routing = book.routing();
+      RuleSet ruleSet, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
+    this.routing = ruleSet.routing();
     for (int rule = 0; rule < transitions.size(); rule++) {
       for (AlertTransition each : transitions.get(rule)) {
-        if (each.to() == AlertState.FIRING && !Expressions.isHeartbeat(book.alerts().get(rule))) {
+        if (each.to() == AlertState.FIRING
+            && !ExpressionTraits.isHeartbeat(ruleSet.alerts().get(rule))) {
           firings.put(new Key(each.labels(), each.atMillis()), new Firing(rule, each));
         }
       }
@@ -55,7 +56,7 @@ final class Notifications {
   }
 
   /** The first notification of each alert to each receiver; repetitions are left out. */
-  List<Woken> delivered() {
+  List<SentNotification> delivered() {
     return delivered.stream().distinct().toList();
   }
 
@@ -77,7 +78,7 @@ final class Notifications {
             && firing != null
             && receivers.computeIfAbsent(key, each -> new HashSet<>()).add(page.receiver())) {
           delivered.add(
-              new Woken(
+              new SentNotification(
                   page.receiver(),
                   page.atMillis() - startMillis,
                   firing.rule,
@@ -91,7 +92,9 @@ final class Notifications {
     return receivers.keySet();
   }
 
-  /** Asks when an alert stops firing, by which time any alert that inhibits it has started. */
+  /**
+   * Checks each alert when it stops firing, by which time any alert that inhibits it has started.
+   */
   private void explain(List<AlertTransition> all, Set<Key> notified, long endMillis) {
     Map<Labels, Key> firing = new TreeMap<>();
     Set<Labels> recent = new TreeSet<>();

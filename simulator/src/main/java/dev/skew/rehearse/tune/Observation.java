@@ -17,16 +17,16 @@ import java.util.List;
 record Observation(
     RuleCoverage coverage,
     long observedMillis,
-    List<Alarm> alarms,
+    List<FiringPeriod> alarms,
     List<List<Episode>> episodes,
     List<List<Episode>> incidents,
-    Reading reading,
+    ThresholdProximity proximity,
     List<Undelivered> deliveryProblems,
     List<String> notes) {
 
   static Observation untested(RuleCoverage coverage, List<String> notes) {
     return new Observation(
-        coverage, 0, List.of(), List.of(), List.of(), Reading.NONE, List.of(), notes);
+        coverage, 0, List.of(), List.of(), List.of(), ThresholdProximity.NONE, List.of(), notes);
   }
 
   boolean isEvaluated() {

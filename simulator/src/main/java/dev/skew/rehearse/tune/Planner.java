@@ -52,19 +52,19 @@ final class Planner {
         RunCoverage.scrapeMillisByJob(ReferenceSeries.scenario().withMonitoring(profile));
   }
 
-  void add(RuleBook book) {
-    RuleInputs.Resolver resolver = new RuleInputs.Resolver(book.groups());
-    SelectorCoverage everything = coverage(book, seriesByJob.keySet());
+  void add(RuleSet ruleSet) {
+    RuleInputs.Resolver resolver = new RuleInputs.Resolver(ruleSet.groups());
+    SelectorCoverage everything = coverage(ruleSet, seriesByJob.keySet());
     SelectorCoverage planned =
-        coverage(book, PlannedSystem.all().stream().map(PlannedSystem::job).distinct().toList());
+        coverage(ruleSet, PlannedSystem.all().stream().map(PlannedSystem::job).distinct().toList());
     Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();
     for (PlannedSystem system : PlannedSystem.all()) {
-      bySystem.put(system, coverage(book, system.jobs()));
+      bySystem.put(system, coverage(ruleSet, system.jobs()));
     }
-    List<String> names = book.names();
+    List<String> names = ruleSet.names();
     for (int i = 0; i < names.size(); i++) {
-      Rule.Alerting rule = book.alerts().get(i);
-      if (Expressions.isHeartbeat(rule)) {
+      Rule.Alerting rule = ruleSet.alerts().get(i);
+      if (ExpressionTraits.isHeartbeat(rule)) {
         continue;
       }
       RuleCoverage coverage = everything.of(rule);
@@ -150,9 +150,9 @@ final class Planner {
         .orElse(CLIENTS);
   }
 
-  private SelectorCoverage coverage(RuleBook book, Collection<String> jobs) {
+  private SelectorCoverage coverage(RuleSet ruleSet, Collection<String> jobs) {
     return new SelectorCoverage(
-        book.groups(),
+        ruleSet.groups(),
         jobs.stream().flatMap(job -> series(job).stream()).toList(),
         scrapeMillisByJob);
   }
@@ -164,17 +164,17 @@ final class Planner {
   private static Optional<String> unknownMetric(RuleCoverage coverage) {
     return coverage.gaps().stream()
         .filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
-        .flatMap(gap -> Expressions.metrics(gap.expression()).stream())
+        .flatMap(gap -> ExpressionTraits.metrics(gap.expression()).stream())
         .findFirst();
   }
 
   Optional<UntestedRule> untested(Rule.Alerting rule, List<PlannedScenario> scenarios) {
-    Placement place = placed.get(rule);
-    if (place != null
-        && scenarios.stream().noneMatch(each -> place.scenarios.contains(each.name()))) {
+    Placement placement = placed.get(rule);
+    if (placement != null
+        && scenarios.stream().noneMatch(each -> placement.scenarios.contains(each.name()))) {
       return Optional.of(
           new UntestedRule(
-              place.rule,
+              placement.rule,
               Cause.NO_SERIES,
               "no selected fault belongs to a system that it monitors"));
     }

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.text.Keyword;
-import dev.skew.rehearse.tune.Score.Found;
+import dev.skew.rehearse.tune.Score.Detection;
 import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,18 +9,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a file of rules must achieve as a whole, such as {@code p95-delay<=2m}.
+ * A requirement on a rule file as a whole, such as {@code p95-delay<=2m}.
  *
- * @param text as somebody wrote it
- * @param bound a share, seconds, or alarms a week
+ * @param text as the user wrote it
+ * @param bound a fraction, seconds, or alarms per week
  */
 public record Requirement(String text, Measure measure, boolean isUpper, double bound) {
 
   private static final Pattern FORM = Pattern.compile("([a-z0-9-]+)\\s*(<=|>=)\\s*(\\S+)");
   private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)/(week|day|hour)");
-  private static final Pattern SHARE = Pattern.compile("\\d{1,3}(\\.\\d{1,9})?%?");
+  private static final Pattern FRACTION = Pattern.compile("\\d{1,3}(\\.\\d{1,9})?%?");
 
-  /** What can be asked for. */
+  /** The measures that a requirement can bound. */
   enum Measure {
     RECALL("recall", "a ratio such as 0.95 or 95%"),
     PAGE_RECALL("page-recall", "a ratio such as 0.95 or 95%"),
@@ -46,7 +46,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
           return Double.parseDouble(rate.group(1)) * perWeek;
         }
       } else if (this == RECALL || this == PAGE_RECALL || this == PRECISION) {
-        if (SHARE.matcher(text).matches()) {
+        if (FRACTION.matcher(text).matches()) {
           double value = Double.parseDouble(text.replace("%", ""));
           double ratio = text.endsWith("%") ? value / 100 : value;
           if (ratio <= 1) {
@@ -61,13 +61,14 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   }
 
   /**
-   * Whether it was kept.
+   * The result of checking a requirement.
    *
-   * @param what with the fault that it is about, where it is about one
-   * @param found the value with what is known of its confidence, for people
+   * @param subject the requirement and its fault, if any
+   * @param measured the formatted value with its confidence interval
    * @param reasons why it was not met, beyond the value
    */
-  public record Judged(String what, Status status, String found, List<String> reasons) {
+  public record RequirementResult(
+      String subject, Status status, String measured, List<String> reasons) {
 
     public boolean isMet() {
       return status == Status.MET;
@@ -76,14 +77,14 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
     /** For example, {@code not met, measured 0 % [0, 66]}. */
     public String verdict() {
       return status == Status.NOT_TESTED
-          ? "not tested, " + (found.equals("-") ? "no data" : found)
-          : (isMet() ? "met" : "not met") + ", measured " + found;
+          ? "not tested, " + (measured.equals("-") ? "no data" : measured)
+          : (isMet() ? "met" : "not met") + ", measured " + measured;
     }
 
-    /** What is wrong; empty where nothing is. */
+    /** The failure message; empty if it is met. */
     public String failure() {
       List<String> parts = new ArrayList<>(reasons);
-      parts.add(0, status == Status.NOT_TESTED ? verdict() : "measured " + found);
+      parts.add(0, status == Status.NOT_TESTED ? verdict() : "measured " + measured);
       return isMet() ? "" : String.join("; ", parts);
     }
   }
@@ -96,9 +97,9 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   }
 
   /**
-   * Reads several, with commas between them.
+   * Parses a comma-separated list.
    *
-   * @throws IllegalArgumentException which says what is wrong
+   * @throws IllegalArgumentException if an item is invalid
    */
   public static List<Requirement> parse(String text) {
     List<Requirement> all = new ArrayList<>();
@@ -132,23 +133,25 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   }
 
   /**
-   * Judges all rules of a file together; most measures for each fault by itself. Rules that never
-   * fire are no calm ones: nothing is known of them.
+   * Checks all rules of a file together, per fault for most measures. If no rule fires, the false
+   * positive rate is unknown, not zero.
    */
-  public List<Judged> judge(Score whole) {
+  public List<RequirementResult> evaluate(Score overall) {
     return switch (measure) {
       case PRECISION ->
-          List.of(judged("", whole.precision().value(), Figures.share(whole.precision())));
+          List.of(
+              result(
+                  "", overall.precision().value(), TuningFormat.percentage(overall.precision())));
       case FALSE_PAGES -> {
-        Interval rate = whole.falseAlarmsPerWeek();
+        Interval rate = overall.falseAlarmsPerWeek();
         yield List.of(
-            whole.isSilent() || !Double.isFinite(rate.high())
-                ? judged("", Double.NaN, "no data (no alert fired or was delivered)")
-                : judged("", rate.value(), Figures.rate(rate) + " per week"));
+            overall.isSilent() || !Double.isFinite(rate.high())
+                ? result("", Double.NaN, "no data (no alert fired or was delivered)")
+                : result("", rate.value(), TuningFormat.rate(rate) + " per week"));
       }
       default ->
-          whole.found().entrySet().stream()
-              .map(each -> judge(each.getKey(), each.getValue()))
+          overall.detections().entrySet().stream()
+              .map(each -> evaluate(each.getKey(), each.getValue()))
               .toList();
     };
   }
@@ -157,19 +160,20 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
     return measure != Measure.PRECISION && measure != Measure.FALSE_PAGES;
   }
 
-  Judged judge(NamedFault fault, Found found) {
-    String about = " for " + fault.label();
+  RequirementResult evaluate(NamedFault fault, Detection detection) {
+    String suffix = " for " + fault.label();
     if (measure == Measure.RECALL || measure == Measure.PAGE_RECALL) {
-      return judged(about, found.recall().value(), Figures.share(found.recall()));
+      return result(
+          suffix, detection.recall().value(), TuningFormat.percentage(detection.recall()));
     }
     int percent = measure == Measure.P50_DELAY ? 50 : measure == Measure.P95_DELAY ? 95 : 99;
-    return judged(about, found.delay(percent), Figures.delay(found.delay(percent)));
+    return result(suffix, detection.delay(percent), TuningFormat.delay(detection.delay(percent)));
   }
 
-  /** What is not a number was not measured, and keeps nothing. */
-  private Judged judged(String about, double value, String words) {
+  /** NaN means not measured, and meets no requirement. */
+  private RequirementResult result(String suffix, double value, String formatted) {
     boolean isMet = isUpper ? value <= bound : value >= bound;
     Status failure = Double.isNaN(value) ? Status.NOT_TESTED : Status.NOT_MET;
-    return new Judged(text + about, isMet ? Status.MET : failure, words, List.of());
+    return new RequirementResult(text + suffix, isMet ? Status.MET : failure, formatted, List.of());
   }
 }

@@ -27,11 +27,11 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
   private static final int SEEDS_PER_OCCURRENCE = 16;
 
   /** The runs for one half of the seeds. Every applicable event occurs at least once. */
-  List<Trial> trials(long first, long last, boolean isHeldOut) {
+  List<TuningTrial> trials(long first, long last, boolean isHeldOut) {
     Scenario scenario = experiment.scenario();
     long seeds = last - first + 1;
     long occurrences = Math.max(1, seeds / SEEDS_PER_OCCURRENCE);
-    List<Trial> trials = new ArrayList<>();
+    List<TuningTrial> trials = new ArrayList<>();
     for (RoutineEvent event : RoutineEvent.values()) {
       double perWeek = event.perWeek(scenario, rates);
       long count = event == RoutineEvent.ROLLING_RESTART ? 2 * occurrences : occurrences;
@@ -39,8 +39,9 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
         long seed = first + trials.size() % seeds;
         RoutineScript script = new RoutineScript(scenario, event, seed, i);
         if (script.isApplicable()) {
-          Trial.Event planned =
-              new Trial.Event(event.label(), perWeek, warmUp().toMillis(), script.missedScrapes());
+          TuningTrial.Event planned =
+              new TuningTrial.Event(
+                  event.label(), perWeek, warmUp().toMillis(), script.missedScrapes());
           trials.add(
               trial(
                   seed,
@@ -53,8 +54,8 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
     }
     for (BenignEntries each : BenignEntries.of(scenario)) {
       Duration from = Collections.max(List.of(warmUp(), each.start()));
-      Trial.Event planned =
-          new Trial.Event(each.label(), each.perWeek(), from.toMillis(), List.of());
+      TuningTrial.Event planned =
+          new TuningTrial.Event(each.label(), each.perWeek(), from.toMillis(), List.of());
       for (int i = 0; i < Math.min(seeds, 2 * occurrences); i++) {
         trials.add(
             trial(
@@ -69,21 +70,21 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
   }
 
   /** The run continues until the event has left the rules' windows. */
-  private Trial trial(
+  private TuningTrial trial(
       long seed,
       boolean isHeldOut,
-      Trial.Event event,
+      TuningTrial.Event event,
       List<TimelineEntry> timeline,
-      Duration lasting) {
+      Duration eventDuration) {
     Duration duration =
-        lasting
+        eventDuration
             .plusMillis(event.fromMillis())
             .plus(window(MAX_WINDOW))
             .plus(slack())
             .plusMinutes(2);
     List<Workload> workloads =
         experiment.scenario().workloads().stream().map(this::steady).toList();
-    return new Trial(
+    return new TuningTrial(
         Experiment.variant(experiment.scenario(), timeline, duration, workloads),
         seed,
         isHeldOut,

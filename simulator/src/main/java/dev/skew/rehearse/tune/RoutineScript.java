@@ -117,20 +117,20 @@ public final class RoutineScript {
     if (!scenario.workloads().isEmpty()) {
       long at = 0;
       for (long percent : List.of(100 + size(10, 50), 100 - size(10, 50))) {
-        long lasting = size(120, 360);
+        long durationSeconds = size(120, 360);
         at =
             1
                 + add(
                     at,
-                    lasting,
+                    durationSeconds,
                     "chaos workload --factor %s --duration %ds"
-                        .formatted(percent / 100.0, lasting));
+                        .formatted(percent / 100.0, durationSeconds));
       }
     }
   }
 
   /** Adds a command and returns the second at which it ends. */
-  public long add(long at, long lasting, String command) {
+  public long add(long at, long durationSeconds, String command) {
     Duration start = Duration.ofSeconds(at);
     try {
       entries.add(
@@ -143,16 +143,16 @@ public final class RoutineScript {
     } catch (FaultSyntaxException e) {
       throw new IllegalStateException("invalid routine command: " + command, e);
     }
-    seconds = Math.max(seconds, at + lasting);
-    return at + lasting;
+    seconds = Math.max(seconds, at + durationSeconds);
+    return at + durationSeconds;
   }
 
-  public long size(long least, long most) {
-    return between(occurrence < 2 ? most - (most - least) / 6 : least, most);
+  public long size(long min, long max) {
+    return between(occurrence < 2 ? max - (max - min) / 6 : min, max);
   }
 
-  public long between(long least, long most) {
-    return least + random.nextLong(most - least + 1);
+  public long between(long min, long max) {
+    return min + random.nextLong(max - min + 1);
   }
 
   public String anyOf(List<Node> nodes) {

@@ -3,10 +3,10 @@ package dev.skew.rehearse.tune;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.tune.Candidates.Setting;
-import dev.skew.rehearse.tune.Choice.Tried;
+import dev.skew.rehearse.tune.SettingSweep.ScoredVariant;
 import dev.skew.rehearse.tune.Tuning.Advice;
 import dev.skew.rehearse.tune.Tuning.Delivery;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
 import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,8 +35,8 @@ final class RuleAdvisor {
   private final Candidates candidates;
   private final BenignEvidence evidence;
   private final Score score;
-  private final Optional<Silence> silence;
-  private final Map<Setting, Tried> tried = new LinkedHashMap<>();
+  private final Optional<SilenceDiagnosis> diagnosis;
+  private final Map<Setting, ScoredVariant> tried = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
 
   RuleAdvisor(RuleRuns runs) {
@@ -45,27 +45,29 @@ final class RuleAdvisor {
     this.candidates = runs.candidates();
     this.evidence = new BenignEvidence(runs);
     this.score = runs.score();
-    this.silence =
-        score.isSilent() || !runs.isSimulated() ? Optional.of(Silence.of(runs)) : Optional.empty();
+    this.diagnosis =
+        score.isSilent() || !runs.isSimulated()
+            ? Optional.of(SilenceDiagnosis.of(runs))
+            : Optional.empty();
     RuleRuns selection = runs.half(false);
     boolean isVaried = !isHeartbeat() && !readsAlerts() && runs.isEvaluated();
     for (Setting each : isVaried ? candidates.settings() : List.of(candidates.current())) {
-      tried.put(each, new Tried(candidates.version(each), selection.score(each)));
+      tried.put(each, new ScoredVariant(candidates.variant(each), selection.score(each)));
     }
   }
 
   private boolean isHeartbeat() {
-    return Expressions.isHeartbeat(runs.rule());
+    return ExpressionTraits.isHeartbeat(runs.rule());
   }
 
   /** A candidate would read the state of the original alert instead of its own. */
   private boolean readsAlerts() {
-    return Expressions.metrics(runs.rule().expression()).stream()
+    return ExpressionTraits.metrics(runs.rule().expression()).stream()
         .anyMatch(each -> each.startsWith("ALERTS"));
   }
 
   private boolean isNoisy() {
-    return score.inVainOnQuiet() > 0;
+    return score.baselineFalsePositives() > 0;
   }
 
   /**
@@ -74,7 +76,7 @@ final class RuleAdvisor {
    * @param all the advisors of all rules
    * @param discarded routine runs that gave no usable result
    */
-  List<Advice> options(List<RuleAdvisor> all, List<Outcome> discarded) {
+  List<Advice> options(List<RuleAdvisor> all, List<TrialOutcome> discarded) {
     if (isHeartbeat()) {
       return List.of();
     }
@@ -91,7 +93,7 @@ final class RuleAdvisor {
       return loosened(others);
     }
     noteUnfinished();
-    if (silence.filter(each -> !each.isTested()).isPresent()) {
+    if (diagnosis.filter(each -> !each.isTested()).isPresent()) {
       return List.of();
     }
     List<Advice> options = tightened(others);
@@ -104,7 +106,7 @@ final class RuleAdvisor {
 
   private void noteUnfinished() {
     runs.outcomes().stream()
-        .filter(each -> each.event().isPresent() && runs.in(each).reading().isCutOff())
+        .filter(each -> each.event().isPresent() && runs.in(each).proximity().isPendingAtEnd())
         .findFirst()
         .filter(each -> !evidence.isSilent(candidates.current()))
         .ifPresent(
@@ -142,7 +144,7 @@ final class RuleAdvisor {
           "not loosened: %s would stop its false positives, but %s"
               .formatted(
                   describe(least),
-                  score.findsAnything() || !runs.incidentAlarms(candidates.current()).isEmpty()
+                  score.detectsAnything() || !runs.incidentAlarms(candidates.current()).isEmpty()
                       ? "would miss faults that it detects now"
                       : "no fault here shows that it would still fire"));
     }
@@ -160,7 +162,9 @@ final class RuleAdvisor {
   private Comparator<Setting> fallbackOrder() {
     return Comparator.<Setting>comparingInt(
             each ->
-                -tried(each).score().found().values().stream().mapToInt(Score.Found::times).sum())
+                -tried(each).score().detections().values().stream()
+                    .mapToInt(Score.Detection::detectedCount)
+                    .sum())
         .thenComparing(each -> each.forMillis() != runs.rule().forMillis())
         .thenComparing(each -> each.expression() != candidates.own())
         .thenComparingInt(each -> -steps(each));
@@ -174,7 +178,7 @@ final class RuleAdvisor {
             .anyMatch(event -> event.fromMillis() < candidates.windowMillis())
         && candidates
             .threshold()
-            .filter(each -> Expressions.isFractional(each.measured()))
+            .filter(each -> ExpressionTraits.isFractional(each.measured()))
             .isPresent()
         && score.noise().stream()
             .noneMatch(each -> each.event().equals(Noise.HISTORY) && each.firings() > 0);
@@ -182,20 +186,23 @@ final class RuleAdvisor {
 
   /** A rule may give up a fault only to a quiet rule that is at least as urgent. */
   private boolean keepsDetection(Setting setting, List<RuleAdvisor> others) {
-    List<Alarm> incidents = runs.incidentAlarms(candidates.current());
-    List<Alarm> kept = runs.incidentAlarms(setting);
+    List<FiringPeriod> incidents = runs.incidentAlarms(candidates.current());
+    List<FiringPeriod> kept = runs.incidentAlarms(setting);
     boolean keepsIncidents =
         incidents.stream()
-            .allMatch(each -> kept.stream().anyMatch(other -> each.isOnAt(other.fromMillis())));
+            .allMatch(each -> kept.stream().anyMatch(other -> each.isFiringAt(other.fromMillis())));
     boolean detects =
-        tried(setting).score().findsAnything() && heldOut.score(setting).findsAnything();
+        tried(setting).score().detectsAnything() && heldOut.score(setting).detectsAnything();
     if (!keepsIncidents || (incidents.isEmpty() && !detects)) {
       return false;
     }
     Score after = runs.score(setting);
     Severity severity = Severity.of(runs.rule());
-    return score.found().keySet().stream()
-        .filter(fault -> score.usuallyDetects(fault) && after.times(fault) < score.times(fault))
+    return score.detections().keySet().stream()
+        .filter(
+            fault ->
+                score.usuallyDetects(fault)
+                    && after.detectedCount(fault) < score.detectedCount(fault))
         .allMatch(
             fault ->
                 others.stream()
@@ -203,13 +210,14 @@ final class RuleAdvisor {
                         each ->
                             !each.isNoisy()
                                 && Severity.of(each.runs.rule()).compareTo(severity) >= 0)
-                    .anyMatch(each -> each.score.times(fault) >= score.times(fault)));
+                    .anyMatch(
+                        each -> each.score.detectedCount(fault) >= score.detectedCount(fault)));
   }
 
   private List<Advice> tightened(List<RuleAdvisor> others) {
     // A rule is not stretched to cover a fault that only other rules detect.
     List<NamedFault> faults =
-        score.found().keySet().stream()
+        score.detections().keySet().stream()
             .filter(
                 fault ->
                     score.usuallyDetects(fault)
@@ -236,9 +244,9 @@ final class RuleAdvisor {
   }
 
   private static boolean isFaster(Score after, Score before, NamedFault fault) {
-    double gain = before.blindSeconds(fault) - after.blindSeconds(fault);
+    double gain = before.undetectedSeconds(fault) - after.undetectedSeconds(fault);
     return after.usuallyDetects(fault)
-        && gain >= Math.max(MIN_GAIN_SECONDS, MIN_GAIN_RATIO * before.blindSeconds(fault));
+        && gain >= Math.max(MIN_GAIN_SECONDS, MIN_GAIN_RATIO * before.undetectedSeconds(fault));
   }
 
   private String obstacle(List<Setting> faster) {
@@ -263,7 +271,7 @@ final class RuleAdvisor {
 
   /** The fastest first; among those that are about as fast, the smallest change. */
   private Stream<Setting> ranked(List<Setting> settings) {
-    ToDoubleFunction<Setting> undetected = each -> tried(each).score().blindSeconds();
+    ToDoubleFunction<Setting> undetected = each -> tried(each).score().undetectedSeconds();
     double fast = settings.stream().mapToDouble(undetected).min().orElse(0) + MIN_GAIN_SECONDS;
     return settings.stream()
         .sorted(
@@ -273,17 +281,17 @@ final class RuleAdvisor {
                 .thenComparingDouble(undetected));
   }
 
-  private Tried tried(Setting setting) {
+  private ScoredVariant tried(Setting setting) {
     return Objects.requireNonNull(tried.get(setting));
   }
 
   private int steps(Setting setting) {
-    return tried(setting).version().steps();
+    return tried(setting).variant().steps();
   }
 
   private Advice advice(Setting setting) {
     return new Advice(
-        tried(setting).version(),
+        tried(setting).variant(),
         heldOut.score(),
         heldOut.score(setting),
         evidence.bounds(setting));
@@ -306,24 +314,24 @@ final class RuleAdvisor {
   }
 
   /** The result for this rule, with the option that was chosen. */
-  OfRule result(String name, Optional<Advice> advice, Delivery delivery) {
+  RuleTuning result(String name, Optional<Advice> advice, Delivery delivery) {
     Optional<Setting> chosen =
         advice.flatMap(
             best ->
                 tried.keySet().stream()
-                    .filter(each -> tried(each).version().equals(best.version()))
+                    .filter(each -> tried(each).variant().equals(best.variant()))
                     .findFirst());
     if (chosen.filter(each -> !evidence.hasMargin(each)).isPresent()) {
       notes.add("the recommended setting has little margin: a slightly larger event would fire it");
     }
-    return new OfRule(
+    return new RuleTuning(
         name,
         runs.rule(),
         score,
-        silence,
-        Choice.of(List.copyOf(tried.values()), chosen.map(this::tried)),
+        diagnosis,
+        SettingSweep.of(List.copyOf(tried.values()), chosen.map(this::tried)),
         advice,
-        score.isAlwaysOn() || isHeartbeat() ? List.of() : evidence.bounds(candidates.current()),
+        score.isAlwaysFiring() || isHeartbeat() ? List.of() : evidence.bounds(candidates.current()),
         List.copyOf(notes),
         delivery,
         runs.gaps().stream().map(Gap::message).toList());

@@ -8,7 +8,7 @@ import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.rehearse.tune.Outcome.Heard;
+import dev.skew.rehearse.tune.TrialOutcome.RuleSetResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -19,32 +19,35 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Evaluates the rules of a book and their candidate thresholds on a finished run. Thread-safe.
+ * Evaluates a rule set and its candidate thresholds on a finished run. Thread-safe.
  *
  * @param untested for each alert, the reason why it must not be evaluated, if any
  */
-record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<String>> untested) {
+record RuleEvaluator(
+    RuleSet ruleSet, List<Candidates> candidates, List<Optional<String>> untested) {
 
   static RuleEvaluator of(
-      RuleBook book, boolean variesThresholds, Function<Rule.Alerting, Optional<String>> untested) {
-    SelectorCoverage graph = new SelectorCoverage(book.groups(), List.of());
+      RuleSet ruleSet,
+      boolean variesThresholds,
+      Function<Rule.Alerting, Optional<String>> untested) {
+    SelectorCoverage graph = new SelectorCoverage(ruleSet.groups(), List.of());
     List<Candidates> candidates = new ArrayList<>();
-    for (RuleGroup group : book.groups()) {
+    for (RuleGroup group : ruleSet.groups()) {
       for (Rule rule : group.rules()) {
         if (rule instanceof Rule.Alerting alert) {
           long recorded =
               graph.dependencies(rule.expression()).stream()
                   .filter(Rule.Recording.class::isInstance)
-                  .mapToLong(each -> Expressions.windowMillis(each.expression()))
+                  .mapToLong(each -> ExpressionTraits.windowMillis(each.expression()))
                   .max()
                   .orElse(0);
-          long window = recorded + Expressions.windowMillis(rule.expression());
+          long window = recorded + ExpressionTraits.windowMillis(rule.expression());
           candidates.add(Candidates.of(alert, group, window, variesThresholds));
         }
       }
     }
     return new RuleEvaluator(
-        book, List.copyOf(candidates), book.alerts().stream().map(untested).toList());
+        ruleSet, List.copyOf(candidates), ruleSet.alerts().stream().map(untested).toList());
   }
 
   /**
@@ -62,15 +65,15 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
       long endMillis) {}
 
   /** Rules that the series cannot exercise are not evaluated. */
-  Heard evaluate(Input input) {
+  RuleSetResult evaluate(Input input) {
     SelectorCoverage analysis =
-        new SelectorCoverage(book.groups(), input.series, input.scrapeMillisByJob);
-    List<RuleCoverage> coverage = book.alerts().stream().map(analysis::of).toList();
+        new SelectorCoverage(ruleSet.groups(), input.series, input.scrapeMillisByJob);
+    List<RuleCoverage> coverage = ruleSet.alerts().stream().map(analysis::of).toList();
     Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < coverage.size(); i++) {
-      Rule.Alerting rule = book.alerts().get(i);
+      Rule.Alerting rule = ruleSet.alerts().get(i);
       if ((untested.get(i).isEmpty() && coverage.get(i).isTestable())
-          || Expressions.isHeartbeat(rule)) {
+          || ExpressionTraits.isHeartbeat(rule)) {
         needed.add(rule);
         analysis.dependencies(rule.expression()).stream()
             .filter(Rule.Recording.class::isInstance)
@@ -78,13 +81,13 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
       }
     }
     List<RuleGroup> groups =
-        book.groups().stream()
+        ruleSet.groups().stream()
             .map(group -> with(group, group.rules().stream().filter(needed::contains).toList()))
             .filter(group -> !group.rules().isEmpty())
             .toList();
-    List<List<AlertTransition>> transitions = replay(groups, book.alerts(), input.setup, input);
+    List<List<AlertTransition>> transitions = replay(groups, ruleSet.alerts(), input.setup, input);
     Notifications notifications =
-        new Notifications(book, transitions, input.startMillis, input.endMillis);
+        new Notifications(ruleSet, transitions, input.startMillis, input.endMillis);
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < coverage.size(); i++) {
       Candidates rule = candidates.get(i);
@@ -93,15 +96,15 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
               ? new Observation(
                   coverage.get(i),
                   input.endMillis - input.startMillis,
-                  Alarm.of(transitions.get(i), input.startMillis),
+                  FiringPeriod.of(transitions.get(i), input.startMillis),
                   episodes(rule, input),
                   List.of(),
-                  Reading.of(rule, transitions.get(i), input),
+                  ThresholdProximity.of(rule, transitions.get(i), input),
                   notifications.problems(i),
                   notifications.warnings(i))
               : Observation.untested(coverage.get(i), List.of()));
     }
-    return new Heard(observations, notifications.delivered());
+    return new RuleSetResult(observations, notifications.delivered());
   }
 
   private static List<List<Episode>> episodes(Candidates rule, Input input) {

@@ -104,8 +104,8 @@ record RuleInputs(
         }
       }
       long own =
-          Expressions.windowMillis(expression)
-              - max(expression.children(), Expressions::windowMillis);
+          ExpressionTraits.windowMillis(expression)
+              - max(expression.children(), ExpressionTraits::windowMillis);
       return new RuleInputs(
           parts.stream().flatMap(part -> part.selectors.stream()).distinct().toList(),
           own + max(parts, RuleInputs::windowMillis),

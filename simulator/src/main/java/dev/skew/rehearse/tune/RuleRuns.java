@@ -3,7 +3,7 @@ package dev.skew.rehearse.tune;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
-import dev.skew.rehearse.tune.Score.Voice;
+import dev.skew.rehearse.tune.Score.AlarmSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,37 +13,42 @@ import java.util.stream.Stream;
 /**
  * One rule's view of the outcomes of a tuning.
  *
- * @param book the index of its rule book in each outcome
- * @param index its index among the alerts of that book
+ * @param setIndex the index of its rule set in each outcome
+ * @param index its index among the alerts of that set
  * @param untested why it was left out of the simulated runs, if it was
  */
 record RuleRuns(
-    Candidates candidates, int book, int index, Optional<String> untested, List<Outcome> outcomes) {
+    Candidates candidates,
+    int setIndex,
+    int index,
+    Optional<String> untested,
+    List<TrialOutcome> outcomes) {
 
   private static final long STARTUP_MILLIS = 5 * 60_000;
 
-  static List<RuleRuns> of(RuleEvaluator rules, int book, List<Outcome> outcomes) {
+  static List<RuleRuns> of(RuleEvaluator rules, int setIndex, List<TrialOutcome> outcomes) {
     return IntStream.range(0, rules.candidates().size())
         .mapToObj(
             i ->
-                new RuleRuns(rules.candidates().get(i), book, i, rules.untested().get(i), outcomes))
+                new RuleRuns(
+                    rules.candidates().get(i), setIndex, i, rules.untested().get(i), outcomes))
         .toList();
   }
 
   /** The rules under test and those that they are compared with. */
-  static List<RuleRuns> ofUser(List<RuleEvaluator> books, List<Outcome> outcomes) {
-    return IntStream.range(0, books.size())
-        .filter(book -> book != Study.BUILT_IN)
-        .mapToObj(book -> of(books.get(book), book, outcomes))
+  static List<RuleRuns> ofUser(List<RuleEvaluator> evaluators, List<TrialOutcome> outcomes) {
+    return IntStream.range(0, evaluators.size())
+        .filter(setIndex -> setIndex != TuningAnalysis.BUILT_IN)
+        .mapToObj(setIndex -> of(evaluators.get(setIndex), setIndex, outcomes))
         .flatMap(List::stream)
         .toList();
   }
 
   /** The rules as written, without heartbeats. */
-  static List<Voice> voices(List<RuleRuns> rules) {
+  static List<AlarmSource> alarmSources(List<RuleRuns> rules) {
     return rules.stream()
-        .filter(each -> !Expressions.isHeartbeat(each.rule()))
-        .map(each -> each.voice(each.candidates.current()))
+        .filter(each -> !ExpressionTraits.isHeartbeat(each.rule()))
+        .map(each -> each.alarmSource(each.candidates.current()))
         .toList();
   }
 
@@ -51,8 +56,8 @@ record RuleRuns(
     return candidates.rule();
   }
 
-  Observation in(Outcome outcome) {
-    return outcome.heard().get(book).rules().get(index);
+  Observation in(TrialOutcome outcome) {
+    return outcome.results().get(setIndex).rules().get(index);
   }
 
   boolean isEvaluated() {
@@ -81,7 +86,7 @@ record RuleRuns(
         .orElse(new RuleCoverage(false, false, List.of()));
   }
 
-  /** What matches nothing in any simulated run. */
+  /** The selectors that match nothing in any simulated run. */
   List<Gap> gaps() {
     return coverage().gaps().stream()
         .filter(
@@ -95,7 +100,7 @@ record RuleRuns(
   }
 
   /** When a setting fires during the known incidents of history. */
-  List<Alarm> incidentAlarms(Candidates.Setting setting) {
+  List<FiringPeriod> incidentAlarms(Candidates.Setting setting) {
     return outcomes.stream()
         .map(each -> in(each).incidents())
         .filter(each -> !each.isEmpty())
@@ -103,7 +108,7 @@ record RuleRuns(
             each ->
                 Episode.alarms(
                     each.get(setting.expression()),
-                    candidates.version(setting).rule(),
+                    candidates.variant(setting).rule(),
                     candidates.group().intervalMillis())
                     .stream())
         .toList();
@@ -113,7 +118,7 @@ record RuleRuns(
   RuleRuns half(boolean isHeldOut) {
     return new RuleRuns(
         candidates,
-        book,
+        setIndex,
         index,
         untested,
         outcomes.stream()
@@ -126,16 +131,16 @@ record RuleRuns(
   }
 
   Score score(Candidates.Setting setting) {
-    return Score.of(outcomes, List.of(voice(setting)));
+    return Score.of(outcomes, List.of(alarmSource(setting)));
   }
 
   /**
    * Whether a condition is an artifact of the simulated cluster's start, as with a low uptime or
    * the first election. Counting it once per run would suggest hundreds of firings a week.
    */
-  private boolean isStartup(Outcome outcome, long activeMillis, long untilMillis) {
-    Trial trial = outcome.trial().orElse(null);
-    if (trial == null || untilMillis > outcome.lastedMillis()) {
+  private boolean isStartup(TrialOutcome outcome, long activeMillis, long untilMillis) {
+    TuningTrial trial = outcome.trial().orElse(null);
+    if (trial == null || untilMillis > outcome.durationMillis()) {
       return false;
     }
     long started =
@@ -151,33 +156,33 @@ record RuleRuns(
   }
 
   /** The alarms of the rule as written, without those of the cluster's start. */
-  List<Alarm> alarms(Outcome outcome) {
+  List<FiringPeriod> alarms(TrialOutcome outcome) {
     return afterStartup(outcome, in(outcome).alarms());
   }
 
-  private List<Alarm> afterStartup(Outcome outcome, List<Alarm> alarms) {
+  private List<FiringPeriod> afterStartup(TrialOutcome outcome, List<FiringPeriod> alarms) {
     return alarms.stream()
         .filter(each -> !isStartup(outcome, each.activeMillis(), each.untilMillis()))
         .toList();
   }
 
-  List<Episode> episodes(Outcome outcome, int expression) {
+  List<Episode> episodes(TrialOutcome outcome, int expression) {
     return in(outcome).episodes(expression).stream()
         .filter(each -> !isStartup(outcome, each.fromMillis(), each.untilMillis()))
         .toList();
   }
 
-  private Voice voice(Candidates.Setting setting) {
-    Rule.Alerting changed = candidates.version(setting).rule();
+  private AlarmSource alarmSource(Candidates.Setting setting) {
+    Rule.Alerting changed = candidates.variant(setting).rule();
     boolean isCurrent = setting.equals(candidates.current());
-    return new Voice() {
+    return new AlarmSource() {
       @Override
-      public List<Alarm> in(Outcome outcome) {
+      public List<FiringPeriod> in(TrialOutcome outcome) {
         return afterStartup(outcome, includingStartup(outcome));
       }
 
       @Override
-      public List<Alarm> includingStartup(Outcome outcome) {
+      public List<FiringPeriod> includingStartup(TrialOutcome outcome) {
         Observation seen = RuleRuns.this.in(outcome);
         return isCurrent
             ? seen.alarms()
@@ -186,7 +191,7 @@ record RuleRuns(
       }
 
       @Override
-      public long observedMillis(Outcome outcome) {
+      public long observedMillis(TrialOutcome outcome) {
         return RuleRuns.this.in(outcome).observedMillis();
       }
     };

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.rehearse.ledger.Estimate;
-import dev.skew.rehearse.tune.Outcome.Presence;
+import dev.skew.rehearse.tune.TrialOutcome.FaultWindow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -12,186 +12,190 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How good alarms are, over many futures.
+ * The quality of alarms over many runs.
  *
- * @param found for each fault that was there
- * @param right alarms that began while the fault, or what it left, was there
- * @param inVain all others
- * @param inVainOnQuiet those of futures in which nothing went wrong
+ * @param detections per injected fault
+ * @param truePositives alarms that started during a fault or its aftereffects
+ * @param falsePositives all other alarms
+ * @param baselineFalsePositives those in fault-free runs
  * @param noise the same by source
- * @param isAlwaysOn whether most of them ended with an alarm on: it comes by itself, and stays
- * @param resetSeconds from the end of a fault to that of its alarm, where one was left; ascending
+ * @param isAlwaysFiring whether most fault-free runs ended with an alarm still firing
+ * @param resetSeconds from the end of a fault to the end of an alarm that outlasted it; ascending
  */
 public record Score(
-    Map<NamedFault, Found> found,
-    int right,
-    int inVain,
-    int inVainOnQuiet,
+    Map<NamedFault, Detection> detections,
+    int truePositives,
+    int falsePositives,
+    int baselineFalsePositives,
     List<Noise> noise,
-    boolean isAlwaysOn,
+    boolean isAlwaysFiring,
     List<Double> resetSeconds) {
 
-  /** Who raises alarms: a rule, or somebody who is woken by several. */
+  /** A source of alarms: a rule, or a receiver of several rules. */
   @FunctionalInterface
-  interface Voice {
+  interface AlarmSource {
 
-    List<Alarm> in(Outcome outcome);
+    List<FiringPeriod> in(TrialOutcome outcome);
 
     /** The same with the alarms that the start of a simulated cluster causes. */
-    default List<Alarm> includingStartup(Outcome outcome) {
+    default List<FiringPeriod> includingStartup(TrialOutcome outcome) {
       return in(outcome);
     }
 
     /** For how long the run had the series to raise these alarms. */
-    default long observedMillis(Outcome outcome) {
-      return outcome.lastedMillis();
+    default long observedMillis(TrialOutcome outcome) {
+      return outcome.durationMillis();
     }
 
     /** The alarms that began during the fault and were not firing in the idle run of that seed. */
-    default List<Alarm> causedIn(Outcome outcome, @Nullable Outcome idle) {
-      List<Alarm> anyway = idle == null ? List.of() : includingStartup(idle);
+    default List<FiringPeriod> causedIn(TrialOutcome outcome, @Nullable TrialOutcome idle) {
+      List<FiringPeriod> idleAlarms = idle == null ? List.of() : includingStartup(idle);
       return in(outcome).stream()
-          .filter(alarm -> outcome.isSeenAt(alarm.fromMillis()))
-          .filter(alarm -> anyway.stream().noneMatch(each -> each.isOnAt(alarm.fromMillis())))
+          .filter(alarm -> outcome.isDetectableAt(alarm.fromMillis()))
+          .filter(
+              alarm -> idleAlarms.stream().noneMatch(each -> each.isFiringAt(alarm.fromMillis())))
           .toList();
     }
   }
 
   /**
-   * How soon a fault was found.
+   * The time to detect a fault.
    *
-   * @param delaySeconds from its beginning to the first alarm, ascending; infinite where none came
-   * @param blindSeconds for how long it was to be seen and nobody knew, in the order of the seeds
-   * @param alarms that it raised altogether
+   * @param delaySeconds from its start to the first alarm, ascending; infinite if there was none
+   * @param undetectedSeconds how long it was detectable but undetected, in seed order
+   * @param alarms the total that it raised
    */
-  public record Found(List<Double> delaySeconds, List<Double> blindSeconds, int alarms) {
+  public record Detection(List<Double> delaySeconds, List<Double> undetectedSeconds, int alarms) {
 
-    public int times() {
+    public int detectedCount() {
       return (int) delaySeconds.stream().filter(Double::isFinite).count();
     }
 
-    public int of() {
+    public int total() {
       return delaySeconds.size();
     }
 
-    public double meanBlindSeconds() {
-      return blindSeconds.stream().mapToDouble(Double::doubleValue).average().orElse(0);
+    public double meanUndetectedSeconds() {
+      return undetectedSeconds.stream().mapToDouble(Double::doubleValue).average().orElse(0);
     }
 
     public Interval recall() {
-      return Interval.ofShare(times(), of());
+      return Interval.ofProportion(detectedCount(), total());
     }
 
-    /** By nearest rank, with those that were never found as the slowest. */
+    /** The nearest-rank percentile, with undetected faults as the slowest. */
     public double delay(int percent) {
       return percentile(delaySeconds, percent);
     }
 
-    /** How often it began again, for each time that it was found. */
+    /** The number of repeated alarms per detection. */
     public double flaps() {
-      return times() == 0 ? 0 : (double) (alarms - times()) / times();
+      return detectedCount() == 0 ? 0 : (double) (alarms - detectedCount()) / detectedCount();
     }
   }
 
   /**
-   * Judges alarms. One that the same seed raises without a fault as well is about none.
+   * Scores alarms. One that also fires with the same seed and no fault is a false positive.
    *
-   * @param outcomes with faults, each with its quiet twin, and quiet ones
+   * @param outcomes fault runs with their idle runs, and other fault-free runs
    */
-  static Score of(List<Outcome> outcomes, List<Voice> voices) {
-    Map<Outcome.Key, Outcome> twins = Outcome.idleRuns(outcomes);
+  static Score of(List<TrialOutcome> outcomes, List<AlarmSource> sources) {
+    Map<TrialOutcome.Key, TrialOutcome> idleRuns = TrialOutcome.idleRuns(outcomes);
     Map<NamedFault, Tally> tallies = new TreeMap<>();
     List<Double> resets = new ArrayList<>();
-    int right = 0;
-    int inVain = 0;
-    int onQuiet = 0;
-    int quietRuns = 0;
-    int onAtEnd = 0;
-    for (Outcome outcome : outcomes) {
-      List<Alarm> alarms = voices.stream().flatMap(each -> each.in(outcome).stream()).toList();
+    int truePositives = 0;
+    int falsePositives = 0;
+    int inBaseline = 0;
+    int baselineRuns = 0;
+    int firingAtEnd = 0;
+    for (TrialOutcome outcome : outcomes) {
+      List<FiringPeriod> alarms =
+          sources.stream().flatMap(each -> each.in(outcome).stream()).toList();
       if (outcome.fault().isEmpty()) {
-        inVain += alarms.size();
-        onQuiet += alarms.size();
-        quietRuns += voices.stream().anyMatch(each -> each.observedMillis(outcome) > 0) ? 1 : 0;
-        onAtEnd += alarms.stream().anyMatch(Alarm::isLasting) ? 1 : 0;
+        falsePositives += alarms.size();
+        inBaseline += alarms.size();
+        baselineRuns += sources.stream().anyMatch(each -> each.observedMillis(outcome) > 0) ? 1 : 0;
+        firingAtEnd += alarms.stream().anyMatch(FiringPeriod::isOngoing) ? 1 : 0;
         continue;
       }
-      List<Alarm> caused = caused(outcome, twins.get(outcome.key()), voices);
-      right += caused.size();
-      inVain += alarms.size() - caused.size();
+      List<FiringPeriod> caused = caused(outcome, idleRuns.get(outcome.key()), sources);
+      truePositives += caused.size();
+      falsePositives += alarms.size() - caused.size();
       Tally tally = tallies.computeIfAbsent(outcome.fault().get(), key -> new Tally());
-      for (Presence presence : outcome.presences()) {
-        tally.add(presence, caused, outcome.lastedMillis());
-        reset(presence, caused).ifPresent(resets::add);
+      for (FaultWindow window : outcome.faultWindows()) {
+        tally.add(window, caused, outcome.durationMillis());
+        reset(window, caused).ifPresent(resets::add);
       }
     }
-    Map<NamedFault, Found> found = new TreeMap<>();
-    tallies.forEach((fault, tally) -> found.put(fault, tally.found()));
+    Map<NamedFault, Detection> detections = new TreeMap<>();
+    tallies.forEach((fault, tally) -> detections.put(fault, tally.detections()));
     return new Score(
-        found,
-        right,
-        inVain,
-        onQuiet,
-        Noise.of(outcomes, voices),
-        2 * onAtEnd > quietRuns,
+        detections,
+        truePositives,
+        falsePositives,
+        inBaseline,
+        Noise.of(outcomes, sources),
+        2 * firingAtEnd > baselineRuns,
         sorted(resets));
   }
 
-  private static List<Alarm> caused(Outcome outcome, @Nullable Outcome twin, List<Voice> voices) {
-    List<Alarm> caused = new ArrayList<>();
-    voices.forEach(voice -> caused.addAll(voice.causedIn(outcome, twin)));
-    caused.sort(Comparator.comparingLong(Alarm::fromMillis));
+  private static List<FiringPeriod> caused(
+      TrialOutcome outcome, @Nullable TrialOutcome idle, List<AlarmSource> sources) {
+    List<FiringPeriod> caused = new ArrayList<>();
+    sources.forEach(source -> caused.addAll(source.causedIn(outcome, idle)));
+    caused.sort(Comparator.comparingLong(FiringPeriod::fromMillis));
     return caused;
   }
 
-  /** Faults of a future that no alarm is about. */
-  static List<Presence> missed(Outcome outcome, @Nullable Outcome twin, List<Voice> voices) {
-    List<Alarm> caused = caused(outcome, twin, voices);
-    return outcome.presences().stream()
+  /** The faults of a run that no alarm detected. */
+  static List<FaultWindow> missed(
+      TrialOutcome outcome, @Nullable TrialOutcome idle, List<AlarmSource> sources) {
+    List<FiringPeriod> caused = caused(outcome, idle, sources);
+    return outcome.faultWindows().stream()
         .filter(fault -> caused.stream().noneMatch(fault::isDetectedBy))
         .toList();
   }
 
-  /** Seconds that the last alarm of a fault outlived it. */
-  private static Optional<Double> reset(Presence fault, List<Alarm> alarms) {
+  /** The seconds by which a fault's last alarm outlasted it. */
+  private static Optional<Double> reset(FaultWindow fault, List<FiringPeriod> alarms) {
     return alarms.stream()
-        .filter(each -> !fault.isOpen() && fault.isSeenAt(each.fromMillis()))
-        .filter(each -> each.untilMillis() > fault.overMillis())
+        .filter(each -> !fault.isOpen() && fault.isDetectableAt(each.fromMillis()))
+        .filter(each -> each.untilMillis() > fault.recoveredMillis())
         .reduce((one, other) -> other)
         .map(
             last ->
                 last.untilMillis() == Long.MAX_VALUE
                     ? Double.POSITIVE_INFINITY
-                    : (last.untilMillis() - fault.overMillis()) / 1000.0);
+                    : (last.untilMillis() - fault.recoveredMillis()) / 1000.0);
   }
 
-  /** What one fault did, future after future. */
+  /** Accumulates the detections of one fault across runs. */
   private static final class Tally {
 
     private final List<Double> delays = new ArrayList<>();
-    private final List<Double> blind = new ArrayList<>();
+    private final List<Double> undetected = new ArrayList<>();
     private int alarms;
 
-    void add(Presence fault, List<Alarm> all, long endMillis) {
-      List<Alarm> about = all.stream().filter(fault::isDetectedBy).toList();
-      double lasted = (fault.seenUntil(endMillis) - fault.beganMillis()) / 1000.0;
+    void add(FaultWindow fault, List<FiringPeriod> all, long endMillis) {
+      List<FiringPeriod> detecting = all.stream().filter(fault::isDetectedBy).toList();
+      double detectableSeconds = (fault.detectableUntil(endMillis) - fault.startMillis()) / 1000.0;
       double delay =
-          about.isEmpty()
+          detecting.isEmpty()
               ? Double.POSITIVE_INFINITY
-              : (about.get(0).fromMillis() - fault.beganMillis()) / 1000.0;
+              : (detecting.get(0).fromMillis() - fault.startMillis()) / 1000.0;
       delays.add(delay);
-      blind.add(Math.min(delay, lasted));
-      alarms += about.size();
+      undetected.add(Math.min(delay, detectableSeconds));
+      alarms += detecting.size();
     }
 
-    Found found() {
-      return new Found(sorted(delays), List.copyOf(blind), alarms);
+    Detection detections() {
+      return new Detection(sorted(delays), List.copyOf(undetected), alarms);
     }
   }
 
-  /** The share of all alarms that were right. */
+  /** The fraction of alarms that were true positives. */
   public Interval precision() {
-    return Interval.ofShare(right, right + inVain);
+    return Interval.ofProportion(truePositives, truePositives + falsePositives);
   }
 
   /** Alarms in a week without faults, with routine events at their weekly rates. */
@@ -199,40 +203,41 @@ public record Score(
     return Noise.total(noise);
   }
 
-  /** Seconds for which a fault is to be seen and nobody knows, of all kinds of faults together. */
-  public double blindSeconds() {
-    return found.values().stream().mapToDouble(Found::meanBlindSeconds).sum();
+  /** The mean undetected time, summed over all faults. */
+  public double undetectedSeconds() {
+    return detections.values().stream().mapToDouble(Detection::meanUndetectedSeconds).sum();
   }
 
-  double blindSeconds(NamedFault fault) {
-    Found one = found.get(fault);
-    return one == null ? 0 : one.meanBlindSeconds();
+  double undetectedSeconds(NamedFault fault) {
+    Detection one = detections.get(fault);
+    return one == null ? 0 : one.meanUndetectedSeconds();
   }
 
   /** How often a fault was detected. */
-  int times(NamedFault fault) {
-    Found one = found.get(fault);
-    return one == null ? 0 : one.times();
+  int detectedCount(NamedFault fault) {
+    Detection one = detections.get(fault);
+    return one == null ? 0 : one.detectedCount();
   }
 
   /** Whether a fault was detected more often than not. */
   boolean usuallyDetects(NamedFault fault) {
-    Found one = found.get(fault);
-    return one != null && 2 * one.times() > one.of();
+    Detection one = detections.get(fault);
+    return one != null && 2 * one.detectedCount() > one.total();
   }
 
   /**
-   * How many seconds longer each kind of fault goes unnoticed than by other alarms in the same
-   * futures, seed by seed; without kinds that one future had.
+   * The paired difference in undetected seconds from another score of the same runs, per fault;
+   * omits faults with only one run.
    */
-  Map<NamedFault, Estimate> longerBlindThan(Score other) {
+  Map<NamedFault, Estimate> undetectedDifference(Score other) {
     Map<NamedFault, Estimate> longer = new TreeMap<>();
-    found.forEach(
+    detections.forEach(
         (fault, here) -> {
-          Found there = other.found.get(fault);
-          if (there != null && here.of() > 1) {
-            double[] difference = new double[here.of()];
-            Arrays.setAll(difference, i -> here.blindSeconds.get(i) - there.blindSeconds.get(i));
+          Detection there = other.detections.get(fault);
+          if (there != null && here.total() > 1) {
+            double[] difference = new double[here.total()];
+            Arrays.setAll(
+                difference, i -> here.undetectedSeconds.get(i) - there.undetectedSeconds.get(i));
             longer.put(fault, Estimate.of(difference));
           }
         });
@@ -241,12 +246,12 @@ public record Score(
 
   /** Whether there was no alarm at all. */
   boolean isSilent() {
-    return right + inVain == 0;
+    return truePositives + falsePositives == 0;
   }
 
-  /** Whether any fault was ever found. */
-  public boolean findsAnything() {
-    return found.values().stream().anyMatch(each -> each.times() > 0);
+  /** Whether any fault was ever detected. */
+  public boolean detectsAnything() {
+    return detections.values().stream().anyMatch(each -> each.detectedCount() > 0);
   }
 
   public double reset(int percent) {

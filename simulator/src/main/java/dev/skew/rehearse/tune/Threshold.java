@@ -12,13 +12,13 @@ import java.math.MathContext;
 import java.util.Optional;
 
 /**
- * The number that an expression is compared with, as it stands in the syntax tree. Guards, such as
- * the right side of {@code unless} or {@code and on () traffic > 0}, have no threshold.
+ * The constant that an expression is compared with, in the syntax tree. Guards, such as the right
+ * side of {@code unless} or {@code and on () traffic > 0}, have no threshold.
  *
- * @param comparison that leaves out what is on the right side of the number
- * @param isLast whether the number stands behind the operator
+ * @param comparison the filtering comparison
+ * @param isOnRight whether the constant is the right operand
  */
-record Threshold(Binary comparison, boolean isLast, double value) {
+record Threshold(Binary comparison, boolean isOnRight, double value) {
 
   static Optional<Threshold> in(Expr expression) {
     if (expression instanceof Parens parens) {
@@ -45,8 +45,8 @@ record Threshold(Binary comparison, boolean isLast, double value) {
     Optional<Threshold> left = in(set.left());
     Optional<Threshold> right = in(set.right());
     if (set.operator() == BinaryOperator.OR) {
-      return left.filter(Threshold::isGradual)
-          .or(() -> right.filter(Threshold::isGradual))
+      return left.filter(Threshold::isTunable)
+          .or(() -> right.filter(Threshold::isTunable))
           .or(() -> left)
           .or(() -> right);
     }
@@ -55,8 +55,8 @@ record Threshold(Binary comparison, boolean isLast, double value) {
     }
     boolean isGlobalGuard = set.matching().isOn() && set.matching().labels().isEmpty();
     boolean isLeftGuard =
-        left.map(each -> each.isGuardOf(right)).orElse(!Expressions.compares(set.left()));
-    return isLeftGuard && !isGlobalGuard ? right.filter(Threshold::isGradual).or(() -> left) : left;
+        left.map(each -> each.isGuardOf(right)).orElse(!ExpressionTraits.compares(set.left()));
+    return isLeftGuard && !isGlobalGuard ? right.filter(Threshold::isTunable).or(() -> left) : left;
   }
 
   /** Whether this only requires a live target, or traffic for the ratio or latency that follows. */
@@ -65,8 +65,8 @@ record Threshold(Binary comparison, boolean isLast, double value) {
       return value == 1;
     }
     return isUpper()
-        && !Expressions.isRatioOrQuantile(measured())
-        && other.filter(each -> Expressions.isRatioOrQuantile(each.measured())).isPresent();
+        && !ExpressionTraits.isRatioOrQuantile(measured())
+        && other.filter(each -> ExpressionTraits.isRatioOrQuantile(each.measured())).isPresent();
   }
 
   /** As in {@code (x > 5) * on (instance) group_left (nodename) node_uname_info}. */
@@ -113,22 +113,22 @@ record Threshold(Binary comparison, boolean isLast, double value) {
         : Optional.empty();
   }
 
-  /** What is compared with the number. */
+  /** The expression that is compared with the constant. */
   Expr measured() {
-    return isLast ? comparison.left() : comparison.right();
+    return isOnRight ? comparison.left() : comparison.right();
   }
 
   /** Whether larger values are worse. */
   boolean isUpper() {
     BinaryOperator operator = comparison.operator();
-    return isLast
+    return isOnRight
         == (operator == BinaryOperator.GREATER || operator == BinaryOperator.GREATER_OR_EQUAL);
   }
 
   /** The operator as it reads with the number on the right. */
   String symbol() {
     String symbol = comparison.operator().symbol();
-    return isLast ? symbol : isUpper() ? symbol.replace('<', '>') : symbol.replace('>', '<');
+    return isOnRight ? symbol : isUpper() ? symbol.replace('<', '>') : symbol.replace('>', '<');
   }
 
   /** The threshold in a form in which {@code > 3} equals {@code >= 4} for a count. */
@@ -138,11 +138,11 @@ record Threshold(Binary comparison, boolean isLast, double value) {
 
   /** Whether only whole numbers make sense. */
   boolean isCount() {
-    return Expressions.countsEvents(measured())
-        || (value == Math.rint(value) && !Expressions.isFractional(measured()));
+    return ExpressionTraits.countsEvents(measured())
+        || (value == Math.rint(value) && !ExpressionTraits.isFractional(measured()));
   }
 
-  /** The one of two values that is nearer to it, or farther beyond; NaN is no value. */
+  /** The worse of two values, ignoring NaN. */
   double worse(double one, double other) {
     if (Double.isNaN(one) || Double.isNaN(other)) {
       return Double.isNaN(one) ? other : one;
@@ -150,16 +150,16 @@ record Threshold(Binary comparison, boolean isLast, double value) {
     return isUpper() ? Math.max(one, other) : Math.min(one, other);
   }
 
-  /** Whether there is more and less of it: a state is equal or not. */
-  boolean isGradual() {
+  /** Whether the threshold can be varied, unlike a test for a state. */
+  boolean isTunable() {
     BinaryOperator operator = comparison.operator();
     return operator != BinaryOperator.EQUAL
         && operator != BinaryOperator.NOT_EQUAL
-        && (value != 0 || (isUpper() && Expressions.countsEvents(measured())))
+        && (value != 0 || (isUpper() && ExpressionTraits.countsEvents(measured())))
         && Double.isFinite(value);
   }
 
-  /** An expression that holds this threshold, with another number in its place. */
+  /** Replaces this threshold in an expression with another value. */
   Expr replacedIn(Expr expression, double other) {
     if (expression instanceof Parens parens) {
       return new Parens(replacedIn(parens.inner(), other), parens.span());
@@ -173,8 +173,8 @@ record Threshold(Binary comparison, boolean isLast, double value) {
       left = replacedIn(left, other);
       right = binary.operator() == BinaryOperator.UNLESS ? right : replacedIn(right, other);
     } else if (in(binary).filter(this::isSameLimit).isPresent()) {
-      left = isLast ? left : constant(left, other);
-      right = isLast ? constant(right, other) : right;
+      left = isOnRight ? left : constant(left, other);
+      right = isOnRight ? constant(right, other) : right;
     }
     return new Binary(
         binary.operator(), left, right, binary.isBool(), binary.matching(), binary.span());
@@ -183,7 +183,7 @@ record Threshold(Binary comparison, boolean isLast, double value) {
   /** The windows of a multiwindow alert share one threshold, and change together. */
   private boolean isSameLimit(Threshold other) {
     return value == other.value
-        && isLast == other.isLast
+        && isOnRight == other.isOnRight
         && comparison.operator() == other.comparison.operator()
         && withoutWindows().equals(other.withoutWindows());
   }

@@ -86,22 +86,22 @@ final class Tiers {
     if (thresholdOrder(changed(one), changed(other)) != thresholds) {
       return false;
     }
-    int holds = Long.compare(first.forMillis(), second.forMillis());
-    int newHolds = Long.compare(changed(one).forMillis(), changed(other).forMillis());
+    int forOrder = Long.compare(first.forMillis(), second.forMillis());
+    int newForOrder = Long.compare(changed(one).forMillis(), changed(other).forMillis());
     if (thresholds == 0) {
-      return newHolds == holds
-          || (holds == 0
-              && newHolds == Integer.signum(Severity.of(first).compareTo(Severity.of(second))));
+      return newForOrder == forOrder
+          || (forOrder == 0
+              && newForOrder == Integer.signum(Severity.of(first).compareTo(Severity.of(second))));
     }
     // The thresholds keep the tiers apart. The higher tier must not be sped up past the lower one.
     int higher = thresholds > 0 ? one : other;
-    return newHolds != -thresholds
-        || newHolds == holds
+    return newForOrder != -thresholds
+        || newForOrder == forOrder
         || changed(higher).forMillis() >= rules.get(higher).forMillis();
   }
 
   private Rule.Alerting changed(int rule) {
-    return chosen.get(rule).map(each -> each.version().rule()).orElse(rules.get(rule));
+    return chosen.get(rule).map(each -> each.variant().rule()).orElse(rules.get(rule));
   }
 
   /** Rules are tiers if they measure the same, or share a name or metrics but not a severity. */
@@ -110,7 +110,8 @@ final class Tiers {
       return measured(one).equals(measured(other));
     }
     return one.name().equals(other.name())
-        || Expressions.metrics(measured(one)).equals(Expressions.metrics(measured(other)));
+        || ExpressionTraits.metrics(measured(one))
+            .equals(ExpressionTraits.metrics(measured(other)));
   }
 
   private static Expr measured(Rule.Alerting rule) {

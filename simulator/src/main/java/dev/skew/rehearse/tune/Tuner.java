@@ -41,18 +41,18 @@ public final class Tuner {
    * @param untested gives the reason if the experiments cannot test a rule
    */
   public record Setup(
-      RuleBook book,
+      RuleSet ruleSet,
       List<Experiment> experiments,
       Seeds seeds,
-      Optional<RuleBook> old,
+      Optional<RuleSet> old,
       Optional<Seeds> quiet,
       Map<String, Double> rates,
       Optional<History> history,
       Function<Rule.Alerting, Optional<String>> untested) {
 
-    public static Setup of(RuleBook book, List<Experiment> experiments, Seeds seeds) {
+    public static Setup of(RuleSet ruleSet, List<Experiment> experiments, Seeds seeds) {
       return new Setup(
-          book,
+          ruleSet,
           List.copyOf(experiments),
           seeds,
           Optional.empty(),
@@ -62,14 +62,14 @@ public final class Tuner {
           rule -> Optional.empty());
     }
 
-    public Setup against(RuleBook other) {
+    public Setup against(RuleSet other) {
       return new Setup(
-          book, experiments, seeds, Optional.of(other), quiet, rates, history, untested);
+          ruleSet, experiments, seeds, Optional.of(other), quiet, rates, history, untested);
     }
 
     public Setup quietSeeds(long first, long last) {
       return new Setup(
-          book,
+          ruleSet,
           experiments,
           seeds,
           old,
@@ -81,27 +81,34 @@ public final class Tuner {
 
     public Setup rates(Map<String, Double> overrides) {
       return new Setup(
-          book, experiments, seeds, old, quiet, RoutineRates.checked(overrides), history, untested);
+          ruleSet,
+          experiments,
+          seeds,
+          old,
+          quiet,
+          RoutineRates.checked(overrides),
+          history,
+          untested);
     }
 
     public Setup history(History evidence) {
       return new Setup(
-          book, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested);
+          ruleSet, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested);
     }
 
     public Setup untested(Function<Rule.Alerting, Optional<String>> reason) {
-      return new Setup(book, experiments, seeds, old, quiet, rates, history, reason);
+      return new Setup(ruleSet, experiments, seeds, old, quiet, rates, history, reason);
     }
   }
 
   private final Setup setup;
-  private final List<RuleEvaluator> books = new ArrayList<>();
+  private final List<RuleEvaluator> evaluators = new ArrayList<>();
   private final TrialRunner runner;
-  private final List<Trial> faultTrials = new ArrayList<>();
-  private final Optional<Outcome> history;
+  private final List<TuningTrial> faultTrials = new ArrayList<>();
+  private final Optional<TrialOutcome> history;
   private final int runs;
-  private final List<Outcome> outcomes = new ArrayList<>();
-  private final Deque<Trial> waiting = new ArrayDeque<>();
+  private final List<TrialOutcome> outcomes = new ArrayList<>();
+  private final Deque<TuningTrial> waiting = new ArrayDeque<>();
 
   /**
    * Validates the setup, and evaluates the rules on its history, if any.
@@ -115,27 +122,27 @@ public final class Tuner {
         setup.experiments.isEmpty()
             ? List.of()
             : setup.experiments.get(0).scenario().builtInRules();
-    books.add(RuleEvaluator.of(setup.book, true, setup.untested));
-    books.add(
+    evaluators.add(RuleEvaluator.of(setup.ruleSet, true, setup.untested));
+    evaluators.add(
         RuleEvaluator.of(
-            RuleBook.of(builtIn, setup.book.routing()), false, rule -> Optional.empty()));
-    setup.old.ifPresent(old -> books.add(RuleEvaluator.of(old, false, setup.untested)));
-    this.runner = new TrialRunner(simulation, List.copyOf(books));
+            RuleSet.of(builtIn, setup.ruleSet.routing()), false, rule -> Optional.empty()));
+    setup.old.ifPresent(old -> evaluators.add(RuleEvaluator.of(old, false, setup.untested)));
+    this.runner = new TrialRunner(simulation, List.copyOf(evaluators));
     Seeds seeds = setup.seeds;
     for (Experiment each : setup.experiments) {
-      faultTrials.addAll(each.trials(seeds.first(), seeds.lastOfChoice(), false));
-      faultTrials.addAll(each.trials(seeds.lastOfChoice() + 1, seeds.last(), true));
+      faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
+      faultTrials.addAll(each.trials(seeds.lastSelection() + 1, seeds.last(), true));
       setup.quiet.stream()
           .flatMapToLong(quiet -> LongStream.rangeClosed(quiet.first(), quiet.last()))
           .filter(seed -> seed < seeds.first() || seed > seeds.last())
           .forEach(seed -> faultTrials.add(each.idle(seed, true)));
     }
     this.runs = faultTrials.size() + routineTrials().size();
-    this.history = setup.history.map(each -> HistoryEvidence.of(each, books));
+    this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
   }
 
   private void validate(SimulationRunner simulation) {
-    if (setup.book.alerts().isEmpty()) {
+    if (setup.ruleSet.alerts().isEmpty()) {
       throw new IllegalArgumentException("no alerting rules to evaluate; add at least one");
     }
     if (setup.seeds.last() <= setup.seeds.first()) {
@@ -153,7 +160,7 @@ public final class Tuner {
       }
     }
     long testable =
-        setup.book.alerts().size() > MAX_TESTABLE_ALERTS ? testableAlerts(simulation) : 0;
+        setup.ruleSet.alerts().size() > MAX_TESTABLE_ALERTS ? testableAlerts(simulation) : 0;
     if (testable > MAX_TESTABLE_ALERTS) {
       throw new IllegalArgumentException(
           "%,d alerting rules that can be exercised exceed the limit of %d; split the files"
@@ -161,20 +168,21 @@ public final class Tuner {
     }
   }
 
-  /** Judges by the series of the first two scrapes of each scenario. */
+  /** Estimates the count from the series of the first two scrapes of each scenario. */
   private long testableAlerts(SimulationRunner simulation) {
     Map<String, Long> scrapes = new HashMap<>();
     List<Labels> series = new ArrayList<>();
     for (Experiment each : setup.experiments) {
       Duration scrape = each.scenario().monitoring().longestScrapeInterval();
-      Trial probe = each.idle(setup.seeds.first(), false).lasting(scrape.multipliedBy(2));
+      TuningTrial probe =
+          each.idle(setup.seeds.first(), false).withDuration(scrape.multipliedBy(2));
       Monitoring monitoring = probe.monitoring();
       simulation.run(probe.request(), monitoring);
       scrapes.putAll(RunCoverage.scrapeMillisByJob(each.scenario()));
       series.addAll(RunCoverage.series(monitoring));
     }
-    SelectorCoverage coverage = new SelectorCoverage(setup.book.groups(), series, scrapes);
-    return setup.book.alerts().stream()
+    SelectorCoverage coverage = new SelectorCoverage(setup.ruleSet.groups(), series, scrapes);
+    return setup.ruleSet.alerts().stream()
         .filter(rule -> setup.untested.apply(rule).isEmpty() && coverage.of(rule).isTestable())
         .count();
   }
@@ -190,7 +198,7 @@ public final class Tuner {
   }
 
   /** The next batch, once all outcomes of the previous one were added; empty at the end. */
-  public List<Trial> next() {
+  public List<TuningTrial> next() {
     if (done() == runs) {
       return List.of();
     }
@@ -198,22 +206,22 @@ public final class Tuner {
   }
 
   /** These come last because their length depends on the rules that proved testable. */
-  private List<Trial> routineTrials() {
+  private List<TuningTrial> routineTrials() {
     Seeds seeds = setup.seeds;
-    List<Trial> trials = new ArrayList<>();
+    List<TuningTrial> trials = new ArrayList<>();
     for (Experiment experiment : setup.experiments) {
-      List<Outcome> own =
+      List<TrialOutcome> own =
           outcomes.stream()
               .filter(each -> each.scenario().equals(experiment.scenario().name()))
               .toList();
       List<Candidates> testable =
-          RuleRuns.ofUser(books, own).stream()
+          RuleRuns.ofUser(evaluators, own).stream()
               .filter(RuleRuns::isEvaluated)
               .map(RuleRuns::candidates)
               .toList();
       RoutineRuns routine = new RoutineRuns(experiment, setup.rates, testable);
-      trials.addAll(routine.trials(seeds.first(), seeds.lastOfChoice(), false));
-      trials.addAll(routine.trials(seeds.lastOfChoice() + 1, seeds.last(), true));
+      trials.addAll(routine.trials(seeds.first(), seeds.lastSelection(), false));
+      trials.addAll(routine.trials(seeds.lastSelection() + 1, seeds.last(), true));
       setup
           .quiet
           .filter(quiet -> quiet.first() > seeds.last() || quiet.last() < seeds.first())
@@ -222,12 +230,12 @@ public final class Tuner {
     return trials;
   }
 
-  public Outcome run(Trial trial) {
+  public TrialOutcome run(TuningTrial trial) {
     return runner.run(trial);
   }
 
   /** Outcomes must be added in the order of their batch. */
-  public void add(Outcome outcome) {
+  public void add(TrialOutcome outcome) {
     outcomes.add(outcome);
   }
 
@@ -248,7 +256,8 @@ public final class Tuner {
         setup.experiments.stream()
             .map(each -> each.scenario().name())
             .collect(Collectors.joining(", "));
-    return new Study(books, Stream.concat(outcomes.stream(), history.stream()).toList())
+    return new TuningAnalysis(
+            evaluators, Stream.concat(outcomes.stream(), history.stream()).toList())
         .tuning(name, setup.seeds, setup.history);
   }
 }

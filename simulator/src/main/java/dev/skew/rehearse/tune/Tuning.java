@@ -8,38 +8,38 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What many futures say of a file of alert rules.
+ * The result of evaluating alert rules over many runs.
  *
  * @param scenario its name
- * @param futures how many were lived through
- * @param cutShort how many of them a broken promise ended early
- * @param virtualMillis how long all of them lasted
- * @param whole all rules together: a fault is found when one of them finds it
- * @param firstBy the rule that finds each fault soonest
- * @param rules in the order of the file
- * @param additions shipped rules for faults that these miss more often than not
- * @param told all receivers together, as the Alertmanager tells them
- * @param receivers who is told, by the name of the receiver
- * @param against another version of the file, over the same futures
- * @param mistakes to be looked at, in the order of the seeds
- * @param paged the notifications that page someone
+ * @param runs the number of runs
+ * @param abortedRuns those that an invariant violation ended early
+ * @param virtualMillis their total duration
+ * @param overall all rules together; any of them may detect a fault
+ * @param fastestRules the rule that detects each fault first
+ * @param rules in file order
+ * @param additions built-in rules for faults that these usually miss
+ * @param notified the notifications to all receivers
+ * @param receivers the notifications by receiver name
+ * @param against another version of the file, on the same runs
+ * @param detectionErrors in seed order
+ * @param paged the notifications that page
  * @param baseline the routine events that were run
  * @param notes caveats about the result as a whole
  */
 public record Tuning(
     String scenario,
     Seeds seeds,
-    int futures,
-    int cutShort,
+    int runs,
+    int abortedRuns,
     long virtualMillis,
-    Score whole,
-    Map<NamedFault, String> firstBy,
-    List<OfRule> rules,
+    Score overall,
+    Map<NamedFault, String> fastestRules,
+    List<RuleTuning> rules,
     Map<NamedFault, Addition> additions,
-    Score told,
+    Score notified,
     Map<String, Score> receivers,
     Optional<Comparison> against,
-    List<Mistake> mistakes,
+    List<DetectionError> detectionErrors,
     Score paged,
     List<Routine> baseline,
     List<String> notes) {
@@ -50,62 +50,62 @@ public record Tuning(
   /**
    * The notifications of one rule.
    *
-   * @param told those to any receiver
-   * @param paged those that page someone
+   * @param notified those to any receiver
+   * @param paged those that page
    * @param problems why an alert that detected a fault reached no receiver
    */
-  public record Delivery(Score told, Score paged, List<Undelivered> problems) {}
+  public record Delivery(Score notified, Score paged, List<Undelivered> problems) {}
 
   /** Faults that the rules miss more often than not, and for which there is no other rule. */
   public List<NamedFault> missed() {
-    return undetected(whole, rules).stream()
+    return undetected(overall, rules).stream()
         .filter(fault -> !additions.containsKey(fault))
         .toList();
   }
 
   /** Faults that the rules miss more often than not, even with the recommended settings. */
-  static List<NamedFault> undetected(Score whole, List<OfRule> rules) {
-    return whole.found().entrySet().stream()
-        .filter(each -> 2 * each.getValue().times() < each.getValue().of())
+  static List<NamedFault> undetected(Score overall, List<RuleTuning> rules) {
+    return overall.detections().entrySet().stream()
+        .filter(each -> 2 * each.getValue().detectedCount() < each.getValue().total())
         .map(Map.Entry::getKey)
-        .filter(fault -> rules.stream().noneMatch(rule -> isFoundByAdvice(rule, fault)))
+        .filter(fault -> rules.stream().noneMatch(rule -> isDetectedWithAdvice(rule, fault)))
         .toList();
   }
 
-  private static boolean isFoundByAdvice(OfRule rule, NamedFault fault) {
+  private static boolean isDetectedWithAdvice(RuleTuning rule, NamedFault fault) {
     return rule.advice().filter(advice -> advice.after().usuallyDetects(fault)).isPresent();
   }
 
   /**
-   * Which seeds served for what.
+   * The seed range.
    *
-   * @param lastOfChoice up to here they served to choose better rules; those after it to prove them
+   * @param lastSelection the last seed that selects settings; later seeds validate them
    */
-  public record Seeds(long first, long lastOfChoice, long last) {
+  public record Seeds(long first, long lastSelection, long last) {
 
-    /** The first half for the choice. */
+    /** Uses the first half for selection. */
     public static Seeds of(long first, long last) {
       return new Seeds(first, first + (last - first + 1) / 2 - 1, last);
     }
   }
 
   /**
-   * A rule.
+   * The result for one rule.
    *
-   * @param name by which it can be told from others
-   * @param silence why it never fired; empty where it did
-   * @param choice what the sweep over its settings has shown
-   * @param advice what to write instead; empty where nothing is better, or was not on fresh seeds
+   * @param name unique in the file
+   * @param silence why it never fired; empty if it did
+   * @param sweep the scores of its settings
+   * @param advice empty if no setting is better on both halves of the seeds
    * @param bounds the benign events that came nearest to its current threshold and {@code for}
    * @param notes why it was left unchanged, and caveats
-   * @param gaps its selectors that match nothing in any run, in words
+   * @param gaps descriptions of its selectors that match nothing in any run
    */
-  public record OfRule(
+  public record RuleTuning(
       String name,
       Rule.Alerting rule,
       Score score,
-      Optional<Silence> silence,
-      Choice choice,
+      Optional<SilenceDiagnosis> silence,
+      SettingSweep sweep,
       Optional<Advice> advice,
       List<Bound> bounds,
       List<String> notes,
@@ -114,19 +114,20 @@ public record Tuning(
 
     /** Whether it fires by design. It then counts neither as a detection nor as noise. */
     public boolean isHeartbeat() {
-      return Expressions.isHeartbeat(rule);
+      return ExpressionTraits.isHeartbeat(rule);
     }
   }
 
   /**
-   * A future in which the rules did not do what they are for.
+   * A missed fault or a false positive.
    *
    * @param trial the run that reproduces it
-   * @param fromMillis when that began, counted from the start of the run
-   * @param untilMillis when it was over, or the run
-   * @param alarms rules that fired for nothing
+   * @param fromMillis its start, from the start of the run
+   * @param untilMillis its end, or that of the run
+   * @param alarms the rules that fired falsely
    */
-  public record Mistake(Trial trial, long fromMillis, long untilMillis, List<String> alarms) {
+  public record DetectionError(
+      TuningTrial trial, long fromMillis, long untilMillis, List<String> alarms) {
 
     public long seed() {
       return trial.seed();
@@ -139,53 +140,53 @@ public record Tuning(
 
     /** The routine event of the run, if any. */
     public Optional<String> event() {
-      return trial.event().map(Trial.Event::label);
+      return trial.event().map(TuningTrial.Event::label);
     }
 
-    /** What it is, in a few words. */
-    public String what() {
+    /** A short description. */
+    public String description() {
       return fault().map(each -> "missed " + each.label()).orElse("false positive");
     }
   }
 
   /**
-   * Another setting for a rule.
+   * A recommended setting.
    *
-   * @param before the rule as it is, over seeds that had no part in the choice
-   * @param after the other one, over the same seeds
+   * @param before the current rule, on the held-out seeds
+   * @param after the new setting, on the same seeds
    * @param bounds the benign events that limit the new setting
    */
-  public record Advice(Version version, Score before, Score after, List<Bound> bounds) {
+  public record Advice(RuleVariant variant, Score before, Score after, List<Bound> bounds) {
 
-    /** Whether it is worse in nothing, and faster by more than chance explains. */
+    /** Whether it is no worse overall, and significantly faster for some fault. */
     boolean isSignificantlyFaster() {
-      return after.blindSeconds() <= before.blindSeconds()
-          && after.inVain() <= before.inVain()
-          && after.longerBlindThan(before).values().stream().anyMatch(each -> each.high() < 0);
+      return after.undetectedSeconds() <= before.undetectedSeconds()
+          && after.falsePositives() <= before.falsePositives()
+          && after.undetectedDifference(before).values().stream().anyMatch(each -> each.high() < 0);
     }
   }
 
   /**
-   * A shipped rule that would do what none of a file does.
+   * A built-in rule that detects a fault that the user's rules miss.
    *
-   * @param file that it is in
-   * @param reads recording rules that it needs, each before those that read it
-   * @param score over seeds that had no part in the choice
+   * @param file that contains it
+   * @param reads the recording rules that it needs, in dependency order
+   * @param score on the held-out seeds
    */
   public record Addition(String file, Rule.Alerting rule, List<Rule.Recording> reads, Score score) {
 
-    /** How it finds the fault that it is for. */
-    public Score.Found of(NamedFault fault) {
-      return Optional.ofNullable(score.found().get(fault)).orElseThrow();
+    /** Its detections of the given fault. */
+    public Score.Detection of(NamedFault fault) {
+      return Optional.ofNullable(score.detections().get(fault)).orElseThrow();
     }
   }
 
   /**
-   * A file beside an older one.
+   * A comparison with an older rule file.
    *
    * @param old all rules of the older file together
-   * @param blindSeconds how much longer each fault goes unnoticed with the new one, seed by seed;
-   *     without those that two seeds had not
+   * @param undetectedSeconds the paired increase in undetected time per fault; omits faults with
+   *     only one run
    */
-  public record Comparison(Score old, Map<NamedFault, Estimate> blindSeconds) {}
+  public record Comparison(Score old, Map<NamedFault, Estimate> undetectedSeconds) {}
 }

@@ -6,17 +6,17 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.ledger.Estimate;
-import dev.skew.rehearse.tune.Choice.Tried;
-import dev.skew.rehearse.tune.Score.Found;
+import dev.skew.rehearse.tune.Score.Detection;
+import dev.skew.rehearse.tune.SettingSweep.ScoredVariant;
 import dev.skew.rehearse.tune.Tuning.Addition;
 import dev.skew.rehearse.tune.Tuning.Advice;
-import dev.skew.rehearse.tune.Tuning.Mistake;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.DetectionError;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** A tuning for programs. Delays are seconds; null where there is none, as for what never came. */
+/** Writes a tuning as JSON. Delays are in seconds, or null if there was no detection. */
 public final class TuningJson {
 
   private final JsonGenerator json;
@@ -34,15 +34,15 @@ public final class TuningJson {
     json.writeStringField("scenario", tuning.scenario());
     json.writeObjectFieldStart("seeds");
     json.writeNumberField("first", tuning.seeds().first());
-    json.writeNumberField("lastOfChoice", tuning.seeds().lastOfChoice());
+    json.writeNumberField("lastOfChoice", tuning.seeds().lastSelection());
     json.writeNumberField("last", tuning.seeds().last());
     json.writeEndObject();
-    json.writeNumberField("runs", tuning.futures());
-    json.writeNumberField("cutShort", tuning.cutShort());
+    json.writeNumberField("runs", tuning.runs());
+    json.writeNumberField("cutShort", tuning.abortedRuns());
     number("virtualSeconds", tuning.virtualMillis() / 1000.0);
-    score("all", tuning.whole());
+    score("all", tuning.overall());
     json.writeObjectFieldStart("firstBy");
-    for (Map.Entry<NamedFault, String> each : tuning.firstBy().entrySet()) {
+    for (Map.Entry<NamedFault, String> each : tuning.fastestRules().entrySet()) {
       json.writeStringField(each.getKey().label(), each.getValue());
     }
     json.writeEndObject();
@@ -65,11 +65,11 @@ public final class TuningJson {
       json.writeEndObject();
     }
     json.writeEndObject();
-    mistakes(tuning.mistakes());
+    detectionErrors(tuning.detectionErrors());
     baseline(tuning.baseline());
     JsonText.strings(json, "notes", tuning.notes());
     score("paged", tuning.paged());
-    score("told", tuning.told());
+    score("told", tuning.notified());
     json.writeObjectFieldStart("receivers");
     for (Map.Entry<String, Score> each : tuning.receivers().entrySet()) {
       score(each.getKey(), each.getValue());
@@ -84,7 +84,7 @@ public final class TuningJson {
     json.writeObjectFieldStart("against");
     score("all", comparison.old());
     json.writeObjectFieldStart("unnoticedSeconds");
-    for (var each : comparison.blindSeconds().entrySet()) {
+    for (var each : comparison.undetectedSeconds().entrySet()) {
       Estimate longer = each.getValue();
       interval(each.getKey().label(), new Interval(longer.mean(), longer.low(), longer.high()));
     }
@@ -132,9 +132,9 @@ public final class TuningJson {
     json.writeEndArray();
   }
 
-  private void mistakes(List<Mistake> mistakes) throws IOException {
+  private void detectionErrors(List<DetectionError> errors) throws IOException {
     json.writeArrayFieldStart("mistakes");
-    for (Mistake each : mistakes) {
+    for (DetectionError each : errors) {
       json.writeStartObject();
       json.writeNumberField("seed", each.seed());
       json.writeStringField("fault", each.fault().map(NamedFault::label).orElse(null));
@@ -148,13 +148,13 @@ public final class TuningJson {
     json.writeEndArray();
   }
 
-  private void rule(OfRule rule) throws IOException {
+  private void rule(RuleTuning rule) throws IOException {
     json.writeStringField("name", rule.name());
     setting(rule.rule());
     score("score", rule.score());
     json.writeBooleanField("heartbeat", rule.isHeartbeat());
     JsonText.strings(json, "notes", rule.notes());
-    JsonText.strings(json, "undelivered", Figures.undelivered(rule));
+    JsonText.strings(json, "undelivered", TuningFormat.undelivered(rule));
     bounds(rule.bounds());
     if (rule.silence().isPresent()) {
       json.writeObjectFieldStart("silence");
@@ -162,12 +162,12 @@ public final class TuningJson {
       json.writeStringField("reason", rule.silence().get().reason());
       json.writeEndObject();
     }
-    settings("tried", rule.choice(), rule.choice().distinct());
-    settings("front", rule.choice(), rule.choice().front());
+    settings("tried", rule.sweep(), rule.sweep().distinct());
+    settings("front", rule.sweep(), rule.sweep().front());
     if (rule.advice().isPresent()) {
       Advice advice = rule.advice().get();
       json.writeObjectFieldStart("advice");
-      setting(advice.version().rule());
+      setting(advice.variant().rule());
       score("before", advice.before());
       score("after", advice.after());
       bounds(advice.bounds());
@@ -175,12 +175,13 @@ public final class TuningJson {
     }
   }
 
-  private void settings(String field, Choice choice, List<Tried> settings) throws IOException {
+  private void settings(String field, SettingSweep sweep, List<ScoredVariant> settings)
+      throws IOException {
     json.writeArrayFieldStart(field);
-    for (Tried each : settings) {
+    for (ScoredVariant each : settings) {
       json.writeStartObject();
-      setting(each.version().rule());
-      number("unnoticedSeconds", choice.unnoticedSeconds(each));
+      setting(each.variant().rule());
+      number("unnoticedSeconds", sweep.meanUndetectedSeconds(each));
       interval("falseAlarmsPerWeek", each.score().falseAlarmsPerWeek());
       json.writeEndObject();
     }
@@ -195,23 +196,23 @@ public final class TuningJson {
   private void score(String field, Score score) throws IOException {
     json.writeObjectFieldStart(field);
     json.writeObjectFieldStart("faults");
-    for (var each : score.found().entrySet()) {
-      Found found = each.getValue();
+    for (var each : score.detections().entrySet()) {
+      Detection detection = each.getValue();
       json.writeObjectFieldStart(each.getKey().label());
-      json.writeNumberField("found", found.times());
-      json.writeNumberField("of", found.of());
-      interval("recall", found.recall());
-      number("p50", found.delay(50));
-      number("p95", found.delay(95));
-      number("p99", found.delay(99));
-      number("flaps", found.flaps());
+      json.writeNumberField("found", detection.detectedCount());
+      json.writeNumberField("of", detection.total());
+      interval("recall", detection.recall());
+      number("p50", detection.delay(50));
+      number("p95", detection.delay(95));
+      number("p99", detection.delay(99));
+      number("flaps", detection.flaps());
       json.writeEndObject();
     }
     json.writeEndObject();
     interval("precision", score.precision());
-    json.writeNumberField("falseAlarms", score.inVain());
+    json.writeNumberField("falseAlarms", score.falsePositives());
     interval("falseAlarmsPerWeek", score.falseAlarmsPerWeek());
-    json.writeBooleanField("alwaysOn", score.isAlwaysOn());
+    json.writeBooleanField("alwaysOn", score.isAlwaysFiring());
     number("resetSeconds", score.reset(50));
     noise(score.noise());
     json.writeEndObject();

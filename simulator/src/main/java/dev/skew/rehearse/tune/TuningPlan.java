@@ -31,10 +31,10 @@ public final class TuningPlan {
    * @param against earlier rules; their systems are included, so that deleting a rule shows up
    */
   public static TuningPlan of(
-      RuleBook book, Optional<RuleBook> against, MonitoringProfile profile, Model model) {
+      RuleSet ruleSet, Optional<RuleSet> against, MonitoringProfile profile, Model model) {
     Planner planner = new Planner(profile);
     against.ifPresent(planner::add);
-    planner.add(book);
+    planner.add(ruleSet);
     return new TuningPlan(planner, profile, planner.scenarios(model));
   }
 
@@ -88,8 +88,8 @@ public final class TuningPlan {
   }
 
   /** A tuning of the rules that were planned for. */
-  public Tuner.Setup setup(RuleBook book, Tuning.Seeds seeds) {
-    return Tuner.Setup.of(book, experiments(), seeds)
+  public Tuner.Setup setup(RuleSet ruleSet, Tuning.Seeds seeds) {
+    return Tuner.Setup.of(ruleSet, experiments(), seeds)
         .untested(rule -> untested(rule).map(UntestedRule::reason));
   }
 

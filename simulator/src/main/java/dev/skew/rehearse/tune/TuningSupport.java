@@ -7,7 +7,7 @@ import java.util.List;
 /** The faults and routine operations with which {@code skew tune} exercises a system. */
 public interface TuningSupport extends Plugin {
 
-  /** What it simulates for rules that read the system's metrics, if no scenario is given. */
+  /** The plans for rules that read the system's metrics, used if no scenario is given. */
   default List<PlannedSystem> plans() {
     return List.of();
   }

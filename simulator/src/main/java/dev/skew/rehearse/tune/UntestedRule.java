@@ -2,7 +2,7 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record UntestedRule(
   /** The untested rules of a file, in file order, followed by those that its reader skipped. */
   public static List<UntestedRule> in(RuleFile file, Tuning tuning, Optional<TuningPlan> plan) {
     List<UntestedRule> all = new ArrayList<>();
-    for (OfRule rule : tuning.rules()) {
+    for (RuleTuning rule : tuning.rules()) {
       plan.flatMap(each -> each.untested(rule.rule())).or(() -> observed(rule)).ifPresent(all::add);
     }
     file.skipped()
@@ -45,8 +45,8 @@ public record UntestedRule(
     return all;
   }
 
-  private static Optional<UntestedRule> observed(OfRule rule) {
-    Optional<Silence> silence = rule.silence().filter(each -> !each.missing().isEmpty());
+  private static Optional<UntestedRule> observed(RuleTuning rule) {
+    Optional<SilenceDiagnosis> silence = rule.silence().filter(each -> !each.missing().isEmpty());
     if (silence.isPresent()) {
       return Optional.of(new UntestedRule(rule.name(), Cause.NO_SERIES, silence.get().reason()));
     }

@@ -12,18 +12,18 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What tells two futures apart, for programs. Instants are in seconds since the run began; what did
- * not happen, or was not measured, is null.
+ * Writes the differences between two branches as JSON. Times are in seconds from the start of the
+ * run; absent events and measures are null.
  */
 public final class ComparisonJson {
 
   private ComparisonJson() {}
 
-  /** Writes the fields of one object; the reports of the two runs are not among them. */
+  /** Writes the fields of one object, without the reports of the two runs. */
   public static void write(JsonGenerator json, RunComparison comparison) throws IOException {
     fork(json, comparison.fork());
     json.writeBooleanField("same", comparison.isSame());
-    past(json, comparison);
+    divergence(json, comparison);
     json.writeObjectFieldStart("measures");
     for (MeasureDifference each : comparison.measures()) {
       json.writeObjectFieldStart(each.name());
@@ -40,7 +40,6 @@ public final class ComparisonJson {
     JsonText.objects(json, "notifications", comparison.notifications(), ComparisonJson::difference);
   }
 
-  /** As figures of dashboards have it; the checkers' own counts are no measures. */
   /** The unit of a measure, as the web UI names it. */
   public static String unit(String name) {
     return Arrays.stream(Measure.values())
@@ -60,33 +59,33 @@ public final class ComparisonJson {
 
   private static void fork(JsonGenerator json, Fork fork) throws IOException {
     json.writeObjectFieldStart("fork");
-    instant(json, "at", OptionalLong.of(fork.atNanos()));
+    seconds(json, "at", OptionalLong.of(fork.atNanos()));
     json.writeArrayFieldStart("with");
     for (TimedCommand command : fork.with()) {
       json.writeStartObject();
-      instant(json, "at", OptionalLong.of(command.atNanos()));
+      seconds(json, "at", OptionalLong.of(command.atNanos()));
       json.writeStringField("command", command.line());
       json.writeEndObject();
     }
     json.writeEndArray();
     json.writeArrayFieldStart("without");
-    for (Act act : fork.without()) {
+    for (ScheduledAction action : fork.without()) {
       json.writeStartObject();
-      json.writeStringField("name", act.name());
-      instant(json, "at", OptionalLong.of(act.atNanos()));
-      json.writeStringField("command", act.line());
+      json.writeStringField("name", action.name());
+      seconds(json, "at", OptionalLong.of(action.atNanos()));
+      json.writeStringField("command", action.line());
       json.writeEndObject();
     }
     json.writeEndArray();
     json.writeEndObject();
   }
 
-  /** The last checkpoint that is equal, and the first events that are not. */
-  private static void past(JsonGenerator json, RunComparison comparison) throws IOException {
+  /** Writes the last common checkpoint and the first differing events. */
+  private static void divergence(JsonGenerator json, RunComparison comparison) throws IOException {
     json.writeFieldName("common");
     if (comparison.common().isPresent()) {
       json.writeStartObject();
-      instant(json, "at", OptionalLong.of(comparison.common().get().atNanos()));
+      seconds(json, "at", OptionalLong.of(comparison.common().get().atNanos()));
       json.writeNumberField("events", comparison.common().get().events());
       json.writeStringField("traceHash", comparison.common().get().hash());
       json.writeEndObject();
@@ -104,7 +103,7 @@ public final class ComparisonJson {
     }
   }
 
-  /** As a line of a trace file has it. */
+  /** Uses the format of a trace file line. */
   private static void event(JsonGenerator json, String field, @Nullable Moment moment)
       throws IOException {
     json.writeFieldName(field);
@@ -112,12 +111,12 @@ public final class ComparisonJson {
   }
 
   private static void difference(JsonGenerator json, EventDifference each) throws IOException {
-    json.writeStringField("what", each.what());
-    instant(json, "base", each.baseNanos());
-    instant(json, "forked", each.forkedNanos());
+    json.writeStringField("what", each.description());
+    seconds(json, "base", each.baseNanos());
+    seconds(json, "forked", each.forkedNanos());
   }
 
-  private static void instant(JsonGenerator json, String field, OptionalLong nanos)
+  private static void seconds(JsonGenerator json, String field, OptionalLong nanos)
       throws IOException {
     JsonText.number(json, field, nanos.isPresent() ? nanos.getAsLong() / 1e9 : null);
   }

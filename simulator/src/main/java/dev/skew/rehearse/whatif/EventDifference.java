@@ -9,56 +9,57 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Something that happened in one future alone, or at another time in the other.
+ * An event that occurred in only one branch, or at different times.
  *
- * @param what as a person says it
- * @param baseNanos when it happened in the run as it was; empty where it did not
- * @param forkedNanos when it happened in the fork; empty where it did not
+ * @param description a human-readable description
+ * @param baseNanos when it occurred in the baseline, if at all
+ * @param forkedNanos when it occurred in the fork, if at all
  */
-public record EventDifference(String what, OptionalLong baseNanos, OptionalLong forkedNanos) {
+public record EventDifference(
+    String description, OptionalLong baseNanos, OptionalLong forkedNanos) {
 
-  /** What is at most this far apart is the same: messages take other times after a fork. */
-  private static final long SAME_NANOS = SimTime.SECOND;
+  /** Smaller differences are ignored, since message timing varies after a fork. */
+  private static final long TOLERANCE_NANOS = SimTime.SECOND;
 
-  /** Something that happened. */
-  record Moment(long atNanos, String what) {}
+  /** An event with its time. */
+  record TimedEvent(long atNanos, String description) {}
 
-  /**
-   * What differs, in the order of time. The first of a kind is compared with the first, and so on.
-   */
-  static List<EventDifference> between(List<Moment> base, List<Moment> forked) {
-    Map<String, List<Long>> instants = instants(base);
-    Map<String, List<Long>> others = instants(forked);
-    others.keySet().forEach(what -> instants.putIfAbsent(what, List.of()));
+  /** The differences in time order; the nth occurrences of an event are compared. */
+  static List<EventDifference> between(List<TimedEvent> base, List<TimedEvent> forked) {
+    Map<String, List<Long>> times = timesByEvent(base);
+    Map<String, List<Long>> others = timesByEvent(forked);
+    others.keySet().forEach(description -> times.putIfAbsent(description, List.of()));
     List<EventDifference> differences = new ArrayList<>();
-    instants.forEach(
-        (what, ours) -> {
-          List<Long> theirs = others.getOrDefault(what, List.of());
+    times.forEach(
+        (description, ours) -> {
+          List<Long> theirs = others.getOrDefault(description, List.of());
           for (int i = 0; i < Math.max(ours.size(), theirs.size()); i++) {
-            differences.add(new EventDifference(what, at(ours, i), at(theirs, i)));
+            differences.add(new EventDifference(description, at(ours, i), at(theirs, i)));
           }
         });
-    differences.removeIf(EventDifference::isNone);
+    differences.removeIf(EventDifference::isNegligible);
     differences.sort(Comparator.comparingLong(EventDifference::firstNanos));
     return differences;
   }
 
-  private static Map<String, List<Long>> instants(List<Moment> moments) {
-    Map<String, List<Long>> instants = new LinkedHashMap<>();
-    for (Moment each : moments) {
-      instants.computeIfAbsent(each.what(), what -> new ArrayList<>()).add(each.atNanos());
+  private static Map<String, List<Long>> timesByEvent(List<TimedEvent> events) {
+    Map<String, List<Long>> times = new LinkedHashMap<>();
+    for (TimedEvent each : events) {
+      times
+          .computeIfAbsent(each.description(), description -> new ArrayList<>())
+          .add(each.atNanos());
     }
-    return instants;
+    return times;
   }
 
-  private static OptionalLong at(List<Long> instants, int place) {
-    return place < instants.size() ? OptionalLong.of(instants.get(place)) : OptionalLong.empty();
+  private static OptionalLong at(List<Long> times, int index) {
+    return index < times.size() ? OptionalLong.of(times.get(index)) : OptionalLong.empty();
   }
 
-  private boolean isNone() {
+  private boolean isNegligible() {
     return baseNanos.isPresent()
         && forkedNanos.isPresent()
-        && Math.abs(baseNanos.getAsLong() - forkedNanos.getAsLong()) <= SAME_NANOS;
+        && Math.abs(baseNanos.getAsLong() - forkedNanos.getAsLong()) <= TOLERANCE_NANOS;
   }
 
   private long firstNanos() {

@@ -16,28 +16,29 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * A run as it would have gone on from an instant, had something else been done.
+ * A variant of a run with different commands from a given time on.
  *
- * @param base the run as it was
- * @param atNanos nothing before this instant is changed
- * @param with what an operator does besides, at or after the instant
- * @param without what is not done, of all that would be at or after the instant
+ * @param base the original run
+ * @param atNanos nothing before this time is changed
+ * @param with the added operator commands
+ * @param without the omitted actions
  */
-public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<Act> without) {
+public record Fork(
+    RunRequest base, long atNanos, List<TimedCommand> with, List<ScheduledAction> without) {
 
-  private static final Comparator<TimedCommand> BY_INSTANT =
+  private static final Comparator<TimedCommand> BY_TIME =
       Comparator.comparingLong(TimedCommand::atNanos);
 
   public Fork {
-    with = with.stream().sorted(BY_INSTANT).toList();
+    with = with.stream().sorted(BY_TIME).toList();
     without = List.copyOf(without);
   }
 
   /**
-   * A fork as somebody asks for it.
+   * Validates and creates a fork.
    *
-   * @param without each the name of an {@link Act}, or a part of its line that no other has
-   * @throws ForkException with everything that is wrong
+   * @param without each the name of an {@link ScheduledAction}, or a unique part of its line
+   * @throws ForkException with all problems
    */
   public static Fork of(
       RunRequest base, long atNanos, List<TimedCommand> with, List<String> without)
@@ -47,19 +48,20 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
       throw new ForkException(
           List.of(
               "the fork time must be at least 0s and before the end of the run at %s, got %s"
-                  .formatted(instant(endNanos), instant(atNanos))));
+                  .formatted(formatTime(endNanos), formatTime(atNanos))));
     }
     List<String> problems = new ArrayList<>();
     with.forEach(command -> check(command, atNanos, endNanos, problems));
-    Choice choice = new Choice(base, atNanos, problems);
-    List<Act> leftOut = without.stream().flatMap(what -> choice.of(what).stream()).toList();
+    ActionFinder finder = new ActionFinder(base, atNanos, problems);
+    List<ScheduledAction> omitted =
+        without.stream().flatMap(query -> finder.find(query).stream()).toList();
     if (with.isEmpty() && without.isEmpty()) {
-      problems.add("no changes specified: add or omit a command" + choice);
+      problems.add("no changes specified: add or omit a command" + finder);
     }
     if (!problems.isEmpty()) {
       throw new ForkException(problems);
     }
-    return new Fork(base, atNanos, with, leftOut);
+    return new Fork(base, atNanos, with, omitted);
   }
 
   private static void check(
@@ -68,33 +70,37 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
       problems.add(
           "%s: must run at or after the fork at %s and before the end at %s, got %s"
               .formatted(
-                  command.line(), instant(atNanos), instant(endNanos), instant(command.atNanos())));
+                  command.line(),
+                  formatTime(atNanos),
+                  formatTime(endNanos),
+                  formatTime(command.atNanos())));
     }
     try {
       FaultGrammar.parse(command.line());
-    } catch (FaultSyntaxException wrong) {
-      wrong.mistakes().forEach(each -> problems.add(command.line() + ": " + each.message()));
+    } catch (FaultSyntaxException e) {
+      e.mistakes().forEach(each -> problems.add(command.line() + ": " + each.message()));
     }
   }
 
-  /** What has the other future. Up to the first difference it has the same history as the base. */
+  /** The forked run, which equals the base up to the first change. */
   public RunRequest request() {
     List<TimedCommand> commands = new ArrayList<>();
     for (int i = 0; i < base.commands().size(); i++) {
       TimedCommand command = base.commands().get(i);
-      if (!without.contains(Act.of(i, command))) {
+      if (!without.contains(ScheduledAction.of(i, command))) {
         commands.add(command);
       }
     }
     commands.addAll(with);
-    commands.sort(BY_INSTANT);
+    commands.sort(BY_TIME);
     return new RunRequest(scenario(), base.seed(), commands, base.untilNanos());
   }
 
-  /** The first instant at which the two histories can differ. */
-  public long partsNanos() {
+  /** The earliest time at which the two histories can differ. */
+  public long firstChangeNanos() {
     return Stream.concat(
-            with.stream().map(TimedCommand::atNanos), without.stream().map(Act::atNanos))
+            with.stream().map(TimedCommand::atNanos),
+            without.stream().map(ScheduledAction::atNanos))
         .min(Comparator.naturalOrder())
         .orElse(base.endNanos());
   }
@@ -102,22 +108,22 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
   private Scenario scenario() {
     Scenario scenario = base.scenario();
     List<TimelineEntry> timeline =
-        Act.timeline(base).stream().flatMap(entry -> remains(entry).stream()).toList();
+        ScheduledAction.timeline(base).stream().flatMap(entry -> retained(entry).stream()).toList();
     return scenario.withTimeline(timeline);
   }
 
-  /** What is left of an entry: one that began before the fork and comes again has its past. */
-  private List<TimelineEntry> remains(PlannedEntry planned) {
+  /** The entry as it appears in the fork; a repeating entry keeps its earlier occurrences. */
+  private List<TimelineEntry> retained(PlannedEntry planned) {
     TimelineEntry entry = planned.entry();
     TimelineEntry.Repeat repeat = entry.repeat();
     OptionalLong next = planned.nextNanos(atNanos);
-    if (next.isPresent() && without.contains(Act.of(planned, next.getAsLong()))) {
-      if (repeat == null || planned.beginsNanos() >= atNanos) {
+    if (next.isPresent() && without.contains(ScheduledAction.of(planned, next.getAsLong()))) {
+      if (repeat == null || planned.startNanos() >= atNanos) {
         return List.of();
       }
       repeat = new TimelineEntry.Repeat(repeat.every(), Duration.ofNanos(atNanos - 1));
     }
-    // Its name as an id: with a twin gone, it would draw from the twin's stream.
+    // Pin the name as the ID, or it would take over the random stream of an omitted duplicate.
     return List.of(
         new TimelineEntry(
             planned.name(),
@@ -129,8 +135,8 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
             entry.perWeek()));
   }
 
-  /** Down to the millisecond, so that whoever forks there comes before what happens then. */
-  static String instant(long nanos) {
+  /** Rounds down to the millisecond, so that a fork at the printed time precedes the event. */
+  static String formatTime(long nanos) {
     return Quantities.duration(Duration.ofMillis(Math.floorDiv(nanos, 1_000_000L)));
   }
 }

@@ -2,7 +2,7 @@ package dev.skew.rehearse.whatif;
 
 import java.util.List;
 
-/** A fork that cannot be: everything that is wrong with it, and what would be right. */
+/** Thrown for an invalid fork, with all its problems. */
 public final class ForkException extends Exception {
 
   private static final long serialVersionUID = 1L;

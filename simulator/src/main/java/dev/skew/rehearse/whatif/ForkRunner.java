@@ -19,57 +19,63 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Lives through both futures of a fork, side by side where there is a second thread.
+ * Runs both branches of a fork, in parallel if a second thread is available.
  *
- * @param rules of the alerts that watch both; none for no monitoring
- * @param second lives through one of them while the calling thread has the other; {@code
- *     Runnable::run} for one after the other
+ * @param rules the alert rules for both; empty for no monitoring
+ * @param executor runs the baseline while the calling thread runs the fork; {@code Runnable::run}
+ *     to run them in turn
  * @param routing empty for the default of the model
  */
 public record ForkRunner(
-    SimulationRunner runner, List<RuleGroup> rules, Executor second, Optional<Routing> routing) {
+    SimulationRunner runner, List<RuleGroup> rules, Executor executor, Optional<Routing> routing) {
 
   public ForkRunner {
     rules = List.copyOf(rules);
   }
 
   /** With the default routing. */
-  public ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executor second) {
-    this(runner, rules, second, Optional.empty());
+  public ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executor executor) {
+    this(runner, rules, executor, Optional.empty());
   }
 
   /**
-   * Lives through both and compares them.
+   * Runs and compares both branches.
    *
-   * @param progress asked at the start of each run for who is told its checkpoints
-   * @throws ForkException when the run ended before the fork, at a broken promise
+   * @param progress supplies a checkpoint consumer at the start of each run
+   * @throws ForkException if an invariant violation ended the run before the fork
    */
   public RunComparison compare(Fork fork, Supplier<Consumer<Checkpoint>> progress)
       throws ForkException {
     AlertingConfig alerting = new AlertingConfig(rules, List.of(), routing);
-    Witness base = new Witness(fork.base(), fork.partsNanos(), alerting, progress);
-    Witness forked = new Witness(fork.request(), fork.partsNanos(), alerting, progress);
+    BranchRecorder base =
+        new BranchRecorder(fork.base(), fork.firstChangeNanos(), alerting, progress);
+    BranchRecorder forked =
+        new BranchRecorder(fork.request(), fork.firstChangeNanos(), alerting, progress);
 
     HistoryComparison comparison = new HistoryComparison();
-    FutureTask<?> other = new FutureTask<>(() -> base.live(runner, comparison.first()), null);
-    second.execute(other);
-    forked.live(runner, comparison.second());
+    FutureTask<?> other = new FutureTask<>(() -> base.run(runner, comparison.first()), null);
+    executor.execute(other);
+    forked.run(runner, comparison.second());
     await(other);
     Optional<Divergence> divergence = comparison.result();
 
-    long endNanos = base.future().report().virtualNanos();
+    long endNanos = base.branch().report().virtualNanos();
     if (endNanos < fork.atNanos()) {
       throw new ForkException(
           List.of(
               ("the baseline stopped on an invariant violation at %s, before the fork at %s;"
                       + " fork earlier")
-                  .formatted(Fork.instant(endNanos), Fork.instant(fork.atNanos()))));
+                  .formatted(Fork.formatTime(endNanos), Fork.formatTime(fork.atNanos()))));
     }
     return new RunComparison(
-        fork, common(base, forked, fork.partsNanos()), divergence, base.future(), forked.future());
+        fork,
+        common(base, forked, fork.firstChangeNanos()),
+        divergence,
+        base.branch(),
+        forked.branch());
   }
 
-  /** Does a task itself that no thread was free for. */
+  /** Runs the task on this thread if no other has started it. */
   private static void await(FutureTask<?> task) {
     task.run();
     try {
@@ -82,17 +88,18 @@ public record ForkRunner(
     }
   }
 
-  /** The last checkpoint that both have; empty when they part within the first second. */
-  private static Optional<Checkpoint> common(Witness base, Witness forked, long partsNanos) {
+  /** The last common checkpoint; empty if the branches diverge within the first second. */
+  private static Optional<Checkpoint> common(
+      BranchRecorder base, BranchRecorder forked, long firstChangeNanos) {
     ReplayComparison past = new ReplayComparison(base.checkpoints());
     forked.checkpoints().forEach(past::onCheckpoint);
     past.difference()
         .ifPresent(
             difference ->
                 check(
-                    difference.replayed().atNanos() >= partsNanos,
+                    difference.replayed().atNanos() >= firstChangeNanos,
                     "the past of a fork at %d ns differs at %d ns",
-                    partsNanos,
+                    firstChangeNanos,
                     difference.replayed().atNanos()));
     int equal = past.equalCheckpoints();
     return equal == 0 ? Optional.empty() : Optional.of(base.checkpoints().get(equal - 1));

@@ -9,18 +9,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A measure that the two futures do not share.
+ * A measure that differs between two branches.
  *
- * @param name of the measure
- * @param base its value in the run as it was; null where it was not measured
- * @param forked its value in the fork; null where it was not measured
+ * @param base its value in the baseline; null if not measured
+ * @param forked its value in the fork; null if not measured
  */
 public record MeasureDifference(String name, @Nullable Number base, @Nullable Number forked) {
 
-  /** Less than this is what a message that takes another way brings about. */
-  private static final double NOTABLE = 0.1;
+  /** A smaller difference can result from message timing alone. */
+  private static final double NOTABLE_FRACTION = 0.1;
 
-  /** Every measure that differs, in the order of the names. */
+  /** All differing measures, sorted by name. */
   public static List<MeasureDifference> between(Report base, Report forked) {
     Map<String, Number> ours = base.measures();
     Map<String, Number> theirs = forked.measures();
@@ -32,7 +31,7 @@ public record MeasureDifference(String name, @Nullable Number base, @Nullable Nu
         .toList();
   }
 
-  /** What the fork made of a measure. */
+  /** The fork's effect on a measure. */
   public enum Change {
     WORSE,
     BETTER,
@@ -44,20 +43,20 @@ public record MeasureDifference(String name, @Nullable Number base, @Nullable Nu
       return Change.OTHER;
     }
     boolean more = forked.doubleValue() > base.doubleValue();
-    return switch (Merit.of(name)) {
+    return switch (MeasureDirection.of(name)) {
       case MORE_IS_BETTER -> more ? Change.BETTER : Change.WORSE;
       case LESS_IS_BETTER -> more ? Change.WORSE : Change.BETTER;
       case NEITHER -> Change.OTHER;
     };
   }
 
-  /** Whether it is large enough for a person to read of. */
+  /** Whether it is large enough to report. */
   public boolean isNotable() {
-    return share() >= NOTABLE;
+    return relativeSize() >= NOTABLE_FRACTION;
   }
 
-  /** How large it is, as a share of the larger value: 1 where one is zero, infinite or absent. */
-  public double share() {
+  /** The difference as a fraction of the larger value; 1 if either is zero, infinite or absent. */
+  public double relativeSize() {
     if (base == null || forked == null) {
       return 1;
     }

@@ -1,12 +1,11 @@
 /**
- * What if: a run is forked at an instant, with an operator's commands added and acts left out, and
- * the two futures are compared. {@link dev.skew.rehearse.whatif.Fork} says what is to be different,
- * {@link dev.skew.rehearse.whatif.ForkRunner} lives both, and {@link
- * dev.skew.rehearse.whatif.RunComparison} tells them apart.
+ * Forks a run with commands added or omitted, and compares the two branches. {@link
+ * dev.skew.rehearse.whatif.Fork} describes the changes, {@link dev.skew.rehearse.whatif.ForkRunner}
+ * runs both branches, and {@link dev.skew.rehearse.whatif.RunComparison} lists the differences.
  *
- * <p>No state is copied: a history is decided by its request, so that the fork is a second run from
- * the beginning. This package may use everything up to {@code rehearse.simulation}; it must not
- * import {@code serve} or print anything.
+ * <p>No state is copied: a request determines its history, so the fork is a second run from the
+ * start. This package may use everything up to {@code rehearse.simulation}; it must not import
+ * {@code serve} or print anything.
  */
 @NullMarked
 package dev.skew.rehearse.whatif;

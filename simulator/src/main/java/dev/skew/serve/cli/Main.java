@@ -35,7 +35,7 @@ import dev.skew.serve.cli.scenario.ListCommand;
 import dev.skew.serve.cli.scenario.ShowCommand;
 import dev.skew.serve.cli.server.ChaosCommand;
 import dev.skew.serve.cli.server.ServeCommand;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -56,7 +56,7 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
-/** Builds the program by hand and runs what was asked for. */
+/** The entry point: wires the commands and runs the requested one. */
 public final class Main {
 
   private static final int MIN_COLUMNS = 80;
@@ -102,13 +102,13 @@ public final class Main {
     Locale.setDefault(Locale.ROOT);
     PrintStream out = stream(FileDescriptor.out);
     PrintStream err = stream(FileDescriptor.err);
-    boolean colours = Boolean.getBoolean("skew.terminal.out") && System.getenv("NO_COLOR") == null;
+    boolean colors = Boolean.getBoolean("skew.terminal.out") && System.getenv("NO_COLOR") == null;
     Console console =
         new Console(
             System.in,
             out,
             err,
-            colours,
+            colors,
             Boolean.getBoolean("skew.terminal.err"),
             Boolean.getBoolean("skew.terminal.in"),
             terminalColumns());
@@ -118,7 +118,7 @@ public final class Main {
             Wiring::parse,
             Wiring::study,
             version(),
-            Words.quoted(System.getProperty("skew.program", "skew")),
+            DisplayText.quoted(System.getProperty("skew.program", "skew")),
             System::nanoTime);
 
     int exitCode = new Main(services, console).run(arguments);
@@ -127,7 +127,7 @@ public final class Main {
     System.exit(exitCode);
   }
 
-  /** Runs one command line; nothing that goes wrong leaves this method as an exception. */
+  /** Runs one command line and maps every failure to an exit code. */
   int run(String... arguments) {
     try {
       return commandLine(arguments).execute(arguments);
@@ -138,8 +138,8 @@ public final class Main {
 
   private CommandLine commandLine(String... arguments) {
     CommandLine commandLine = new CommandLine(skew);
-    wanted(arguments).forEach(name -> commandLine.addSubcommand(name, make(name)));
-    forAll(commandLine);
+    commandsToLoad(arguments).forEach(name -> commandLine.addSubcommand(name, create(name)));
+    addStandardOptions(commandLine);
     CommandLine chaos = commandLine.getSubcommands().get("chaos");
     if (chaos != null) {
       chaos.setUnmatchedOptionsArePositionalParams(true); // they belong to the fault
@@ -154,14 +154,14 @@ public final class Main {
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setColorScheme(
         CommandLine.Help.defaultColorScheme(
-            console.colours() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
-    commandLine.setParameterExceptionHandler(this::badUsage);
-    commandLine.setExecutionExceptionHandler((e, command, parsed) -> failed(e));
+            console.colors() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
+    commandLine.setParameterExceptionHandler(this::handleUsageError);
+    commandLine.setExecutionExceptionHandler((e, command, parsed) -> handleFailure(e));
     return commandLine;
   }
 
-  /** A command costs time to look at; when one is named, only it is, unless it is about others. */
-  private Collection<String> wanted(String... arguments) {
+  /** Inspecting a command is slow, so only the named one is loaded unless it needs the others. */
+  private Collection<String> commandsToLoad(String... arguments) {
     boolean one =
         arguments.length > 0
             && commands.containsKey(arguments[0])
@@ -170,12 +170,12 @@ public final class Main {
     return one ? List.of(arguments[0]) : commands.keySet();
   }
 
-  private Object make(String name) {
+  private Object create(String name) {
     return Objects.requireNonNull(commands.get(name)).get();
   }
 
-  /** Help and version are there on every command, and nobody has to remember to add them. */
-  private void forAll(CommandLine commandLine) {
+  /** Adds the help and version options to every command. */
+  private void addStandardOptions(CommandLine commandLine) {
     IVersionProvider version = () -> new String[] {"skew " + services.version()};
     commandLine.getCommandSpec().mixinStandardHelpOptions(true).versionProvider(version);
     commandLine
@@ -185,7 +185,7 @@ public final class Main {
             each -> each.getCommandSpec().mixinStandardHelpOptions(true).versionProvider(version));
   }
 
-  private int badUsage(ParameterException e, String... arguments) {
+  private int handleUsageError(ParameterException e, String... arguments) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
     console.err().println(e.getMessage());
     console
@@ -194,7 +194,7 @@ public final class Main {
     return ExitCode.BAD_INPUT;
   }
 
-  private int failed(Exception e) {
+  private int handleFailure(Exception e) {
     console.clearLive();
     if (e instanceof BadInputException badInput) {
       return reject(badInput.problems());
@@ -214,14 +214,14 @@ public final class Main {
   private int reject(List<?> problems) {
     problems.forEach(console.err()::println);
     if (problems.size() > 1) {
-      console.err().println(Words.count(problems.size(), "problem"));
+      console.err().println(DisplayText.count(problems.size(), "problem"));
     }
     return ExitCode.BAD_INPUT;
   }
 
-  private int internalError(Throwable e, String where) {
+  private int internalError(Throwable e, String prefix) {
     boolean isFile = e instanceof IOException || e instanceof UncheckedIOException;
-    console.err().println(where + (isFile ? "I/O error: " : "internal error: ") + words(e));
+    console.err().println(prefix + (isFile ? "I/O error: " : "internal error: ") + describe(e));
     if (skew.isDebug()) {
       e.printStackTrace(console.err());
     } else {
@@ -230,7 +230,7 @@ public final class Main {
     return ExitCode.INTERNAL_ERROR;
   }
 
-  private static String words(Throwable e) {
+  private static String describe(Throwable e) {
     String message = e.getMessage();
     return message == null || e instanceof NullPointerException
         ? e.getClass().getSimpleName()
@@ -251,7 +251,7 @@ public final class Main {
     return version == null ? "development" : version;
   }
 
-  /** Reads the release of Prometheus whose rules hold. */
+  /** Parses the Prometheus major version whose semantics apply. */
   private static Mode promqlMode(String text) {
     return switch (text) {
       case "2" -> Mode.V2;

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The command that the others hang from. */
+/** The root command. */
 @Command(
     name = "skew",
     description = {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Loads what nearly every start needs, for the archive of classes that the launcher keeps. */
+/** Loads the commonly used classes, for the launcher's class data sharing archive. */
 @Command(name = "warm-up", hidden = true, description = "Used by the launcher.")
 final class WarmUpCommand implements Callable<Integer> {
 
@@ -49,7 +49,7 @@ final class WarmUpCommand implements Callable<Integer> {
         new RunRequest(file.scenario(), 1, List.of(), OptionalLong.of(UNTIL_NANOS));
     FinishedRun run = new FinishedRun(services.runner().run(request, RunListener.NONE), 1);
     for (OutputFormat format : OutputFormat.values()) {
-      format.results(console, "").single(run);
+      format.results(console, "").writeSingle(run);
     }
     String name = scenario.toString();
     Console terminal =
@@ -61,27 +61,27 @@ final class WarmUpCommand implements Callable<Integer> {
     return ExitCode.MET;
   }
 
-  /** A server that answers once, with everything that has to be there for it. */
+  /** Starts a server and sends it typical requests. */
   private static void serve(String scenario) throws BadInputException {
     try {
-      Path folder = Files.createTempDirectory("skew");
+      Path directory = Files.createTempDirectory("skew");
       Map<String, Object> settings =
-          Map.of("skew.http.port", 0, "skew.journal.folder", folder.toString());
+          Map.of("skew.http.port", 0, "skew.journal.folder", directory.toString());
       Server server =
           Server.start(ConfigFactory.parseMap(settings).withFallback(ConfigFactory.load()), "")
               .toCompletableFuture()
               .join();
       RemoteSandbox remote = new RemoteSandbox(server.uri(), "", "", divergence -> {});
       String id = remote.post("/api/sandboxes", Map.of("scenario", scenario)).path("id").asText();
-      remote.inside(id).get("/prometheus/api/v1/query?query=up");
+      remote.forSandbox(id).get("/prometheus/api/v1/query?query=up");
       server.stop();
       server.whenTerminated().toCompletableFuture().join();
-      try (Stream<Path> files = Files.list(folder)) {
+      try (Stream<Path> files = Files.list(directory)) {
         for (Path each : files.toList()) {
           Files.delete(each);
         }
       }
-      Files.delete(folder);
+      Files.delete(directory);
     } catch (IOException | JournalException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }

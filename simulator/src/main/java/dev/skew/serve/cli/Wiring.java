@@ -10,12 +10,12 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.system.etcd.fidelity.FidelityReport;
-import dev.skew.system.etcd.fidelity.RecordingFolder;
+import dev.skew.system.etcd.fidelity.RecordingSet;
 import dev.skew.system.etcd.fidelity.SimulatedExperiments;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The parts that the commands stand on, put together by hand. */
+/** The production implementations of the commands' services. */
 final class Wiring {
 
   private Wiring() {}
@@ -25,12 +25,12 @@ final class Wiring {
   }
 
   static FidelityReport study(
-      RecordingFolder folder,
+      RecordingSet recordings,
       NodeSettings.Profile machines,
       int seeds,
       int jobs,
       Consumer<String> progress) {
-    return SimulatedExperiments.study(machines, seeds, jobs, progress).run(folder);
+    return SimulatedExperiments.study(machines, seeds, jobs, progress).run(recordings);
   }
 
   static Scenario parse(String file, String text, @Nullable Model model) throws BadInputException {

@@ -9,25 +9,25 @@ import java.util.Optional;
 import org.apache.pekko.actor.CoordinatedShutdown;
 
 /**
- * Where a server meets others that share its sandboxes.
+ * The network settings of a cluster member.
  *
- * @param host the address at which others of the cluster reach this one
- * @param port for what servers say to each other
- * @param url by which others pass on what this server is asked over HTTP
- * @param frameBytes how long a message may be
+ * @param host the address at which other members reach this one
+ * @param port the port for messages between members
+ * @param url the base URL to which other members forward HTTP requests
+ * @param frameBytes the maximum message size
  */
 public record ClusterSettings(String host, int port, String url, long frameBytes) {
 
   private static final String SECTION = "skew.cluster";
 
-  /** What a message holds besides a scenario that was sent with a request. */
+  /** The allowance for a message's contents other than the request body. */
   private static final long ENVELOPE_BYTES = 256 * 1024;
 
   /**
    * Reads the section {@code skew.cluster}.
    *
-   * @return empty where the server is alone
-   * @throws ConfigException that says what to do
+   * @return empty for a standalone server
+   * @throws ConfigException if a setting is invalid
    */
   public static Optional<ClusterSettings> from(Config config) {
     if (!config.getBoolean(SECTION + ".enabled")) {
@@ -49,13 +49,13 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
   }
 
   private static String url(Config config, String host) {
-    String given = config.getString(SECTION + ".url");
-    if (!given.isEmpty()) {
-      if (!given.matches("https?://[^/]+")) {
+    String configured = config.getString(SECTION + ".url");
+    if (!configured.isEmpty()) {
+      if (!configured.matches("https?://[^/]+")) {
         throw new ConfigException.BadValue(
-            SECTION + ".url", "must have the form http://10.0.0.1:8321, got " + given);
+            SECTION + ".url", "must have the form http://10.0.0.1:8321, got " + configured);
       }
-      return given;
+      return configured;
     }
     int port = config.getInt("skew.http.port");
     if (port == 0) {
@@ -77,7 +77,7 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
     return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
   }
 
-  /** Why a member ended, where nobody ended it. */
+  /** Explains a shutdown that the operator did not request. */
   public static Optional<String> explain(CoordinatedShutdown.Reason reason) {
     if (reason.equals(CoordinatedShutdown.clusterJoinUnsuccessfulReason())) {
       return Optional.of(
@@ -89,9 +89,9 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
         : Optional.empty();
   }
 
-  /** What makes Pekko a member of the cluster; goes before the application's own. */
+  /** The Pekko cluster configuration, which takes precedence over the application's. */
   public Config pekkoConfig() {
-    Map<String, Object> own =
+    Map<String, Object> overrides =
         Map.of(
             "pekko.remote.artery.canonical.hostname",
             host,
@@ -99,7 +99,7 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
             port,
             "pekko.remote.artery.advanced.maximum-frame-size",
             frameBytes);
-    return ConfigFactory.parseMap(own, SECTION)
+    return ConfigFactory.parseMap(overrides, SECTION)
         .withFallback(
             ConfigFactory.parseResources(
                 ClusterSettings.class,

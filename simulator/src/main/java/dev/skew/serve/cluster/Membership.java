@@ -17,58 +17,58 @@ import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
 
 /**
- * Joins those who are signed in at the journal, or begins a cluster where nobody is, and stays
- * signed in. Needs a thread that may wait for the database.
+ * Joins the servers registered in the journal, or forms a new cluster if none is alive, and then
+ * writes heartbeats. Requires a dispatcher that may block on the database.
  */
 final class Membership extends AbstractBehavior<Membership.Command> {
 
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * Who has not signed in for so long, while somebody watched, is gone: or it cannot reach the
-   * journal, and then it can do no harm there.
+   * A server with no heartbeat for this long is dead or cannot reach the journal, and so cannot
+   * corrupt it.
    */
-  private static final Duration SILENCE = Duration.ofSeconds(10);
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
 
   sealed interface Command {}
 
   private enum Tick implements Command {
-    SIGN_IN
+    HEARTBEAT
   }
 
   private final Cluster cluster;
-  private final Roster roster;
+  private final MemberRegistry registry;
   private Map<String, OffsetDateTime> others = Map.of();
-  private long sinceNanos = System.nanoTime();
+  private long unchangedSinceNanos = System.nanoTime();
 
-  static Behavior<Command> create(Roster roster) {
+  static Behavior<Command> create(MemberRegistry registry) {
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(Tick.SIGN_IN, Duration.ZERO, INTERVAL);
-          return Behaviors.setup(context -> new Membership(context, roster));
+          timers.startTimerWithFixedDelay(Tick.HEARTBEAT, Duration.ZERO, HEARTBEAT_INTERVAL);
+          return Behaviors.setup(context -> new Membership(context, registry));
         });
   }
 
-  private Membership(ActorContext<Command> context, Roster roster) {
+  private Membership(ActorContext<Command> context, MemberRegistry registry) {
     super(context);
     this.cluster = Cluster.get(context.getSystem());
-    this.roster = roster;
+    this.registry = registry;
   }
 
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessageEquals(Tick.SIGN_IN, this::onSignIn)
+        .onMessageEquals(Tick.HEARTBEAT, this::onHeartbeat)
         .onSignal(PostStop.class, signal -> onStop())
         .build();
   }
 
-  private Behavior<Command> onSignIn() {
+  private Behavior<Command> onHeartbeat() {
     try {
       if (cluster.selfMember().status().equals(MemberStatus.removed())) {
         join();
       } else {
-        roster.signIn();
+        registry.heartbeat();
       }
     } catch (SQLException e) {
       getContext().getLog().warn("failed to write the membership heartbeat: {}", e.getMessage());
@@ -77,25 +77,27 @@ final class Membership extends AbstractBehavior<Membership.Command> {
   }
 
   private void join() throws SQLException {
-    Map<String, OffsetDateTime> now = roster.others();
-    if (!now.equals(others)) {
-      if (!now.keySet().equals(others.keySet())) {
+    Map<String, OffsetDateTime> current = registry.others();
+    if (!current.equals(others)) {
+      if (!current.keySet().equals(others.keySet())) {
         cluster
             .manager()
             .tell(
-                new JoinSeedNodes(now.keySet().stream().map(AddressFromURIString::parse).toList()));
+                new JoinSeedNodes(
+                    current.keySet().stream().map(AddressFromURIString::parse).toList()));
       }
-      others = now;
-      sinceNanos = System.nanoTime();
-    } else if ((others.isEmpty() || System.nanoTime() - sinceNanos > SILENCE.toNanos())
-        && roster.begin(others)) {
+      others = current;
+      unchangedSinceNanos = System.nanoTime();
+    } else if ((others.isEmpty()
+            || System.nanoTime() - unchangedSinceNanos > HEARTBEAT_TIMEOUT.toNanos())
+        && registry.claim(others)) {
       cluster.manager().tell(Join.create(cluster.selfMember().address()));
     }
   }
 
   private Behavior<Command> onStop() {
     try {
-      roster.signOut();
+      registry.deregister();
     } catch (SQLException e) {
       getContext().getLog().warn("failed to deregister from the journal: {}", e.getMessage());
     }

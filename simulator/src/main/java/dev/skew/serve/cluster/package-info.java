@@ -1,9 +1,9 @@
 /**
- * Servers that share the sandboxes: which belong together, which runs what, and what happens when
- * one is gone.
+ * Server clustering: membership, sandbox placement and failover.
  *
- * <p>{@link dev.skew.serve.cluster.ClusterSettings} says who the others are, {@link
- * dev.skew.serve.cluster.SharedSandboxes} spreads the sandboxes. Knows nothing of HTTP.
+ * <p>{@link dev.skew.serve.cluster.ClusterSettings} configures a member, and {@link
+ * dev.skew.serve.cluster.ShardedSandboxes} distributes the sandboxes. This package does not handle
+ * HTTP.
  */
 @NullMarked
 package dev.skew.serve.cluster;

@@ -37,7 +37,7 @@ public final class HttpTransport {
   private static final int MAX_BODY_BYTES =
       (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
 
-  private final Endpoint endpoint;
+  private final RemoteEndpoint endpoint;
   private final Duration timeout;
   private final HttpClient client;
 
@@ -53,7 +53,7 @@ public final class HttpTransport {
    *
    * @param caPem the certificates to trust instead of the JVM's
    */
-  public HttpTransport(Endpoint endpoint, Duration timeout, @Nullable String caPem) {
+  public HttpTransport(RemoteEndpoint endpoint, Duration timeout, @Nullable String caPem) {
     this.endpoint = endpoint;
     this.timeout = timeout;
     HttpClient.Builder builder =
@@ -87,7 +87,7 @@ public final class HttpTransport {
     }
   }
 
-  Endpoint endpoint() {
+  RemoteEndpoint endpoint() {
     return endpoint;
   }
 

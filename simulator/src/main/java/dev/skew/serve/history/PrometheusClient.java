@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.rehearse.backtest.TimeRange;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.ConnectException;
@@ -38,7 +38,7 @@ public final class PrometheusClient {
   }
 
   private final HttpTransport transport;
-  private final Endpoint endpoint;
+  private final RemoteEndpoint endpoint;
   private final int retries;
   private final Backoff backoff;
 
@@ -49,7 +49,7 @@ public final class PrometheusClient {
     this.backoff = backoff;
   }
 
-  Endpoint endpoint() {
+  RemoteEndpoint endpoint() {
     return endpoint;
   }
 
@@ -141,7 +141,7 @@ public final class PrometheusClient {
         throw failure(
             problem
                 + " ("
-                + Words.count(attempt + 1L, "attempt")
+                + DisplayText.count(attempt + 1L, "attempt")
                 + "); check the URL and the server");
       }
       try {

@@ -10,7 +10,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** What a server's status endpoints say about how it evaluates rules. */
+/** The rule evaluation settings that a server's status endpoints report. */
 public record ServerSettings(
     Optional<Mode> mode,
     Optional<Long> intervalMillis,

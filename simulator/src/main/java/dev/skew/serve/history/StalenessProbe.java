@@ -14,8 +14,8 @@ import java.util.function.LongConsumer;
  * Recovers the staleness markers of a selector, which raw samples from the query API lack.
  *
  * <p>A missing sample does not imply a marker: series with their own timestamps have none. The
- * probe therefore compares the server's {@code count(selector)} with the local count, and where the
- * server has fewer series, asks which ones.
+ * probe therefore compares the server's {@code count(selector)} with the local count, and queries
+ * the individual series where the server has fewer.
  */
 final class StalenessProbe {
   private static final int DETAIL_STEPS = 120;

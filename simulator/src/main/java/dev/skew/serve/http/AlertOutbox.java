@@ -1,7 +1,7 @@
 package dev.skew.serve.http;
 
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.serve.sandbox.Firing.Alert;
+import dev.skew.serve.sandbox.FiringAlerts.Alert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +64,9 @@ final class AlertOutbox {
     return now.isAfter(expiresAt);
   }
 
-  /** What to post now, if anything. One batch is in flight at a time, which keeps them in order. */
+  /**
+   * The alerts that are due, if any. One batch is in flight at a time, which keeps them in order.
+   */
   List<Entry> nextBatch(Instant now) {
     boolean isDue = !now.isBefore(dueAt);
     if (isInFlight

@@ -3,7 +3,7 @@ package dev.skew.serve.http;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.AlertOutbox.Entry;
 import dev.skew.serve.sandbox.AlertSink;
-import dev.skew.serve.sandbox.Firing;
+import dev.skew.serve.sandbox.FiringAlerts;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ final class AlertmanagerPush implements AlertSink {
   }
 
   @Override
-  public synchronized void accept(Firing firing) {
+  public synchronized void accept(FiringAlerts firing) {
     outbox(firing.sandbox()).update(firing.alerts(), clock.instant());
   }
 

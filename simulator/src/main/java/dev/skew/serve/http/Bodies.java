@@ -28,7 +28,7 @@ import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
-/** JSON in and out. */
+/** Reads and writes JSON bodies. */
 final class Bodies {
 
   private static final ObjectMapper JSON =
@@ -53,14 +53,14 @@ final class Bodies {
     return json(StatusCodes.OK, fields);
   }
 
-  static HttpResponse problem(Problem problem) {
+  static HttpResponse problem(HttpProblem problem) {
     byte[] body =
         bytes(
             json -> {
               json.writeStringField("title", problem.status().reason());
               json.writeNumberField("status", problem.status().intValue());
               json.writeStringField("detail", problem.getMessage());
-              for (var field : problem.more().entrySet()) {
+              for (var field : problem.extensions().entrySet()) {
                 json.writeObjectField(field.getKey(), field.getValue());
               }
             });
@@ -81,7 +81,7 @@ final class Bodies {
     }
   }
 
-  /** A value as JSON. */
+  /** Serializes a value as JSON. */
   static String text(Object value) {
     try {
       return JSON.writeValueAsString(value);
@@ -106,13 +106,13 @@ final class Bodies {
   /**
    * Reads an object.
    *
-   * @throws Problem that says where it is wrong, and what would be right
+   * @throws HttpProblem with the position of the error and the expected value
    */
   static <T> T read(byte[] body, Class<T> type) {
     try {
       T read = JSON.readValue(body, type);
       if (read == null) {
-        throw Problem.badRequest("the body must be a JSON object, got null");
+        throw HttpProblem.badRequest("the body must be a JSON object, got null");
       }
       return read;
     } catch (UnrecognizedPropertyException e) {
@@ -131,21 +131,21 @@ final class Bodies {
               .collect(Collectors.joining("."));
       throw malformed(e, field.isEmpty() ? reason(e) : field + ": " + reason(e));
     } catch (IOException e) {
-      throw e instanceof JsonProcessingException wrong
-          ? malformed(wrong, reason(wrong))
+      throw e instanceof JsonProcessingException syntaxError
+          ? malformed(syntaxError, reason(syntaxError))
           : new UncheckedIOException(e);
     }
   }
 
-  /** Jackson speaks of its own classes; a person wants to know which value is wrong. */
+  /** Replaces Jackson's message, which names Java classes, with one that describes the value. */
   private static String reason(JsonProcessingException e) {
-    if (e.getCause() instanceof IllegalArgumentException own) {
-      return String.valueOf(own.getMessage());
+    if (e.getCause() instanceof IllegalArgumentException invalid) {
+      return String.valueOf(invalid.getMessage());
     }
     if (e instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
       return e.getOriginalMessage().startsWith("Trailing token")
           ? "unexpected content after the JSON object"
-          : "must be " + wanted(mismatch.getTargetType());
+          : "must be " + describeType(mismatch.getTargetType());
     }
     return e.getOriginalMessage()
         .replaceAll("(, from|: enable) `[^`]*`( to allow)?", "")
@@ -153,7 +153,7 @@ final class Bodies {
         .replaceAll("\\s+", " ");
   }
 
-  private static String wanted(Class<?> type) {
+  private static String describeType(Class<?> type) {
     if (type == Long.class || type == Integer.class) {
       return "an integer";
     }
@@ -173,9 +173,9 @@ final class Bodies {
     return known.stream().map(String::valueOf).sorted().collect(Collectors.joining(", "));
   }
 
-  private static Problem malformed(JsonProcessingException e, String reason) {
+  private static HttpProblem malformed(JsonProcessingException e, String reason) {
     JsonLocation at = e.getLocation();
-    Problem problem = Problem.badRequest("invalid request body: " + reason);
+    HttpProblem problem = HttpProblem.badRequest("invalid request body: " + reason);
     return at == null || at.getLineNr() < 1
         ? problem
         : problem.with("line", at.getLineNr()).with("column", at.getColumnNr());

@@ -21,40 +21,39 @@ import org.jspecify.annotations.Nullable;
 import scala.Option;
 
 /**
- * A request that was let in.
+ * An authenticated request.
  *
- * @param variables of the path
- * @param description of the sandbox; null where the call is not about one
+ * @param variables the path variables
+ * @param description the sandbox, or null if the request is not for one
  */
 record Call(
     HttpRequest request,
     Map<String, String> variables,
-    Role role,
+    CallerRole role,
     @Nullable Description description,
     long bodyLimit,
     Materializer materializer) {
 
-  /** A body that takes longer is none. */
-  private static final Duration BODY_PATIENCE = Duration.ofSeconds(20);
+  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(20);
 
-  /** Some thirty years; no run is as long. */
-  private static final double LONGEST_SECONDS = 1e9;
+  /** About 30 years, longer than any run. */
+  private static final double MAX_SECONDS = 1e9;
 
   String variable(String name) {
     return Objects.requireNonNull(variables.get(name), name);
   }
 
-  /** The sandbox's id. */
+  /** The sandbox ID. */
   String id() {
     return variable("id");
   }
 
   Description sandbox() {
-    return Objects.requireNonNull(description, "the call is about no sandbox");
+    return Objects.requireNonNull(description, "not a sandbox request");
   }
 
   boolean isTrainer() {
-    return role == Role.TRAINER;
+    return role == CallerRole.TRAINER;
   }
 
   Optional<String> header(String name) {
@@ -66,16 +65,16 @@ record Call(
     return request.getUri().query().get(name);
   }
 
-  /** A parameter that is true or false; false unless given. */
+  /** A boolean parameter that defaults to false. */
   boolean flag(String name) {
     String text = parameter(name).orElse("false");
     if (!text.equals("true") && !text.equals("false")) {
-      throw Problem.badRequest(name + " must be true or false, got " + text);
+      throw HttpProblem.badRequest(name + " must be true or false, got " + text);
     }
     return text.equals("true");
   }
 
-  /** A parameter that is an instant or a length of virtual time, in nanoseconds. */
+  /** A virtual time or duration parameter, converted from seconds to nanoseconds. */
   OptionalLong nanos(String name) {
     Optional<String> text = parameter(name);
     if (text.isEmpty()) {
@@ -83,27 +82,26 @@ record Call(
     }
     try {
       double seconds = Double.parseDouble(text.get());
-      if (seconds >= 0 && seconds < LONGEST_SECONDS) {
+      if (seconds >= 0 && seconds < MAX_SECONDS) {
         return OptionalLong.of(Math.round(seconds * SimTime.SECOND));
       }
     } catch (NumberFormatException e) {
-      // said below
+      // Reported below.
     }
-    throw Problem.badRequest(
+    throw HttpProblem.badRequest(
         name + " must be a number of virtual seconds such as 12.5, got " + text.get());
   }
 
-  /** All parameters of the query string, in their order. */
+  /** All query parameters, with their values in order. */
   Map<String, List<String>> parameters() {
     return request.getUri().query().toMultiMap();
   }
 
-  /** The whole body. */
   CompletionStage<byte[]> body() {
     return body(bodyLimit);
   }
 
-  /** The body as the text of a recording, which may be longer than others. */
+  /** The body as text, with the higher size limit of recordings. */
   CompletionStage<String> recording() {
     return body(bodyLimit * 10).thenApply(bytes -> new String(bytes, StandardCharsets.UTF_8));
   }
@@ -115,7 +113,7 @@ record Call(
     return request
         .entity()
         .withSizeLimit(limit)
-        .toStrict(BODY_PATIENCE.toMillis(), materializer)
+        .toStrict(BODY_TIMEOUT.toMillis(), materializer)
         .thenApply(strict -> strict.getData().toArray())
         .exceptionally(
             failure -> {
@@ -129,17 +127,17 @@ record Call(
       return new CompletionException(cause);
     }
     if (cause instanceof TimeoutException) {
-      return new Problem(
+      return new HttpProblem(
           StatusCodes.REQUEST_TIMEOUT,
-          "the request body was not received within " + BODY_PATIENCE.toSeconds() + " seconds");
+          "the request body was not received within " + BODY_TIMEOUT.toSeconds() + " seconds");
     }
-    return Problem.badRequest(
+    return HttpProblem.badRequest(
         cause instanceof EntityStreamException broken
             ? "incomplete request body: " + broken.info().summary()
             : "the request body does not match its Content-Encoding");
   }
 
-  /** The body as an object; a missing one is an empty object. */
+  /** Parses the body as JSON; an empty body counts as an empty object. */
   <T> CompletionStage<T> json(Class<T> type) {
     return body()
         .thenApply(bytes -> Bodies.read(bytes.length == 0 ? new byte[] {'{', '}'} : bytes, type));

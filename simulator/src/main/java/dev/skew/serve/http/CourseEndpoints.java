@@ -5,17 +5,17 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.course.Level;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.MonitoringFiles;
-import dev.skew.serve.sandbox.Past;
-import dev.skew.serve.sandbox.Plan;
-import dev.skew.serve.sandbox.Training;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.training.Attempt;
 import dev.skew.serve.training.Briefing;
 import dev.skew.serve.training.Progress;
@@ -28,11 +28,11 @@ import org.apache.pekko.http.javadsl.model.headers.Location;
 import org.jspecify.annotations.Nullable;
 
 /** The course: its drills, the progress of trainees, and new attempts. */
-record CourseEndpoints(RunKeeper keeper, Founder founder) {
+record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/course", Access.SERVER, call -> Answers.now(catalog())),
+        new Endpoint(GET, "/api/course", Access.SERVER, call -> Responses.completed(catalog())),
         new Endpoint(POST, "/api/course/attempts", Access.SERVER, this::start),
         new Endpoint(GET, "/api/course/trainees", Access.SERVER, this::trainees),
         new Endpoint(GET, "/api/course/trainees/{trainee}", Access.SERVER, this::trainee));
@@ -55,7 +55,7 @@ record CourseEndpoints(RunKeeper keeper, Founder founder) {
   }
 
   private CompletionStage<HttpResponse> trainees(Call call) {
-    return keeper
+    return archiver
         .team()
         .trainees()
         .thenApply(
@@ -70,7 +70,7 @@ record CourseEndpoints(RunKeeper keeper, Founder founder) {
   }
 
   private CompletionStage<HttpResponse> trainee(Call call) {
-    return keeper
+    return archiver
         .team()
         .progress(name(call.variable("trainee")))
         .thenApply(progress -> Bodies.json(json -> progress.writeTo(json, Course.standard())));
@@ -78,7 +78,7 @@ record CourseEndpoints(RunKeeper keeper, Founder founder) {
 
   private static String name(String given) {
     if (!Attempt.isName(given)) {
-      throw Problem.badRequest("trainee must be " + Attempt.NAME_RULE);
+      throw HttpProblem.badRequest("trainee must be " + Attempt.NAME_RULE);
     }
     return given.strip();
   }
@@ -90,7 +90,7 @@ record CourseEndpoints(RunKeeper keeper, Founder founder) {
    * @param seed fresh by default; a drill with a known seed does not count toward progress
    * @param step the virtual time that a command costs; real time by default
    */
-  record Order(
+  record AttemptRequest(
       @Nullable String trainee,
       @Nullable String drill,
       boolean surprise,
@@ -98,63 +98,66 @@ record CourseEndpoints(RunKeeper keeper, Founder founder) {
       @Nullable String step) {}
 
   private CompletionStage<HttpResponse> start(Call call) {
-    return call.json(Order.class)
+    return call.json(AttemptRequest.class)
         .thenCompose(
-            order ->
-                keeper
+            request ->
+                archiver
                     .team()
-                    .progress(order.trainee() == null ? "" : name(order.trainee()))
-                    .thenCompose(progress -> start(order, progress)));
+                    .progress(request.trainee() == null ? "" : name(request.trainee()))
+                    .thenCompose(progress -> start(request, progress)));
   }
 
-  private CompletionStage<HttpResponse> start(Order order, Progress progress) {
-    CourseDrill drill = choose(order, progress);
-    Training training =
-        new Training(
+  private CompletionStage<HttpResponse> start(AttemptRequest request, Progress progress) {
+    CourseDrill drill = choose(request, progress);
+    SelfPacedSettings training =
+        new SelfPacedSettings(
             drill.name(),
-            order.seed() == null ? progress.trainee() : "",
-            order.surprise(),
-            order.step() == null ? 0 : SandboxEndpoints.stepNanos(order.step()));
-    Scenario scenario = founder.read(new ScenarioFolder.Named(drill.name(), drill.text()));
-    Founder.Order sandbox =
-        new Founder.Order(
+            request.seed() == null ? progress.trainee() : "",
+            request.surprise(),
+            request.step() == null ? 0 : SandboxEndpoints.stepNanos(request.step()));
+    Scenario scenario =
+        factory.read(new ScenarioDirectory.ScenarioSource(drill.name(), drill.text()));
+    SandboxFactory.SandboxSpec sandbox =
+        new SandboxFactory.SandboxSpec(
             "course/" + drill.name(),
             drill.text(),
-            order.seed() == null ? Attempt.freshSeed() : order.seed(),
+            request.seed() == null ? Attempt.freshSeed() : request.seed(),
             MonitoringFiles.NONE,
-            Plan.Omission.NONE,
+            SandboxDefinition.Omission.NONE,
             true,
             DrillLog.ALL_HINTS,
             scenario.model(),
-            Founder.builtInRules(scenario),
+            SandboxFactory.builtInRules(scenario),
             training);
 
-    return keeper
-        .makeRoom(founder.limits().sandboxes())
-        .thenCompose(room -> founder.create(sandbox, training.initialPace(), Past.NONE))
-        .thenApply(created -> started(created, Briefing.of(drill, order.surprise())));
+    return archiver
+        .evictIfFull(factory.limits().sandboxes())
+        .thenCompose(room -> factory.create(sandbox, training.initialPace(), InheritedHistory.NONE))
+        .thenApply(created -> started(created, Briefing.of(drill, request.surprise())));
   }
 
-  private static CourseDrill choose(Order order, Progress progress) {
+  private static CourseDrill choose(AttemptRequest request, Progress progress) {
     Course course = Course.standard();
-    String name = order.drill();
+    String name = request.drill();
     if (name == null) {
-      return order.surprise()
+      return request.surprise()
           ? course.surprise(progress.passed(), Attempt.freshSeed())
           : progress.next(course);
     }
-    if (order.surprise()) {
-      throw Problem.badRequest("drill and surprise cannot be used together");
+    if (request.surprise()) {
+      throw HttpProblem.badRequest("drill and surprise cannot be used together");
     }
     List<String> names = course.drills().stream().map(CourseDrill::name).toList();
     return course
         .find(name)
         .orElseThrow(
-            () -> Problem.badRequest("unknown drill '" + name + "'" + Nearest.hint(name, names)));
+            () ->
+                HttpProblem.badRequest(
+                    "unknown drill '" + name + "'" + Suggestions.hint(name, names)));
   }
 
   /** Omits the seed and the trainer token, either of which would reveal the cause. */
-  private static HttpResponse started(Founder.Created created, Briefing briefing) {
+  private static HttpResponse started(SandboxFactory.Created created, Briefing briefing) {
     return Bodies.json(
             StatusCodes.CREATED,
             json -> {

@@ -12,29 +12,32 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import dev.skew.serve.sweep.Sweeps;
-import dev.skew.serve.sweep.Trade;
+import dev.skew.serve.sweep.TradeOff;
 import dev.skew.serve.sweep.Workload;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** The truth debt ledger: what a decision costs, by a sweep without it and with it. */
+/** Endpoints of the truth debt ledger, which prices a decision by sweeps with and without it. */
 record DebtEndpoints(
-    Sweeps sweeps, DebtFolder decisions, ScenarioFolder scenarios, Founder founder) {
+    Sweeps sweeps,
+    DecisionDirectory decisions,
+    ScenarioDirectory scenarios,
+    SandboxFactory factory) {
 
-  private static final long MOST_SEEDS = 1000;
+  private static final long MAX_SEEDS = 1000;
 
   List<Endpoint> all() {
     return List.of(
         new Endpoint(GET, "/api/debts", Access.SERVER, this::list),
-        new Endpoint(POST, "/api/debts", Access.SERVER, this::begin),
+        new Endpoint(POST, "/api/debts", Access.SERVER, this::start),
         JobResponses.route(GET, "/api/debts/{debt}", sweeps::price),
         JobResponses.route(DELETE, "/api/debts/{debt}", this::cancel));
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
-    return Answers.now(
+    return Responses.completed(
         Bodies.json(
             json -> {
               json.writeArrayFieldStart("decisions");
@@ -51,67 +54,70 @@ record DebtEndpoints(
   }
 
   /**
-   * What shall be priced.
+   * A request to price a decision.
    *
-   * @param decision a name, or the text of a decision's file
-   * @param scenario the workload, where it is not the one that the decision names
-   * @param firstSeed 1 unless given
-   * @param lastSeed included; 10 unless given
+   * @param decision a name, or the text of a decision file
+   * @param scenario overrides the decision's scenario
+   * @param firstSeed 1 by default
+   * @param lastSeed inclusive; by default, ten seeds run
    * @param model overrides the scenario's model version
    */
-  record DebtOrder(
+  record DebtRequest(
       @Nullable String decision,
       @Nullable JsonNode scenario,
       @Nullable Long firstSeed,
       @Nullable Long lastSeed,
       @Nullable Integer model) {}
 
-  private CompletionStage<HttpResponse> begin(Call call) {
-    return call.json(DebtOrder.class)
+  private CompletionStage<HttpResponse> start(Call call) {
+    return call.json(DebtRequest.class)
         .thenCompose(
-            order -> {
-              Trade trade = trade(order);
-              long first = order.firstSeed() == null ? 1 : order.firstSeed();
-              long last = order.lastSeed() == null ? first + 9 : order.lastSeed();
-              SweepEndpoints.requireSeeds(first, last, 2, MOST_SEEDS);
-              return Answers.begun(
-                  "/api/debts", MonitoringNotes.NONE, id -> sweeps.begin(id, trade, first, last));
+            request -> {
+              TradeOff tradeOff = tradeOff(request);
+              long first = request.firstSeed() == null ? 1 : request.firstSeed();
+              long last = request.lastSeed() == null ? first + 9 : request.lastSeed();
+              SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
+              return Responses.startJob(
+                  "/api/debts",
+                  MonitoringNotes.NONE,
+                  id -> sweeps.start(id, tradeOff, first, last));
             });
   }
 
-  private Trade trade(DebtOrder order) {
+  private TradeOff tradeOff(DebtRequest request) {
     String given =
-        Problem.required(order.decision(), "decision", "a name or the contents of a decision file");
+        HttpProblem.required(
+            request.decision(), "decision", "a name or the contents of a decision file");
     boolean isName = given.indexOf('\n') < 0;
     String file = isName ? given : "decision";
     Decision decision = read(file, isName ? decisions.text(given) : given);
-    ScenarioFolder.Named named =
+    ScenarioDirectory.ScenarioSource source =
         scenarios.resolve(
-            order.scenario() == null
-                ? TextNode.valueOf(DebtFolder.scenarioBeside(decision.scenario()))
-                : order.scenario());
-    Scenario scenario = founder.read(named.under(order.model()));
+            request.scenario() == null
+                ? TextNode.valueOf(DecisionDirectory.scenarioName(decision.scenario()))
+                : request.scenario());
+    Scenario scenario = factory.read(source.withModel(request.model()));
     int model = scenario.model().number();
-    Workload without = new Workload(named.file(), named.text(), model);
+    Workload without = new Workload(source.file(), source.text(), model);
     Workload with;
     try {
       with =
           new Workload(
-              named.file() + " with the decision",
-              decision.applyTo(named.file(), named.text()),
+              source.file() + " with the decision",
+              decision.applyTo(source.file(), source.text()),
               model);
     } catch (BadFileException e) {
-      throw Problem.invalid("decision", e.problems());
+      throw HttpProblem.invalid("decision", e.problems());
     }
-    founder.read(new ScenarioFolder.Named(with.file(), with.text(), scenario.model()));
-    return new Trade(decision, scenario.duration(), without, with);
+    factory.read(new ScenarioDirectory.ScenarioSource(with.file(), with.text(), scenario.model()));
+    return new TradeOff(decision, scenario.duration(), without, with);
   }
 
   private static Decision read(String file, String text) {
     try {
       return Decision.read(file, text);
     } catch (BadFileException e) {
-      throw Problem.invalid("decision", e.problems());
+      throw HttpProblem.invalid("decision", e.problems());
     }
   }
 

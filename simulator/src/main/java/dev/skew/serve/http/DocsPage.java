@@ -26,20 +26,20 @@ final class DocsPage {
 
   static List<Endpoint> endpoints() {
     return List.of(
-        new Endpoint(GET, "/docs", Access.ANYBODY, call -> send("text/html", "docs.html")),
-        new Endpoint(GET, "/docs/{file}", Access.ANYBODY, call -> asset(call.variable("file"))));
+        new Endpoint(GET, "/docs", Access.PUBLIC, call -> send("text/html", "docs.html")),
+        new Endpoint(GET, "/docs/{file}", Access.PUBLIC, call -> asset(call.variable("file"))));
   }
 
   private static CompletionStage<HttpResponse> asset(String file) {
     return switch (file) {
       case "docs.js" -> send("text/javascript", file);
-      case "swagger-ui-bundle.js" -> send("text/javascript", webJarFolder() + file);
-      case "swagger-ui.css" -> send("text/css", webJarFolder() + file);
-      default -> throw new Problem(StatusCodes.NOT_FOUND, "unknown asset; reload /docs");
+      case "swagger-ui-bundle.js" -> send("text/javascript", webJarDirectory() + file);
+      case "swagger-ui.css" -> send("text/css", webJarDirectory() + file);
+      default -> throw new HttpProblem(StatusCodes.NOT_FOUND, "unknown asset; reload /docs");
     };
   }
 
-  private static String webJarFolder() {
+  private static String webJarDirectory() {
     try (InputStream in = open("/META-INF/maven/org.webjars/swagger-ui/pom.properties")) {
       Properties pom = new Properties();
       pom.load(in);
@@ -51,7 +51,7 @@ final class DocsPage {
 
   private static CompletionStage<HttpResponse> send(String type, String resource) {
     try (InputStream in = open(resource)) {
-      return Answers.now(
+      return Responses.completed(
           HttpResponse.create()
               .addHeader(RawHeader.create("Content-Security-Policy", POLICY))
               .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))

@@ -11,10 +11,10 @@ import dev.skew.rehearse.course.Responder;
 import dev.skew.rehearse.drill.Claim;
 import dev.skew.rehearse.drill.ClaimReader;
 import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.drill.DrillLog.HintTaken;
+import dev.skew.rehearse.drill.DrillLog.HintRequest;
+import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.DrillSyntaxException;
-import dev.skew.rehearse.drill.DrillWatch;
 import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Hints.Hint;
 import dev.skew.rehearse.drill.Score;
@@ -30,13 +30,13 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.BudgetedRunner;
-import dev.skew.serve.sandbox.Handling;
-import dev.skew.serve.sandbox.Plan;
+import dev.skew.serve.sandbox.ClaimOrHint;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.Saying;
-import dev.skew.serve.sandbox.Training;
-import dev.skew.serve.sandbox.World;
+import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.training.Attempt;
 import dev.skew.serve.training.Briefing;
 import dev.skew.world.fault.spi.FaultClass;
@@ -52,10 +52,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
-/** What people on call say in a drill, and what they have earned. */
+/** Endpoints for the claims, hints, score and report of a drill. */
 final class DrillEndpoints {
 
-  private static final String NOBODY = "on-call";
+  private static final String DEFAULT_RESPONDER = "on-call";
 
   private final Sandboxes sandboxes;
   private final FinalScores scores;
@@ -63,22 +63,23 @@ final class DrillEndpoints {
   private final Executor blocking;
 
   /**
-   * @param blocking for runs that are lived through again
+   * @param blocking runs replays
    */
-  DrillEndpoints(RunKeeper keeper, BudgetedRunner runner, Executor blocking) {
-    this.sandboxes = keeper.sandboxes();
-    this.scores = new FinalScores(keeper);
+  DrillEndpoints(RunArchiver archiver, BudgetedRunner runner, Executor blocking) {
+    this.sandboxes = archiver.sandboxes();
+    this.scores = new FinalScores(archiver);
     this.runner = runner;
     this.blocking = blocking;
   }
 
-  List<Endpoint> all(Skipper skipper) {
+  List<Endpoint> all(DrillPacer pacer) {
     String drill = "/api/sandboxes/{id}/drill";
     return List.of(
-        new Endpoint(GET, drill, Access.ON_CALL, this::said),
-        new Endpoint(GET, drill + "/classes", Access.ON_CALL, call -> Answers.now(classes())),
-        new Endpoint(POST, drill + "/claim", Access.ON_CALL, skipper.charging(this::claim)),
-        new Endpoint(POST, drill + "/hint", Access.ON_CALL, skipper.charging(this::hint)),
+        new Endpoint(GET, drill, Access.ON_CALL, this::listClaimsAndHints),
+        new Endpoint(
+            GET, drill + "/classes", Access.ON_CALL, call -> Responses.completed(classes())),
+        new Endpoint(POST, drill + "/claim", Access.ON_CALL, pacer.withStepCost(this::claim)),
+        new Endpoint(POST, drill + "/hint", Access.ON_CALL, pacer.withStepCost(this::hint)),
         new Endpoint(GET, drill + "/score", Access.ON_CALL, this::score),
         new Endpoint(GET, drill + "/reference", Access.ON_CALL, this::reference),
         new Endpoint(GET, drill + "/report", Access.ON_CALL, this::report));
@@ -99,17 +100,17 @@ final class DrillEndpoints {
         });
   }
 
-  /** What was said so far, for all who are on call; whether it is right is not for them. */
-  private CompletionStage<HttpResponse> said(Call call) {
-    Handling handling = call.sandbox().handling();
-    return sandboxes.look(
+  /** Lists the claims and hints so far, without revealing whether the claims are correct. */
+  private CompletionStage<HttpResponse> listClaimsAndHints(Call call) {
+    ResponderActivity activity = call.sandbox().activity();
+    return sandboxes.query(
         call.id(),
-        world -> {
-          DrillLog log = log(Lived.of(world), handling, levels(call));
-          List<Hint> hints = new Hints(world.drill().faults(), log).given();
+        run -> {
+          DrillLog log = log(RunInputs.of(run), activity, hintLevels(call));
+          List<Hint> hints = new Hints(run.drill().faults(), log).given();
           return Bodies.json(
               json -> {
-                course(json, call.sandbox().plan(), log, world);
+                writeCourse(json, call.sandbox().plan(), log, run);
                 json.writeArrayFieldStart("claims");
                 for (Claim each : log.claims()) {
                   json.writeStartObject();
@@ -122,8 +123,8 @@ final class DrillEndpoints {
                 json.writeArrayFieldStart("hints");
                 for (Hint each : hints) {
                   json.writeStartObject();
-                  json.writeNumberField("at", JsonNumbers.seconds(each.asked().atNanos()));
-                  json.writeStringField("who", each.asked().who());
+                  json.writeNumberField("at", JsonNumbers.seconds(each.request().atNanos()));
+                  json.writeStringField("who", each.request().who());
                   json.writeNumberField("level", each.level());
                   json.writeStringField("hint", each.text());
                   json.writeEndObject();
@@ -137,14 +138,14 @@ final class DrillEndpoints {
    * Describes a course drill, or another self-paced drill that has a title. What identifies the
    * cause is added only after the end.
    */
-  private static void course(JsonGenerator json, Plan plan, DrillLog log, World world)
-      throws IOException {
-    Training training = plan.training();
+  private static void writeCourse(
+      JsonGenerator json, SandboxDefinition plan, DrillLog log, SandboxRun run) throws IOException {
+    SelfPacedSettings training = plan.training();
     if (training == null) {
       return;
     }
-    boolean isOver = world.isOver();
-    Scenario scenario = world.request().scenario();
+    boolean isOver = run.isOver();
+    Scenario scenario = run.request().scenario();
     CourseDrill drill = Course.of(scenario.model()).find(training.drill()).orElse(null);
     Optional<Briefing> briefing =
         drill == null
@@ -165,34 +166,36 @@ final class DrillEndpoints {
           json,
           "debrief",
           drill == null ? scenario.debrief(plan.seed()) : drill.debrief(plan.seed()));
-      JsonText.objects(json, "path", log.typed(), DrillEndpoints::typed);
+      JsonText.objects(json, "path", log.typed(), DrillEndpoints::writeCommand);
     }
     json.writeEndObject();
   }
 
-  private static void typed(JsonGenerator json, DrillScript.Typed typed) throws IOException {
+  private static void writeCommand(JsonGenerator json, DrillScript.ShellLine typed)
+      throws IOException {
     json.writeNumberField("at", JsonNumbers.seconds(typed.atNanos()));
     json.writeStringField("who", typed.who());
     json.writeStringField("line", typed.line());
   }
 
   /**
-   * What somebody says.
+   * A responder's diagnosis.
    *
-   * @param claim what is wrong and where, as partition etcd-3,etcd-4, or nothing
+   * @param claim the fault and its location, such as {@code partition etcd-3,etcd-4}, or {@code
+   *     nothing}
    */
-  record ClaimOrder(@Nullable String who, @Nullable String claim) {}
+  record ClaimBody(@Nullable String who, @Nullable String claim) {}
 
   private CompletionStage<HttpResponse> claim(Call call) {
-    return call.json(ClaimOrder.class)
+    return call.json(ClaimBody.class)
         .thenCompose(
-            order -> {
+            request -> {
               String words =
-                  Problem.required(
-                      order.claim(),
+                  HttpProblem.required(
+                      request.claim(),
                       "claim",
                       "a fault type and location, such as partition etcd-3,etcd-4");
-              return claim(call, named(call, order.who()), words)
+              return claim(call, responderName(call, request.who()), words)
                   .thenCompose(claim -> addToPath(call, claim.who(), claim.line(), claim));
             })
         .thenApply(
@@ -207,14 +210,14 @@ final class DrillEndpoints {
 
   CompletionStage<Claim> claim(Call call, String who, String words) {
     return sandboxes
-        .look(
+        .query(
             call.id(),
-            world -> {
-              Claim claim = claim(Now.of(world), who, words);
-              world.drill().claimed(claim);
+            run -> {
+              Claim claim = claim(DrillState.of(run), who, words);
+              run.drill().onClaim(claim);
               return claim;
             })
-        .thenCompose(claim -> say(call, claim));
+        .thenCompose(claim -> storeClaim(call, claim));
   }
 
   /** The debrief lists a claim or a hint from the API as if it had been typed. */
@@ -222,67 +225,69 @@ final class DrillEndpoints {
     return new DrillTools(sandboxes, this, call, who).record(line).thenApply(stored -> result);
   }
 
-  private record Now(Scenario scenario, long nanos, boolean isOver) {
+  private record DrillState(Scenario scenario, long nanos, boolean isOver) {
 
-    static Now of(World world) {
-      return new Now(world.request().scenario(), world.nowNanos(), world.isOver());
+    static DrillState of(SandboxRun run) {
+      return new DrillState(run.request().scenario(), run.nowNanos(), run.isOver());
     }
 
-    void requireGoingOn() {
+    void requireRunning() {
       if (isOver) {
-        throw new Problem(StatusCodes.CONFLICT, "the drill has ended and its score is final");
+        throw new HttpProblem(StatusCodes.CONFLICT, "the drill has ended and its score is final");
       }
     }
 
-    void requireOver() {
+    void requireEnded() {
       if (!isOver) {
-        throw new Problem(StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
+        throw new HttpProblem(
+            StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
       }
     }
   }
 
-  private static Claim claim(Now now, String who, String words) {
-    now.requireGoingOn();
+  private static Claim claim(DrillState state, String who, String words) {
+    state.requireRunning();
     try {
-      return new ClaimReader(now.scenario()).read(who, now.nanos(), words);
+      return new ClaimReader(state.scenario()).read(who, state.nanos(), words);
     } catch (DrillSyntaxException e) {
-      throw Problem.badRequest(String.join("; ", e.problems()));
+      throw HttpProblem.badRequest(String.join("; ", e.problems()));
     }
   }
 
-  private CompletionStage<Claim> say(Call call, Claim claim) {
+  private CompletionStage<Claim> storeClaim(Call call, Claim claim) {
     String words = claim.line().replaceFirst("^claim ", "");
-    return keep(call, new Saying(claim.who(), claim.atNanos(), words))
+    return store(call, new ClaimOrHint(claim.who(), claim.atNanos(), words))
         .thenApply(
-            kept -> {
-              long atNanos = kept.sayings().get(kept.sayings().size() - 1).atNanos();
-              return new Claim(claim.who(), atNanos, claim.what(), claim.nodes());
+            stored -> {
+              long atNanos = stored.sayings().get(stored.sayings().size() - 1).atNanos();
+              return new Claim(claim.who(), atNanos, claim.faultClass(), claim.nodes());
             });
   }
 
-  private CompletionStage<Handling> keep(Call call, Saying saying) {
-    return sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.Say(saying, replyTo));
+  private CompletionStage<ResponderActivity> store(Call call, ClaimOrHint entry) {
+    return sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.AddClaimOrHint(entry, replyTo));
   }
 
   /** The given name, or else that of the trainee. */
-  static String named(Call call, @Nullable String who) {
+  static String responderName(Call call, @Nullable String who) {
     if (who == null || who.isBlank()) {
-      Training training = call.sandbox().plan().training();
-      return training == null || training.trainee().isEmpty() ? NOBODY : training.trainee();
+      SelfPacedSettings training = call.sandbox().plan().training();
+      return training == null || training.trainee().isEmpty()
+          ? DEFAULT_RESPONDER
+          : training.trainee();
     }
     if (!Attempt.isName(who)) {
-      throw Problem.badRequest("who must be " + Attempt.NAME_RULE);
+      throw HttpProblem.badRequest("who must be " + Attempt.NAME_RULE);
     }
     return who;
   }
 
-  /** Who asks for a hint. */
-  record HintOrder(@Nullable String who) {}
+  record HintBody(@Nullable String who) {}
 
   private CompletionStage<HttpResponse> hint(Call call) {
-    return call.json(HintOrder.class)
-        .thenCompose(order -> hint(call, named(call, order.who())))
-        .thenCompose(hint -> addToPath(call, hint.asked().who(), "hint", hint))
+    return call.json(HintBody.class)
+        .thenCompose(request -> hint(call, responderName(call, request.who())))
+        .thenCompose(hint -> addToPath(call, hint.request().who(), "hint", hint))
         .thenApply(
             hint ->
                 Bodies.json(
@@ -294,41 +299,45 @@ final class DrillEndpoints {
 
   CompletionStage<Hint> hint(Call call, String who) {
     return sandboxes
-        .look(call.id(), Now::of)
+        .query(call.id(), DrillState::of)
         .thenCompose(
-            now -> {
-              now.requireGoingOn();
-              return keep(call, new Saying(who, now.nanos(), ""));
+            state -> {
+              state.requireRunning();
+              return store(call, new ClaimOrHint(who, state.nanos(), ""));
             })
         .thenCompose(
-            handling ->
-                sandboxes.look(
+            activity ->
+                sandboxes.query(
                     call.id(),
-                    world -> {
-                      DrillLog log = log(Lived.of(world), handling, levels(call));
-                      List<Hint> given = new Hints(world.drill().faults(), log).given();
+                    run -> {
+                      DrillLog log = log(RunInputs.of(run), activity, hintLevels(call));
+                      List<Hint> given = new Hints(run.drill().faults(), log).given();
                       return given.get(given.size() - 1);
                     }));
   }
 
   /**
-   * What was said, as a score takes it.
+   * Builds the responders' log for scoring.
    *
-   * @param hintLevels how far the trainer lets hints go
+   * @param hintLevels the number of hint levels that the trainer allows
    */
-  static DrillLog log(Lived lived, Handling handling, int hintLevels) {
-    List<HintTaken> hints =
-        handling.sayings().stream()
+  static DrillLog log(RunInputs inputs, ResponderActivity activity, int hintLevels) {
+    List<HintRequest> hints =
+        activity.sayings().stream()
             .filter(each -> each.claim().isEmpty())
-            .map(each -> new HintTaken(each.who(), each.atNanos()))
+            .map(each -> new HintRequest(each.who(), each.atNanos()))
             .toList();
-    List<DrillScript.Typed> typed =
-        handling.lines().stream()
-            .map(each -> new DrillScript.Typed(each.atNanos(), each.who(), each.text()))
-            .sorted(Comparator.comparingLong(DrillScript.Typed::atNanos))
+    List<DrillScript.ShellLine> typed =
+        activity.lines().stream()
+            .map(each -> new DrillScript.ShellLine(each.atNanos(), each.who(), each.text()))
+            .sorted(Comparator.comparingLong(DrillScript.ShellLine::atNanos))
             .toList();
     return new DrillLog(
-        handling.claims(lived.request().scenario()), hints, lived.injections(), hintLevels, typed);
+        activity.claims(inputs.request().scenario()),
+        hints,
+        inputs.injections(),
+        hintLevels,
+        typed);
   }
 
   private CompletionStage<HttpResponse> score(Call call) {
@@ -337,84 +346,88 @@ final class DrillEndpoints {
         .thenCompose(
             stored ->
                 stored.isPresent()
-                    ? ServerEndpoints.answer("application/json", stored.get())
+                    ? ServerEndpoints.respond("application/json", stored.get())
                     : scoreSoFar(call));
   }
 
   private CompletionStage<HttpResponse> scoreSoFar(Call call) {
-    return lived(call).thenApplyAsync(lived -> score(lived.request(), log(lived, call)), blocking);
+    return runInputs(call)
+        .thenApplyAsync(inputs -> score(inputs.request(), log(inputs, call)), blocking);
   }
 
-  /** What a score is made from. It says what was hidden, so others wait for it until the end. */
-  private CompletionStage<Lived> lived(Call call) {
+  /**
+   * The inputs for scoring. They reveal the faults, so only the trainer gets them before the end.
+   */
+  private CompletionStage<RunInputs> runInputs(Call call) {
     return sandboxes
-        .look(call.id(), Now::of)
+        .query(call.id(), DrillState::of)
         .thenCompose(
-            now -> {
+            state -> {
               if (!call.isTrainer()) {
-                now.requireOver();
+                state.requireEnded();
               }
-              return sandboxes.look(call.id(), Lived::of);
+              return sandboxes.query(call.id(), RunInputs::of);
             });
   }
 
-  private static int levels(Call call) {
+  private static int hintLevels(Call call) {
     return call.sandbox().plan().hintLevels();
   }
 
-  private static DrillLog log(Lived lived, Call call) {
-    return log(lived, call.sandbox().handling(), levels(call));
+  private static DrillLog log(RunInputs inputs, Call call) {
+    return log(inputs, call.sandbox().activity(), hintLevels(call));
   }
 
   private HttpResponse score(RunRequest request, DrillLog log) {
-    DrillWatch watch = new DrillWatch(request, log);
+    DrillMonitor watch = new DrillMonitor(request, log);
     Score score = Score.of(watch, runner.run(request, watch), log);
     return Bodies.json(json -> ScoreJson.write(json, score));
   }
 
   private CompletionStage<HttpResponse> reference(Call call) {
-    return lived(call)
-        .thenApplyAsync(lived -> Responder.reference(lived.request()), blocking)
+    return runInputs(call)
+        .thenApplyAsync(inputs -> Responder.reference(inputs.request()), blocking)
         .thenApply(
             path ->
-                Bodies.json(json -> JsonText.objects(json, "path", path, DrillEndpoints::typed)));
+                Bodies.json(
+                    json -> JsonText.objects(json, "path", path, DrillEndpoints::writeCommand)));
   }
 
-  /** What is read afterwards: each act is left out once, which takes a run for each. */
+  /** Builds the debrief, which takes one run per action to measure the effect of omitting it. */
   private CompletionStage<HttpResponse> report(Call call) {
     String accepted = call.header("Accept").orElse("");
     String stored = call.sandbox().score();
-    return lived(call)
+    return runInputs(call)
         .thenApplyAsync(
-            lived ->
-                Review.of(runner, lived.request(), log(lived, call), lived.alerting(), true)
-                    .withReference(Responder.reference(lived.request())),
+            inputs ->
+                Review.of(runner, inputs.request(), log(inputs, call), inputs.alerting(), true)
+                    .withReference(Responder.reference(inputs.request())),
             blocking)
         .thenCompose(
             review ->
-                answer(
+                render(
                     stored == null ? review : review.withScore(ScoreReader.read(stored)),
                     accepted));
   }
 
-  private static CompletionStage<HttpResponse> answer(Review review, String accepted) {
+  private static CompletionStage<HttpResponse> render(Review review, String accepted) {
     if (accepted.contains("application/json")) {
       return CompletableFuture.completedFuture(Bodies.json(json -> ReviewJson.write(json, review)));
     }
     return accepted.contains("text/markdown")
-        ? ServerEndpoints.answer("text/markdown; charset=UTF-8", ReviewMarkdown.of(review))
-        : ServerEndpoints.answer("text/html; charset=UTF-8", ReviewPage.of(review));
+        ? ServerEndpoints.respond("text/markdown; charset=UTF-8", ReviewMarkdown.of(review))
+        : ServerEndpoints.respond("text/html; charset=UTF-8", ReviewPage.of(review));
   }
 
   /**
-   * What a sandbox has been through.
+   * The inputs that reproduce a sandbox's run.
    *
-   * @param injections which commands the trainer gave, counted from 0
+   * @param injections the zero-based indexes of the trainer's commands
    */
-  record Lived(RunRequest request, List<Integer> injections, AlertingConfig alerting) {
+  record RunInputs(RunRequest request, List<Integer> injections, AlertingConfig alerting) {
 
-    static Lived of(World world) {
-      return new Lived(world.request(), world.injections(), world.setup().alerting());
+    static RunInputs of(SandboxRun run) {
+      return new RunInputs(run.request(), run.injections(), run.setup().alerting());
     }
   }
 }

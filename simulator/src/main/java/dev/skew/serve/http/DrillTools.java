@@ -5,12 +5,12 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.shell.Shell;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.serve.sandbox.Handling;
+import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.Training;
-import dev.skew.serve.sandbox.Wait;
-import dev.skew.serve.sandbox.World;
+import dev.skew.serve.sandbox.SelfPacedSettings;
+import dev.skew.serve.sandbox.ShellWait;
 import dev.skew.serve.training.Briefing;
 import dev.skew.serve.training.DrillTool;
 import java.time.Duration;
@@ -27,10 +27,10 @@ import java.util.concurrent.CompletionStage;
 record DrillTools(Sandboxes sandboxes, DrillEndpoints drill, Call call, String who) {
 
   void addTo(Shell shell) {
-    Training training = call.sandbox().plan().training();
+    SelfPacedSettings training = call.sandbox().plan().training();
     for (DrillTool each : DrillTool.values()) {
       if (training != null || !each.isSelfPacedOnly()) {
-        shell.delegate(each.label(), each.about(), each.usage());
+        shell.delegate(each.label(), each.description(), each.usage());
       }
     }
     if (training != null && training.isStepped() && !call.isTrainer()) {
@@ -42,8 +42,8 @@ record DrillTools(Sandboxes sandboxes, DrillEndpoints drill, Call call, String w
     }
   }
 
-  /** Stores a responder's line for the debrief, and returns the sandbox's current handling. */
-  CompletionStage<Handling> record(String line) {
+  /** Stores a responder's line for the debrief, and returns the updated responder activity. */
+  CompletionStage<ResponderActivity> record(String line) {
     return sandboxes
         .ask(call.id(), SandboxProtocol.Describe::new)
         .thenCompose(
@@ -51,25 +51,27 @@ record DrillTools(Sandboxes sandboxes, DrillEndpoints drill, Call call, String w
                 sandbox.plan().isDrill()
                         && !call.isTrainer()
                         && !line.isBlank()
-                        && sandbox.handling().hasRoomForLines()
+                        && sandbox.activity().hasRoomForLines()
                     ? sandboxes
-                        .look(call.id(), world -> typed(world, line))
-                        .thenCompose(typed -> store(typed, sandbox.handling()))
-                    : CompletableFuture.completedFuture(sandbox.handling()));
+                        .query(call.id(), run -> lineIfRunning(run, line))
+                        .thenCompose(typed -> store(typed, sandbox.activity()))
+                    : CompletableFuture.completedFuture(sandbox.activity()));
   }
 
-  private Optional<Handling.Line> typed(World world, String line) {
-    return world.isOver()
+  private Optional<ResponderActivity.Line> lineIfRunning(SandboxRun run, String line) {
+    return run.isOver()
         ? Optional.empty()
-        : Optional.of(Handling.Line.of(world.nowNanos(), who, line));
+        : Optional.of(ResponderActivity.Line.of(run.nowNanos(), who, line));
   }
 
   /** Diagnosis remains possible while the journal is unavailable. */
-  private CompletionStage<Handling> store(Optional<Handling.Line> line, Handling before) {
+  private CompletionStage<ResponderActivity> store(
+      Optional<ResponderActivity.Line> line, ResponderActivity before) {
     return line.isEmpty()
         ? CompletableFuture.completedFuture(before)
         : sandboxes
-            .<Handling>ask(call.id(), replyTo -> new SandboxProtocol.KeepLine(line.get(), replyTo))
+            .<ResponderActivity>ask(
+                call.id(), replyTo -> new SandboxProtocol.RecordLine(line.get(), replyTo))
             .exceptionally(failure -> before);
   }
 
@@ -79,51 +81,53 @@ record DrillTools(Sandboxes sandboxes, DrillEndpoints drill, Call call, String w
   }
 
   /**
-   * Begins {@code wait} or {@code finish}.
+   * Starts {@code wait} or {@code finish}.
    *
    * @param knownNotices how many notices the responder has seen
    */
-  static Wait skip(Turn.Request request, World world, Handling handling, int knownNotices) {
+  static ShellWait skip(
+      Turn.Request request, SandboxRun run, ResponderActivity activity, int knownNotices) {
     if (request.call().tool().equals(DrillTool.FINISH.label())) {
-      return new Wait(world.endNanos(), w -> false, w -> request.then().apply(ShellAnswer.NOTHING))
+      return new ShellWait(
+              run.endNanos(), w -> false, w -> request.then().apply(ShellAnswer.NOTHING))
           .skipping(now -> Long.MAX_VALUE);
     }
-    return new Wait(
-            world.nowNanos() + DrillTool.LONGEST_WAIT.toNanos(),
-            w -> w.notices(handling).size() > knownNotices,
+    return new ShellWait(
+            run.nowNanos() + DrillTool.MAX_WAIT.toNanos(),
+            w -> w.notices(activity).size() > knownNotices,
             w ->
                 request
                     .then()
                     .apply(
-                        DrillTool.waited(w.isOver() || w.notices(handling).size() > knownNotices)))
+                        DrillTool.waited(w.isOver() || w.notices(activity).size() > knownNotices)))
         .skipping(now -> now + DrillTool.WAIT_STEP.toNanos());
   }
 
-  CompletionStage<ShellAnswer> answer(Turn.Request request) {
+  CompletionStage<ShellAnswer> execute(Turn.Request request) {
     String tool = request.call().tool();
     DrillTool command = DrillTool.named(tool).orElse(null);
-    CompletionStage<ShellAnswer> answer;
+    CompletionStage<ShellAnswer> result;
     if (command != null && request.call().words().equals(List.of("--help"))) {
-      answer = now(ShellAnswer.of(command.usage()));
+      result = completed(ShellAnswer.of(command.usage()));
     } else if (command == DrillTool.CLAIM) {
-      answer =
+      result =
           drill
               .claim(call, who, String.join(" ", request.call().words()))
               .thenApply(claim -> ShellAnswer.of("recorded: " + claim.line()));
     } else if (command == null) {
-      answer = now(ShellAnswer.failure(1, tool + ": not available in this session"));
+      result = completed(ShellAnswer.failure(1, tool + ": not available in this session"));
     } else if (!request.call().words().isEmpty()) {
-      answer = now(command.unexpectedArguments());
+      result = completed(command.unexpectedArguments());
     } else if (command == DrillTool.HINT) {
-      answer = drill.hint(call, who).thenApply(hint -> ShellAnswer.of(hint.text()));
+      result = drill.hint(call, who).thenApply(hint -> ShellAnswer.of(hint.text()));
     } else {
-      answer = now(briefing());
+      result = completed(briefing());
     }
-    return answer.exceptionally(failure -> ShellAnswer.failure(1, ShellSession.reason(failure)));
+    return result.exceptionally(failure -> ShellAnswer.failure(1, ShellSession.reason(failure)));
   }
 
   private ShellAnswer briefing() {
-    Optional<Training> training = Optional.ofNullable(call.sandbox().plan().training());
+    Optional<SelfPacedSettings> training = Optional.ofNullable(call.sandbox().plan().training());
     Model model = Model.of(call.sandbox().plan().model());
     return training
         .flatMap(each -> Course.of(model).find(each.drill()))
@@ -131,7 +135,7 @@ record DrillTools(Sandboxes sandboxes, DrillEndpoints drill, Call call, String w
         .orElseGet(() -> ShellAnswer.failure(1, "briefing: only course drills have a briefing"));
   }
 
-  private static CompletionStage<ShellAnswer> now(ShellAnswer answer) {
+  private static CompletionStage<ShellAnswer> completed(ShellAnswer answer) {
     return CompletableFuture.completedFuture(answer);
   }
 }

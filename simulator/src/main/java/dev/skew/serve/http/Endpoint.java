@@ -11,26 +11,24 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
- * One thing that can be asked.
+ * An HTTP route and its handler.
  *
- * @param path with its variables in braces; one with dots at the end takes the rest of a path
- * @param access who may ask
+ * @param path has variables in braces; a variable ending in dots matches the rest of the path
+ * @param access the required authorization
  */
 record Endpoint(HttpMethod method, String path, Access access, Handler handler) {
 
-  /** Who may ask. */
   enum Access {
-    /** Everybody, also who has no token. */
-    ANYBODY,
-    /** Whoever may use the server. */
+    /** No token is required. */
+    PUBLIC,
+    /** Requires the server token, if one is configured. */
     SERVER,
-    /** Both roles of a sandbox. */
+    /** Requires either role of the sandbox. */
     ON_CALL,
-    /** The trainer of a sandbox alone. */
+    /** Requires the sandbox's trainer role. */
     TRAINER
   }
 
-  /** Answers a call. */
   @FunctionalInterface
   interface Handler {
     CompletionStage<HttpResponse> handle(Call call);
@@ -39,17 +37,17 @@ record Endpoint(HttpMethod method, String path, Access access, Handler handler) 
   private static final String REST = "...}";
 
   /**
-   * Compares a path with this endpoint's.
+   * Matches a request path.
    *
-   * @param segments decoded
-   * @return the variables' values; empty where it is another path
+   * @param segments the decoded segments
+   * @return the path variables, or empty if the path does not match
    */
   Optional<Map<String, String>> match(List<String> segments) {
-    String[] own = path.substring(1).split("/", -1);
+    String[] pattern = path.substring(1).split("/", -1);
     Map<String, String> variables = new HashMap<>();
-    for (int i = 0; i < own.length; i++) {
-      if (own[i].endsWith(REST)) {
-        String name = own[i].substring(1, own[i].length() - REST.length());
+    for (int i = 0; i < pattern.length; i++) {
+      if (pattern[i].endsWith(REST)) {
+        String name = pattern[i].substring(1, pattern[i].length() - REST.length());
         variables.put(
             name,
             String.join("/", segments.subList(Math.min(i, segments.size()), segments.size())));
@@ -58,22 +56,24 @@ record Endpoint(HttpMethod method, String path, Access access, Handler handler) 
       if (i >= segments.size()) {
         return Optional.empty();
       }
-      if (own[i].startsWith("{")) {
-        variables.put(own[i].substring(1, own[i].length() - 1), segments.get(i));
-      } else if (!own[i].equals(segments.get(i))) {
+      if (pattern[i].startsWith("{")) {
+        variables.put(pattern[i].substring(1, pattern[i].length() - 1), segments.get(i));
+      } else if (!pattern[i].equals(segments.get(i))) {
         return Optional.empty();
       }
     }
-    return own.length == segments.size() ? Optional.of(variables) : Optional.empty();
+    return pattern.length == segments.size() ? Optional.of(variables) : Optional.empty();
   }
 
   /** The decoded segments of a path. */
   static List<String> segments(org.apache.pekko.http.javadsl.model.Uri uri) {
     if (uri.path().contains("//")) {
-      throw new Problem(StatusCodes.NOT_FOUND, "the path contains an empty segment (//)");
+      throw new HttpProblem(StatusCodes.NOT_FOUND, "the path contains an empty segment (//)");
     }
     List<String> segments = new ArrayList<>();
     uri.pathSegments().forEach(segments::add);
-    return segments.isEmpty() ? List.of("") : segments; // as a path without variables splits
+    return segments.isEmpty()
+        ? List.of("")
+        : segments; // The root path splits into one empty segment.
   }
 }

@@ -5,7 +5,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.http.EventPages.Page;
 import dev.skew.serve.sandbox.EventFeed;
-import dev.skew.serve.sandbox.EventFeed.Place;
+import dev.skew.serve.sandbox.EventFeed.Position;
 import dev.skew.serve.sandbox.Sandboxes;
 import java.time.Duration;
 import java.util.Collections;
@@ -30,35 +30,35 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /**
- * What happens in a sandbox, as it happens: server-sent events, as HTML's living standard has them.
+ * Streams the events of a sandbox as server-sent events (HTML Living Standard).
  *
- * <p>A stream reads the feed when its reader has taken what came before. Who reads slowly holds up
- * nobody, and who comes back names the last id and goes on after it.
+ * <p>Each stream pulls from the feed on demand, so a slow client blocks no other. A client resumes
+ * by sending its last event ID.
  */
 final class EventEndpoints {
 
-  private static final Duration SILENCE = Duration.ofSeconds(15);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
 
-  /** Who has stopped to read loses the stream, and may go on later after the last id. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  /** A client that stops reading for this long is disconnected. */
+  private static final Duration BACKPRESSURE_TIMEOUT = Duration.ofSeconds(30);
 
   private static final ByteString HEARTBEAT = ByteString.fromString(":\n\n");
 
   private final Sandboxes sandboxes;
-  private final Executor threads;
-  private final int mostStreams;
+  private final Executor executor;
+  private final int maxStreams;
   private final AtomicInteger streams = new AtomicInteger();
 
-  /** Of feeds that are still there. */
+  /** Weak keys let the pages be collected with their feed. */
   private final Map<EventFeed, EventPages> pages = Collections.synchronizedMap(new WeakHashMap<>());
 
   /**
-   * @param threads for streams that go on
+   * @param executor continues streams when new events arrive
    */
-  EventEndpoints(Sandboxes sandboxes, Executor threads, int mostStreams) {
+  EventEndpoints(Sandboxes sandboxes, Executor executor, int maxStreams) {
     this.sandboxes = sandboxes;
-    this.threads = threads;
-    this.mostStreams = mostStreams;
+    this.executor = executor;
+    this.maxStreams = maxStreams;
   }
 
   List<Endpoint> all() {
@@ -70,41 +70,43 @@ final class EventEndpoints {
   }
 
   private CompletionStage<HttpResponse> events(Call call) {
-    Place start = start(call);
+    Position start = start(call);
     return sandboxes
-        .look(call.id(), world -> new Followed(world.feed(), world.isOver()))
-        .thenApply(followed -> stream(call, start, followed));
+        .query(call.id(), run -> new FeedState(run.feed(), run.isOver()))
+        .thenApply(state -> stream(call, start, state));
   }
 
-  private record Followed(EventFeed feed, boolean isOver) {}
+  private record FeedState(EventFeed feed, boolean isOver) {}
 
-  /** Where the reader says that it stopped; without a word it hears everything from the start. */
-  private static Place start(Call call) {
+  /** The position after the client's last event ID, or the start of the feed. */
+  private static Position start(Call call) {
     Optional<String> last = call.header("Last-Event-ID").or(() -> call.parameter("after"));
     try {
-      return last.map(Place::parse).orElse(Place.START);
+      return last.map(Position::parse).orElse(Position.START);
     } catch (IllegalArgumentException e) {
-      throw Problem.badRequest(e);
+      throw HttpProblem.badRequest(e);
     }
   }
 
-  private HttpResponse stream(Call call, Place start, Followed followed) {
-    EventPages shared = pages.computeIfAbsent(followed.feed(), unseen -> new EventPages());
-    Function<Place, Page> reader = place -> shared.after(followed.feed(), place, call.isTrainer());
-    if (followed.isOver() && reader.apply(start).text().isEmpty()) {
-      return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT); // browsers come back no more
+  private HttpResponse stream(Call call, Position start, FeedState state) {
+    EventPages shared = pages.computeIfAbsent(state.feed(), unseen -> new EventPages());
+    Function<Position, Page> reader =
+        position -> shared.after(state.feed(), position, call.isTrainer());
+    if (state.isOver() && reader.apply(start).text().isEmpty()) {
+      return HttpResponse.create()
+          .withStatus(StatusCodes.NO_CONTENT); // Stops browsers from reconnecting.
     }
-    if (streams.incrementAndGet() > mostStreams) {
+    if (streams.incrementAndGet() > maxStreams) {
       streams.decrementAndGet();
-      throw new Problem(
+      throw new HttpProblem(
               StatusCodes.TOO_MANY_REQUESTS,
               "too many event streams; close one or raise skew.limits.streams")
-          .with("limit", mostStreams);
+          .with("limit", maxStreams);
     }
     Source<ByteString, NotUsed> bytes =
-        Source.unfoldAsync(start, place -> next(reader, place))
-            .keepAlive(SILENCE, () -> heartbeat(call.id()))
-            .backpressureTimeout(PATIENCE)
+        Source.unfoldAsync(start, position -> next(reader, position))
+            .keepAlive(HEARTBEAT_INTERVAL, () -> heartbeat(call.id()))
+            .backpressureTimeout(BACKPRESSURE_TIMEOUT)
             .onErrorComplete(BackpressureTimeoutException.class)
             .watchTermination(
                 (unused, ended) -> {
@@ -116,21 +118,21 @@ final class EventEndpoints {
         .withEntity(HttpEntities.create(MediaTypes.TEXT_EVENT_STREAM.toContentType(), bytes));
   }
 
-  private CompletionStage<Optional<Pair<Place, ByteString>>> next(
-      Function<Place, Page> reader, Place place) {
-    Page page = reader.apply(place);
+  private CompletionStage<Optional<Pair<Position, ByteString>>> next(
+      Function<Position, Page> reader, Position position) {
+    Page page = reader.apply(position);
     if (!page.text().isEmpty()) {
       return CompletableFuture.completedFuture(
           Optional.of(Pair.create(page.reached(), page.text())));
     }
     return page.isLast()
         ? CompletableFuture.completedFuture(Optional.empty())
-        : page.more().thenComposeAsync(published -> next(reader, place), threads);
+        : page.more().thenComposeAsync(published -> next(reader, position), executor);
   }
 
-  /** A sandbox that stands still is not put away while somebody listens. */
+  /** Keeps a paused sandbox from being passivated while a client is connected. */
   private ByteString heartbeat(String id) {
-    sandboxes.where(id);
+    sandboxes.locate(id);
     return HEARTBEAT;
   }
 }

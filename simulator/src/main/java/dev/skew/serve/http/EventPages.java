@@ -8,7 +8,7 @@ import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.EventFeed;
 import dev.skew.serve.sandbox.EventFeed.Batch;
 import dev.skew.serve.sandbox.EventFeed.Entry;
-import dev.skew.serve.sandbox.EventFeed.Place;
+import dev.skew.serve.sandbox.EventFeed.Position;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,71 +18,68 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.util.ByteString;
 
-/**
- * A feed as server-sent events, in pages that are written once for everybody who reads them. Those
- * who keep up all read the same newest page; whoever comes late reads through the older ones.
- */
+/** Renders a feed as pages of server-sent events, which are cached and shared by all clients. */
 final class EventPages {
 
-  private static final int ENTRIES = 500;
+  private static final int ENTRIES_PER_PAGE = 500;
 
-  /** Whoever needs another one writes it again. */
-  private static final int KEPT = 32;
+  /** Evicted pages are rendered again on demand. */
+  private static final int MAX_CACHED_PAGES = 32;
 
   /**
-   * What follows a place.
+   * The events after a position.
    *
-   * @param text empty while there is nothing
-   * @param isLast whether nothing will follow the page
-   * @param more completes when something may follow it
+   * @param text empty if there are none yet
+   * @param isLast whether the feed ends with this page
+   * @param more completes when further events may be available
    */
-  record Page(Place reached, ByteString text, boolean isLast, CompletionStage<Void> more) {}
+  record Page(Position reached, ByteString text, boolean isLast, CompletionStage<Void> more) {}
 
-  private record Beginning(Place place, boolean withTruth) {}
+  private record PageKey(Position position, boolean includesFaults) {}
 
-  private final Map<Beginning, Page> pages = new LatestPages();
+  private final Map<PageKey, Page> pages = new LruCache();
 
-  private static final class LatestPages extends LinkedHashMap<Beginning, Page> {
+  private static final class LruCache extends LinkedHashMap<PageKey, Page> {
 
     private static final long serialVersionUID = 1;
 
-    LatestPages() {
+    LruCache() {
       super(16, 0.75f, true);
     }
 
     @Override
-    protected boolean removeEldestEntry(Map.Entry<Beginning, Page> eldest) {
-      return size() > KEPT;
+    protected boolean removeEldestEntry(Map.Entry<PageKey, Page> eldest) {
+      return size() > MAX_CACHED_PAGES;
     }
   }
 
   /**
-   * Reads on.
+   * Returns the page after a position.
    *
-   * @param feed the same each time
-   * @param withTruth whether the reader may know of faults
+   * @param feed must be the same in every call
+   * @param includesFaults whether the client may see faults
    */
-  synchronized Page after(EventFeed feed, Place place, boolean withTruth) {
-    Beginning beginning = new Beginning(place, withTruth);
-    Page known = pages.get(beginning);
-    if (known != null) {
-      return known;
+  synchronized Page after(EventFeed feed, Position position, boolean includesFaults) {
+    PageKey key = new PageKey(position, includesFaults);
+    Page cached = pages.get(key);
+    if (cached != null) {
+      return cached;
     }
-    Batch batch = feed.after(place, withTruth, ENTRIES);
+    Batch batch = feed.after(position, includesFaults, ENTRIES_PER_PAGE);
     Page page = new Page(batch.reached(), text(batch), batch.isLast(), batch.more());
     if (!batch.entries().isEmpty()) {
-      pages.put(beginning, page);
+      pages.put(key, page);
     }
     return page;
   }
 
   private static ByteString text(Batch batch) {
     StringBuilder text = new StringBuilder();
-    if (!batch.isWhole() && !batch.entries().isEmpty()) {
+    if (!batch.isContiguous() && !batch.entries().isEmpty()) {
       text.append("event: gap\ndata: {\"detail\":\"older events were dropped\"}\n\n");
     }
     for (Entry entry : batch.entries()) {
-      text.append("id: ").append(entry.place()).append('\n');
+      text.append("id: ").append(entry.position()).append('\n');
       text.append("event: ").append(entry.line() == null ? "fault" : "log").append('\n');
       text.append("data: ").append(json(entry)).append("\n\n");
     }
@@ -95,7 +92,7 @@ final class EventPages {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  /** Writes the fields of a line, or of a fault. */
+  /** Writes the fields of a log line or a fault. */
   static void write(JsonGenerator json, Entry entry) throws IOException {
     json.writeNumberField("at", JsonNumbers.seconds(entry.atNanos()));
     LogRecord record = entry.line();

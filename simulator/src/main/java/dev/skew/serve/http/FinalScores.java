@@ -3,17 +3,17 @@ package dev.skew.serve.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.drill.DrillWatch;
+import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.serve.sandbox.Plan;
+import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.Training;
-import dev.skew.serve.sandbox.World;
+import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.team.Team;
 import dev.skew.serve.training.Attempt;
 import java.nio.charset.StandardCharsets;
@@ -25,8 +25,8 @@ import java.util.concurrent.Executor;
 /** Scores a finished sandbox once and stores the result, so that no upgrade changes its medals. */
 record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
 
-  FinalScores(RunKeeper keeper) {
-    this(keeper.sandboxes(), keeper.team(), keeper.blocking());
+  FinalScores(RunArchiver archiver) {
+    this(archiver.sandboxes(), archiver.team(), archiver.blocking());
   }
 
   /** The final score as JSON; empty while the run continues. */
@@ -50,8 +50,8 @@ record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
   }
 
   /** Comes before the score is stored: after a crash between the two, both are repeated. */
-  private CompletionStage<String> addAttempt(String id, Plan plan, String score) {
-    Training training = plan.training();
+  private CompletionStage<String> addAttempt(String id, SandboxDefinition plan, String score) {
+    SelfPacedSettings training = plan.training();
     if (training == null || training.trainee().isEmpty()) {
       return CompletableFuture.completedFuture(id);
     }
@@ -61,20 +61,20 @@ record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
 
   /** Scores again if a last claim was still in flight. */
   private CompletionStage<Optional<String>> store(String id, Description sandbox, String score) {
-    int sayings = sandbox.handling().sayings().size();
+    int entryCount = sandbox.activity().sayings().size();
     return sandboxes
-        .<String>ask(id, replyTo -> new SandboxProtocol.Finish(score, sayings, replyTo))
+        .<String>ask(id, replyTo -> new SandboxProtocol.Finish(score, entryCount, replyTo))
         .thenApply(Optional::of)
         .exceptionallyCompose(
             failure ->
-                SandboxException.caused(failure, SandboxException.Kind.CONFLICT)
+                SandboxException.isCauseOf(failure, SandboxException.Kind.CONFLICT)
                     ? of(id)
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private record Ended(DrillWatch watch, Report report, DrillLog log) {
+  private record EndedDrill(DrillMonitor watch, Report report, DrillLog log) {
 
-    /** The watch keeps the unattended run for later calls. */
+    /** The watch caches the unattended run for later calls. */
     Score score() {
       synchronized (watch) {
         return Score.of(watch, report, log);
@@ -85,16 +85,16 @@ record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
   /** Scoring can simulate the drill without its responders, which must not block the sandbox. */
   CompletionStage<Optional<Score>> score(String id, Description sandbox) {
     return sandboxes
-        .look(
+        .query(
             id,
-            world ->
-                world.report().map(report -> new Ended(world.drill(), report, log(sandbox, world))))
-        .thenApplyAsync(ended -> ended.map(Ended::score), blocking);
+            run ->
+                run.report().map(report -> new EndedDrill(run.drill(), report, log(sandbox, run))))
+        .thenApplyAsync(ended -> ended.map(EndedDrill::score), blocking);
   }
 
-  private static DrillLog log(Description sandbox, World world) {
+  private static DrillLog log(Description sandbox, SandboxRun run) {
     return DrillEndpoints.log(
-        DrillEndpoints.Lived.of(world), sandbox.handling(), sandbox.plan().hintLevels());
+        DrillEndpoints.RunInputs.of(run), sandbox.activity(), sandbox.plan().hintLevels());
   }
 
   private static String json(Score score) {

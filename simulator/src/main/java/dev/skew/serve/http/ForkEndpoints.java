@@ -10,20 +10,20 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.rehearse.whatif.Act;
 import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
 import dev.skew.rehearse.whatif.ForkRunner;
 import dev.skew.rehearse.whatif.RunComparison;
+import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.result.RunJson;
 import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.Pace;
-import dev.skew.serve.sandbox.Past;
-import dev.skew.serve.sandbox.Plan;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.World;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -38,158 +38,162 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
-/** What if: another sandbox with the same past, and what tells the two futures apart. */
+/** Endpoints that fork a sandbox and compare the branch with the baseline. */
 final class ForkEndpoints {
 
   private final Sandboxes sandboxes;
-  private final Founder founder;
+  private final SandboxFactory factory;
   private final BudgetedRunner runner;
   private final Executor blocking;
 
-  /** By sandbox, what is compared on this server; of several comparisons the latest. */
-  private final Map<String, Headway> comparing = new ConcurrentHashMap<>();
+  /** The progress of the latest comparison on this server, by sandbox. */
+  private final Map<String, ComparisonProgress> comparisons = new ConcurrentHashMap<>();
 
-  /** How far two futures have been lived through. */
-  private static final class Headway {
+  /** The combined progress of the baseline and the branch. */
+  private static final class ComparisonProgress {
 
     private final long endNanos;
-    private final AtomicLong livedNanos = new AtomicLong();
+    private final AtomicLong simulatedNanos = new AtomicLong();
 
-    Headway(long endNanos) {
+    ComparisonProgress(long endNanos) {
       this.endNanos = endNanos;
     }
 
-    /** For one of the two. */
-    Consumer<Checkpoint> watcher() {
+    /** Creates a listener for one of the two runs. */
+    Consumer<Checkpoint> listener() {
       AtomicLong before = new AtomicLong();
       return checkpoint ->
-          livedNanos.addAndGet(checkpoint.atNanos() - before.getAndSet(checkpoint.atNanos()));
+          simulatedNanos.addAndGet(checkpoint.atNanos() - before.getAndSet(checkpoint.atNanos()));
     }
 
-    double share() {
-      return Math.min(1, livedNanos.get() / (2.0 * endNanos));
+    double fraction() {
+      return Math.min(1, simulatedNanos.get() / (2.0 * endNanos));
     }
   }
 
-  ForkEndpoints(Sandboxes sandboxes, Founder founder, BudgetedRunner runner, Executor blocking) {
+  ForkEndpoints(
+      Sandboxes sandboxes, SandboxFactory factory, BudgetedRunner runner, Executor blocking) {
     this.sandboxes = sandboxes;
-    this.founder = founder;
+    this.factory = factory;
     this.runner = runner;
     this.blocking = blocking;
   }
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/sandboxes/{id}/forks", Access.TRAINER, this::acts),
+        new Endpoint(GET, "/api/sandboxes/{id}/forks", Access.TRAINER, this::listActions),
         new Endpoint(POST, "/api/sandboxes/{id}/forks", Access.TRAINER, this::fork));
   }
 
   /**
-   * Where another future begins, and what is different in it.
+   * A request to fork a sandbox.
    *
-   * @param at a time since the start, as 5m; now unless given
-   * @param with commands, each with its time or at the fork
-   * @param without what is not done: the name of an act, or a part of its line
-   * @param speed of the new sandbox, which begins paused unless given
-   * @param compare whether both futures are lived through to their end and compared
+   * @param at the virtual time, such as 5m; now by default
+   * @param with commands to add, each at its own time or at the fork
+   * @param without actions to omit, by name or by a substring of the command
+   * @param speed the speed of the new sandbox, which is paused by default
+   * @param compare whether to run baseline and branch to the end and compare them
    */
-  record ForkOrder(
+  record ForkRequest(
       @Nullable String at,
       @Nullable List<Addition> with,
       @Nullable List<String> without,
       @Nullable Double speed,
       @Nullable Boolean compare) {}
 
-  /** A command that is given in the other future. */
+  /** A command to add to the branch. */
   record Addition(@Nullable String at, @Nullable String command) {}
 
-  /** What another future can do without; what is still to come is among it. */
-  private CompletionStage<HttpResponse> acts(Call call) {
+  /** Lists the past and scheduled actions that a branch can omit. */
+  private CompletionStage<HttpResponse> listActions(Call call) {
     return sandboxes
-        .look(call.id(), World::request)
+        .query(call.id(), SandboxRun::request)
         .thenApply(
             request ->
                 Bodies.json(
                     json -> {
                       json.writeArrayFieldStart("acts");
-                      for (Act act : Act.from(0, whole(request, call.sandbox().plan()))) {
+                      for (ScheduledAction action :
+                          ScheduledAction.from(0, untilEnd(request, call.sandbox().plan()))) {
                         json.writeStartObject();
-                        json.writeStringField("name", act.name());
-                        json.writeNumberField("at", JsonNumbers.seconds(act.atNanos()));
-                        json.writeStringField("command", act.line());
+                        json.writeStringField("name", action.name());
+                        json.writeNumberField("at", JsonNumbers.seconds(action.atNanos()));
+                        json.writeStringField("command", action.line());
                         json.writeEndObject();
                       }
                       json.writeEndArray();
-                      Headway headway = comparing.get(call.id());
-                      if (headway == null) {
+                      ComparisonProgress progress = comparisons.get(call.id());
+                      if (progress == null) {
                         json.writeNullField("compared");
                       } else {
-                        json.writeNumberField("compared", headway.share());
+                        json.writeNumberField("compared", progress.fraction());
                       }
                     }));
   }
 
-  /** What the sandbox has lived through, and where it stands. */
-  private record Base(RunRequest request, long nowNanos, AlertingConfig alerting) {}
+  /** The inputs and current time of the sandbox being forked. */
+  private record Baseline(RunRequest request, long nowNanos, AlertingConfig alerting) {}
 
   private CompletionStage<HttpResponse> fork(Call call) {
-    return call.json(ForkOrder.class)
+    return call.json(ForkRequest.class)
         .thenCompose(
-            order ->
+            request ->
                 sandboxes
-                    .look(
+                    .query(
                         call.id(),
-                        world ->
-                            new Base(world.request(), world.nowNanos(), world.setup().alerting()))
-                    .thenApplyAsync(base -> found(call, order, base), blocking))
-        .thenCompose(founded -> founded);
+                        run -> new Baseline(run.request(), run.nowNanos(), run.setup().alerting()))
+                    .thenApplyAsync(base -> createBranch(call, request, base), blocking))
+        .thenCompose(response -> response);
   }
 
-  private CompletionStage<HttpResponse> found(Call call, ForkOrder order, Base base) {
-    long at = order.at() == null ? base.nowNanos() : SandboxEndpoints.nanos(order.at());
+  private CompletionStage<HttpResponse> createBranch(
+      Call call, ForkRequest request, Baseline base) {
+    long at = request.at() == null ? base.nowNanos() : SandboxEndpoints.nanos(request.at());
     List<TimedCommand> with =
-        Objects.requireNonNullElse(order.with(), List.<Addition>of()).stream()
+        Objects.requireNonNullElse(request.with(), List.<Addition>of()).stream()
             .map(each -> command(each, at))
             .toList();
-    List<String> without = Objects.requireNonNullElse(order.without(), List.of());
-    Plan plan = call.sandbox().plan();
-    Pace pace = SandboxEndpoints.pace(order.speed() == null ? 0 : order.speed());
+    List<String> without = Objects.requireNonNullElse(request.without(), List.of());
+    SandboxDefinition plan = call.sandbox().plan();
+    Pace pace = SandboxEndpoints.pace(request.speed() == null ? 0 : request.speed());
     long sharedNanos = Math.min(at, base.nowNanos());
     List<Checkpoint> shared =
         call.sandbox().checkpoints().stream().filter(each -> each.atNanos() < sharedNanos).toList();
     if (with.isEmpty() && without.isEmpty()) {
       List<TimedCommand> past =
           base.request().commands().stream().filter(each -> each.atNanos() <= at).toList();
-      return founder.found(like(plan, plan.omission()), pace, new Past(past, at, shared));
+      return factory.createAndRespond(
+          specOf(plan, plan.omission()), pace, new InheritedHistory(past, at, shared));
     }
     try {
-      Fork fork = Fork.of(whole(base.request(), plan), at, with, without);
-      Founder.Order other = like(plan, omission(plan.omission(), fork));
-      Past past = new Past(fork.request().commands(), at, shared);
-      if (Boolean.FALSE.equals(order.compare())) {
-        return founder.found(other, pace, past);
+      Fork fork = Fork.of(untilEnd(base.request(), plan), at, with, without);
+      SandboxFactory.SandboxSpec spec = specOf(plan, omission(plan.omission(), fork));
+      InheritedHistory past = new InheritedHistory(fork.request().commands(), at, shared);
+      if (Boolean.FALSE.equals(request.compare())) {
+        return factory.createAndRespond(spec, pace, past);
       }
       RunComparison comparison = compare(call.id(), fork, base.alerting());
-      return founder.found(other, pace, past, json -> comparison(json, comparison));
+      return factory.createAndRespond(spec, pace, past, json -> comparison(json, comparison));
     } catch (ForkException e) {
-      throw Problem.invalid("fork", e.problems());
+      throw HttpProblem.invalid("fork", e.problems());
     }
   }
 
   private RunComparison compare(String sandbox, Fork fork, AlertingConfig alerting)
       throws ForkException {
-    Headway headway = new Headway(fork.base().endNanos());
-    comparing.put(sandbox, headway);
+    ComparisonProgress progress = new ComparisonProgress(fork.base().endNanos());
+    comparisons.put(sandbox, progress);
     try {
       return new ForkRunner(runner, alerting.rules(), blocking, alerting.routing())
-          .compare(fork, headway::watcher);
+          .compare(fork, progress::listener);
     } finally {
-      comparing.remove(sandbox, headway);
+      comparisons.remove(sandbox, progress);
     }
   }
 
-  private static Founder.Order like(Plan plan, Plan.Omission omission) {
-    return new Founder.Order(
+  private static SandboxFactory.SandboxSpec specOf(
+      SandboxDefinition plan, SandboxDefinition.Omission omission) {
+    return new SandboxFactory.SandboxSpec(
         plan.scenarioFile(),
         plan.scenarioText(),
         plan.seed(),
@@ -202,36 +206,39 @@ final class ForkEndpoints {
         null);
   }
 
-  /** To its end, not only as far as the sandbox has come. */
-  private static RunRequest whole(RunRequest request, Plan plan) {
-    RunRequest whole =
+  /** Extends a request from the sandbox's current time to the end of the run. */
+  private static RunRequest untilEnd(RunRequest request, SandboxDefinition plan) {
+    RunRequest full =
         new RunRequest(
             request.scenario(), request.seed(), request.commands(), OptionalLong.empty());
-    return plan.isDrill() ? Drills.request(whole) : whole;
+    return plan.isDrill() ? Drills.request(full) : full;
   }
 
   private static TimedCommand command(Addition addition, long atNanos) {
     if (addition.command() == null) {
-      throw Problem.badRequest("with: each entry requires a command");
+      throw HttpProblem.badRequest("with: each entry requires a command");
     }
     return new TimedCommand(
         addition.at() == null ? atNanos : SandboxEndpoints.nanos(addition.at()),
         addition.command());
   }
 
-  /** Commands that are left out are simply not given; faults of the timeline have to be named. */
-  private static Plan.Omission omission(Plan.Omission before, Fork fork) {
+  /** Omitted commands are simply not issued, but timeline faults must be listed by name. */
+  private static SandboxDefinition.Omission omission(SandboxDefinition.Omission before, Fork fork) {
     List<String> names =
-        fork.without().stream().filter(act -> !act.isTyped()).map(Act::name).toList();
+        fork.without().stream()
+            .filter(action -> !action.isOperatorCommand())
+            .map(ScheduledAction::name)
+            .toList();
     if (names.isEmpty()) {
       return before;
     }
     if (!before.names().isEmpty()) {
-      throw new Problem(
+      throw new HttpProblem(
           StatusCodes.CONFLICT,
           "this sandbox is a branch that already omits faults; fork the original sandbox");
     }
-    return new Plan.Omission(fork.atNanos(), names);
+    return new SandboxDefinition.Omission(fork.atNanos(), names);
   }
 
   private static void comparison(JsonGenerator json, RunComparison comparison) throws IOException {

@@ -17,7 +17,7 @@ record GrafanaDashboardEndpoints(GrafanaDashboards dashboards) {
   List<Endpoint> all() {
     String path = "/api/sandboxes/{id}/grafana-dashboards";
     return List.of(
-        new Endpoint(GET, path, Access.ON_CALL, call -> Answers.now(list())),
+        new Endpoint(GET, path, Access.ON_CALL, call -> Responses.completed(list())),
         new Endpoint(GET, path + "/{name}", Access.ON_CALL, this::show));
   }
 
@@ -39,11 +39,11 @@ record GrafanaDashboardEndpoints(GrafanaDashboards dashboards) {
     String name = call.variable("name");
     for (GrafanaDashboards.File each : dashboards.files()) {
       if (each.name().equals(name)) {
-        return ServerEndpoints.answer("application/json", each.json());
+        return ServerEndpoints.respond("application/json", each.json());
       }
     }
     List<String> names = dashboards.files().stream().map(GrafanaDashboards.File::name).toList();
-    throw new Problem(
+    throw new HttpProblem(
         StatusCodes.NOT_FOUND,
         "unknown dashboard '" + name + "'; expected one of: " + String.join(", ", names));
   }

@@ -18,18 +18,18 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.JunitResults;
 import dev.skew.serve.result.RunJson;
-import dev.skew.serve.result.Words;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.CheckpointVerifier;
+import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sandbox.Pace;
-import dev.skew.serve.sandbox.Past;
-import dev.skew.serve.sandbox.Plan;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.World;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.io.ByteArrayOutputStream;
@@ -48,14 +48,14 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
- * What has happened, to keep and to judge.
+ * Endpoints that download and replay recordings, and report on a sandbox's run.
  *
- * @param version of this program, for recordings
- * @param blocking for runs that are lived through again
+ * @param version the Skew version written to recordings
+ * @param blocking runs replays
  */
 record HistoryEndpoints(
     Sandboxes sandboxes,
-    Founder founder,
+    SandboxFactory factory,
     BudgetedRunner runner,
     String version,
     Executor blocking) {
@@ -70,16 +70,16 @@ record HistoryEndpoints(
         new Endpoint(GET, "/api/sandboxes/{id}/report", Access.TRAINER, this::report));
   }
 
-  /** The sandbox so far, in the form that {@code skew replay} reads. */
+  /** The run so far, in the format that {@code skew replay} reads. */
   private CompletionStage<HttpResponse> recording(Call call) {
-    Plan plan = call.sandbox().plan();
+    SandboxDefinition plan = call.sandbox().plan();
     if (!plan.omission().names().isEmpty()) {
-      throw new Problem(
+      throw new HttpProblem(
           StatusCodes.CONFLICT,
           "cannot record a branch that omits faults of its scenario; record the original sandbox");
     }
     return sandboxes
-        .look(call.id(), World::request)
+        .query(call.id(), SandboxRun::request)
         .thenApplyAsync(
             request -> {
               StringWriter text = new StringWriter();
@@ -107,7 +107,7 @@ record HistoryEndpoints(
               return text.toString();
             },
             blocking)
-        .thenCompose(text -> ServerEndpoints.answer("application/x-ndjson", text))
+        .thenCompose(text -> ServerEndpoints.respond("application/x-ndjson", text))
         .thenApply(
             response ->
                 response.addHeader(
@@ -121,45 +121,47 @@ record HistoryEndpoints(
   }
 
   /**
-   * Lives through a recording as a sandbox of its own: from the beginning, at the speed that is
-   * asked for, with every command at its instant. Who rushes waits where the recording ends.
+   * Replays a recording in a new sandbox at the requested speed. With {@code rush}, fast-forwards
+   * to the end of the recording and pauses.
    */
   private CompletionStage<HttpResponse> replay(Call call) {
     Pace pace = SandboxEndpoints.pace(number(call.parameter("speed").orElse("1")));
-    boolean isRushing = call.flag("rush");
+    boolean isFastForward = call.flag("rush");
     return call.recording()
         .thenApplyAsync(HistoryEndpoints::read, blocking)
         .thenComposeAsync(
             recording ->
-                open(recording, isRushing ? pace.rushingTo(recording.wholeUntilNanos()) : pace),
+                open(
+                    recording,
+                    isFastForward ? pace.fastForwardTo(recording.lastCheckpointNanos()) : pace),
             blocking);
   }
 
   private CompletionStage<HttpResponse> open(Recording recording, Pace pace) {
     MonitoringRequest given = MonitoringRequest.of(recording);
     Scenario scenario =
-        founder.read(
-            new ScenarioFolder.Named(
+        factory.read(
+            new ScenarioDirectory.ScenarioSource(
                 recording.scenarioFile(), recording.scenarioText(), recording.model()),
             given);
-    MonitoringSetup setup = founder.monitoring(given, scenario);
+    MonitoringSetup setup = factory.monitoring(given, scenario);
     recording.commands().forEach(HistoryEndpoints::requireValid);
     CheckpointVerifier verifier = new CheckpointVerifier(recording.checkpoints());
     boolean isVerified = verify(recording, scenario, verifier);
-    return founder.found(
-        new Founder.Order(
+    return factory.createAndRespond(
+        new SandboxFactory.SandboxSpec(
             recording.scenarioFile().replaceFirst("\\.ya?ml$", ""),
             recording.scenarioText(),
             recording.seed(),
             setup.files().withIgnoredAlerts(recording.ignoredAlerts()),
-            Plan.Omission.NONE,
+            SandboxDefinition.Omission.NONE,
             recording.isDrill(),
             DrillLog.ALL_HINTS,
             recording.model(),
-            Founder.builtInRules(scenario),
+            SandboxFactory.builtInRules(scenario),
             null),
         pace,
-        new Past(recording.commands(), 0, recording.checkpoints()),
+        new InheritedHistory(recording.commands(), 0, recording.checkpoints()),
         json -> {
           json.writeBooleanField("verified", isVerified);
           Bodies.optional(json, "divergence", verifier.divergence());
@@ -171,21 +173,21 @@ record HistoryEndpoints(
     try {
       FaultGrammar.parse(command.line());
     } catch (FaultSyntaxException e) {
-      throw Problem.badRequest(
+      throw HttpProblem.badRequest(
           "the command at %s is invalid: %s"
-              .formatted(Words.clock(command.atNanos()), e.getMessage()));
+              .formatted(DisplayText.clock(command.atNanos()), e.getMessage()));
     }
   }
 
   /** Whether every checkpoint was reached in time and is equal. */
   private boolean verify(Recording recording, Scenario scenario, CheckpointVerifier verifier) {
     RunRequest request = recording.request(scenario);
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     Optional<Report> report =
         runner.runWhile(
             request,
             verifier,
-            () -> verifier.divergence().isEmpty() && System.nanoTime() - began < VERIFY_NANOS);
+            () -> verifier.divergence().isEmpty() && System.nanoTime() - startNanos < VERIFY_NANOS);
     report.ifPresent(ended -> verifier.onEnd());
     return report.isPresent()
         && verifier.divergence().isEmpty()
@@ -196,7 +198,7 @@ record HistoryEndpoints(
     try {
       return Double.parseDouble(text);
     } catch (NumberFormatException e) {
-      throw Problem.badRequest("speed must be a number such as 10, got " + text);
+      throw HttpProblem.badRequest("speed must be a number such as 10, got " + text);
     }
   }
 
@@ -204,38 +206,38 @@ record HistoryEndpoints(
     try {
       return RecordingReader.read(new StringReader(text));
     } catch (UnreadableRecordingException e) {
-      throw Problem.badRequest(e);
+      throw HttpProblem.badRequest(e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /**
-   * The verdict on the sandbox as far as it has come. What runs is not disturbed: the same history
-   * is lived through once more, and ends where it stands.
-   */
+  /** Reports on the run so far, using a separate replay that does not disturb the sandbox. */
   private CompletionStage<HttpResponse> report(Call call) {
     String format = call.parameter("format").orElse("json");
     if (!List.of("json", "junit", "openmetrics").contains(format)) {
-      throw Problem.badRequest("format must be json, junit or openmetrics, got " + format);
+      throw HttpProblem.badRequest("format must be json, junit or openmetrics, got " + format);
     }
     return sandboxes
-        .look(call.id(), world -> new Lived(world.request(), world.setup(), world.routing()))
-        .thenApplyAsync(this::judge, blocking)
+        .query(
+            call.id(),
+            sandboxRun ->
+                new ReplayInputs(sandboxRun.request(), sandboxRun.setup(), sandboxRun.routing()))
+        .thenApplyAsync(this::evaluate, blocking)
         .thenCompose(
-            judged ->
+            evaluation ->
                 switch (format) {
-                  case "junit" -> ServerEndpoints.answer("application/xml", judged.junit());
+                  case "junit" -> ServerEndpoints.respond("application/xml", evaluation.junit());
                   case "openmetrics" ->
-                      ServerEndpoints.answer(
+                      ServerEndpoints.respond(
                           "application/openmetrics-text; version=1.0.0; charset=utf-8",
-                          judged.telemetry());
-                  default -> Answers.now(judged.json());
+                          evaluation.telemetry());
+                  default -> Responses.completed(evaluation.json());
                 });
   }
 
-  /** A run that came to the end of its request. */
-  private record Judged(FinishedRun run, Monitoring monitoring) {
+  /** A completed replay and its telemetry. */
+  private record Evaluation(FinishedRun run, Monitoring monitoring) {
 
     HttpResponse json() {
       return Bodies.json(
@@ -247,7 +249,7 @@ record HistoryEndpoints(
 
     String junit() {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      new JunitResults(new PrintStream(out, true, StandardCharsets.UTF_8)).single(run);
+      new JunitResults(new PrintStream(out, true, StandardCharsets.UTF_8)).writeSingle(run);
       return out.toString(StandardCharsets.UTF_8);
     }
 
@@ -262,19 +264,19 @@ record HistoryEndpoints(
     }
   }
 
-  /** What a sandbox has lived through, and by which rules it was watched. */
-  private record Lived(RunRequest request, MonitoringSetup setup, Routing routing) {}
+  /** The inputs and monitoring configuration of a sandbox's run. */
+  private record ReplayInputs(RunRequest request, MonitoringSetup setup, Routing routing) {}
 
-  private Judged judge(Lived past) {
-    long began = System.nanoTime();
-    Monitoring monitoring = past.setup().monitoring(past.request());
+  private Evaluation evaluate(ReplayInputs inputs) {
+    long startNanos = System.nanoTime();
+    Monitoring monitoring = inputs.setup().monitoring(inputs.request());
     Report report =
-        runner.run(past.request(), new Listeners(List.of(monitoring, past.setup().alerting())));
-    return new Judged(
+        runner.run(inputs.request(), new Listeners(List.of(monitoring, inputs.setup().alerting())));
+    return new Evaluation(
         new FinishedRun(
             report,
-            System.nanoTime() - began,
-            monitoring.alerts(past.routing(), report.virtualNanos())),
+            System.nanoTime() - startNanos,
+            monitoring.alerts(inputs.routing(), report.virtualNanos())),
         monitoring);
   }
 }

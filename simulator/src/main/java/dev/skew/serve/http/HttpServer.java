@@ -24,59 +24,60 @@ import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.stream.Materializer;
 
-/** The server: every route behind one door. */
+/** Assembles the endpoints and binds them to a port. */
 public final class HttpServer {
 
-  /** Requests that are under way when the server stops may take so long. */
-  private static final Duration FAREWELL = Duration.ofSeconds(5);
+  /** The time that in-flight requests get to complete at shutdown. */
+  private static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(5);
 
   private final ActorSystem<?> system;
   private final HttpSettings settings;
   private final List<Endpoint> endpoints;
-  private final Door door;
+  private final RequestRouter router;
 
   /**
-   * @param url by which other servers of a cluster reach this one; empty where there are none
+   * @param url the base URL at which other cluster members reach this server; empty if standalone
    */
   public HttpServer(
       ActorSystem<?> system,
-      RunKeeper keeper,
+      RunArchiver archiver,
       String url,
       HttpSettings settings,
       MemoryBudget budget,
       String version) {
     this.system = system;
     this.settings = settings;
-    Sandboxes sandboxes = keeper.sandboxes();
+    Sandboxes sandboxes = archiver.sandboxes();
     EventEndpoints events =
         new EventEndpoints(sandboxes, system.executionContext(), settings.limits().streams());
     ServerMetrics metrics = new ServerMetrics(events::openStreams);
     Executor blocking =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
-    Neighbours neighbours = new Neighbours(system, url);
-    ScenarioFolder scenarios = new ScenarioFolder(settings.scenarios());
-    Founder founder = new Founder(sandboxes, settings.limits(), budget);
+    ClusterPeers peers = new ClusterPeers(system, url);
+    ScenarioDirectory scenarios = new ScenarioDirectory(settings.scenarios());
+    SandboxFactory factory = new SandboxFactory(sandboxes, settings.limits(), budget);
     BudgetedRunner runner = new BudgetedRunner(budget);
     DurableJobs jobs = new DurableJobs(system, journal(system));
     Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
-    DrillEndpoints drill = new DrillEndpoints(keeper, runner, blocking);
+    DrillEndpoints drill = new DrillEndpoints(archiver, runner, blocking);
     SqlQueue sql = new SqlQueue(blocking);
-    Skipper skipper = new Skipper(sandboxes, system);
-    CommandRate rate = new CommandRate(settings.limits().commandRate());
+    DrillPacer pacer = new DrillPacer(sandboxes, system);
+    CommandRateLimiter rate = new CommandRateLimiter(settings.limits().commandRate());
     this.endpoints =
         Stream.of(
-                new ServerEndpoints(sandboxes, neighbours, metrics, probe(system)).all(),
+                new ServerEndpoints(sandboxes, peers, metrics, probe(system)).all(),
                 DocsPage.endpoints(),
                 new OperationsEndpoints(Handbook.read()).all(),
                 new ScenarioEndpoints(scenarios).all(),
-                new SandboxEndpoints(keeper, scenarios, founder, rate).all(skipper),
-                new CourseEndpoints(keeper, founder).all(),
-                new SweepEndpoints(sweeps, scenarios, founder).all(),
-                new SearchEndpoints(new Searches(system, jobs), scenarios, founder).all(),
-                new DebtEndpoints(sweeps, new DebtFolder(settings.scenarios()), scenarios, founder)
+                new SandboxEndpoints(archiver, scenarios, factory, rate).all(pacer),
+                new CourseEndpoints(archiver, factory).all(),
+                new SweepEndpoints(sweeps, scenarios, factory).all(),
+                new SearchEndpoints(new Searches(system, jobs), scenarios, factory).all(),
+                new DebtEndpoints(
+                        sweeps, new DecisionDirectory(settings.scenarios()), scenarios, factory)
                     .all(),
                 new RuleFileEndpoints(blocking).all(),
-                new TuningEndpoints(sweeps, scenarios, founder, blocking).all(),
+                new TuningEndpoints(sweeps, scenarios, factory, blocking).all(),
                 events.all(),
                 new ObservationEndpoints(sandboxes, settings.limits().queryTime(), sql).all(),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
@@ -85,28 +86,28 @@ public final class HttpServer {
                 new GrafanaDashboardEndpoints(GrafanaDashboards.read(getClass().getClassLoader()))
                     .all(),
                 new RunbookEndpoints(sandboxes).all(),
-                new ShellEndpoints(skipper, drill, new FinalScores(keeper), sql).all(),
-                new HistoryEndpoints(sandboxes, founder, runner, version, blocking).all(),
-                new IncidentEndpoints(system, journal(system), founder, blocking).all(),
-                new TeamEndpoints(keeper.team(), scenarios).all(),
-                new ForkEndpoints(sandboxes, founder, runner, blocking).all(),
-                drill.all(skipper))
+                new ShellEndpoints(pacer, drill, new FinalScores(archiver), sql).all(),
+                new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
+                new IncidentEndpoints(system, journal(system), factory, blocking).all(),
+                new TeamEndpoints(archiver.team(), scenarios).all(),
+                new ForkEndpoints(sandboxes, factory, runner, blocking).all(),
+                drill.all(pacer))
             .flatMap(List::stream)
             .toList();
-    this.door = door(sandboxes, neighbours, metrics);
+    this.router = router(sandboxes, peers, metrics);
   }
 
-  private Door door(Sandboxes sandboxes, Neighbours neighbours, ServerMetrics metrics) {
-    return new Door(
-        Stream.concat(endpoints.stream(), new WebPage().all().stream()).toList(),
+  private RequestRouter router(Sandboxes sandboxes, ClusterPeers peers, ServerMetrics metrics) {
+    return new RequestRouter(
+        Stream.concat(endpoints.stream(), new WebUi().all().stream()).toList(),
         sandboxes,
-        neighbours,
+        peers,
         settings,
         metrics,
         Materializer.createMaterializer(system));
   }
 
-  /** Has threads of its own, so that long reports do not delay it. */
+  /** Uses a separate dispatcher, so that long reports do not delay the probe. */
   private static JournalProbe probe(ActorSystem<?> system) {
     return new JournalProbe(
         journal(system), system.dispatchers().lookup(DispatcherSelector.blocking()));
@@ -120,25 +121,25 @@ public final class HttpServer {
     }
   }
 
-  /** Everything that programs can ask. */
+  /** The API endpoints, without the web UI. */
   List<Endpoint> endpoints() {
     return endpoints;
   }
 
-  /** Answers from now on, until the actor system ends. */
+  /** Serves requests until the actor system terminates. */
   public CompletionStage<ServerBinding> start() {
     return Http.get(system)
         .newServerAt(settings.host(), settings.port())
-        .withSettings(Protocol.settings(system))
+        .withSettings(HttpConfiguration.settings(system))
         .bind(route())
-        .thenApply(binding -> binding.addToCoordinatedShutdown(FAREWELL, system));
+        .thenApply(binding -> binding.addToCoordinatedShutdown(SHUTDOWN_GRACE, system));
   }
 
   private Route route() {
-    return Protocol.refusingInWords(
+    return HttpConfiguration.withProblemResponses(
         () ->
             Directives.encodeResponseWith(
                 List.of(Coder.NoCoding, Coder.Gzip),
-                () -> Directives.decodeRequest(() -> Directives.handle(door::answer))));
+                () -> Directives.decodeRequest(() -> Directives.handle(router::handle))));
   }
 }

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How the server is reached, and what it allows; {@code reference.conf} describes each.
+ * The server's settings and limits, as documented in {@code reference.conf}.
  *
- * @param runbooks the folder of a team's own; empty where there is none
- * @param alertmanager its address; empty where there is none
- * @param token empty where everybody who reaches the server may do everything
+ * @param runbooks the directory of custom runbooks; empty for none
+ * @param alertmanager the Alertmanager URL; empty for none
+ * @param token empty to disable authentication
  */
 public record HttpSettings(
     String host,
@@ -24,11 +24,10 @@ public record HttpSettings(
     String alertmanagerToken,
     Limits limits) {
 
-  /** How much of anything there may be. */
   record Limits(
       int sandboxes, int nodes, long bodyBytes, int streams, int commandRate, Duration queryTime) {}
 
-  /** The section {@code skew} of a configuration. */
+  /** Reads the {@code skew} section of a configuration. */
   public static HttpSettings of(Config skew) {
     Config limits = skew.getConfig("limits");
     return new HttpSettings(
@@ -56,13 +55,11 @@ public record HttpSettings(
   }
 
   /**
-   * Refuses to be open to the world.
-   *
-   * @throws ConfigException that says what to do
+   * @throws ConfigException if the server would listen on a non-loopback address without a token
    */
-  void requireTokenWhereStrangersCome() {
-    boolean isOwn = host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
-    if (!isOwn && token.isEmpty()) {
+  void requireTokenUnlessLoopback() {
+    boolean isLoopback = host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
+    if (!isLoopback && token.isEmpty()) {
       throw new ConfigException.BadValue(
           "skew.http.token",
           "listening on " + host + " requires authentication; set a token with SKEW_TOKEN");

@@ -42,17 +42,17 @@ final class IncidentEndpoints {
   private static final String INCIDENT = INCIDENTS + "/{incident}";
 
   private final Incidents incidents;
-  private final Founder founder;
+  private final SandboxFactory factory;
   private final Executor blocking;
 
-  record DecisionOrder(@Nullable List<Incidents.@Nullable Decision> decisions) {}
+  record DecisionsRequest(@Nullable List<Incidents.@Nullable Decision> decisions) {}
 
-  record SeedOrder(@Nullable Long seed) {}
+  record SeedRequest(@Nullable Long seed) {}
 
-  record WhatIfOrder(
+  record WhatIfRequest(
       @Nullable String sooner, @Nullable List<String> changes, @Nullable Long seed) {}
 
-  record RulesOrder(
+  record RulesRequest(
       @Nullable JsonNode rules,
       @Nullable String routing,
       @Nullable String profile,
@@ -60,15 +60,16 @@ final class IncidentEndpoints {
       @Nullable Long seed) {}
 
   IncidentEndpoints(
-      ActorSystem<?> system, JournalSettings journal, Founder founder, Executor blocking) {
+      ActorSystem<?> system, JournalSettings journal, SandboxFactory factory, Executor blocking) {
     Config limits = system.settings().config().getConfig("skew.limits");
     this.incidents =
         new Incidents(
             journal,
-            new BudgetedRunner(founder.budget()),
+            new BudgetedRunner(factory.budget()),
             new Incidents.Limits(limits.getInt("incidents"), limits.getDuration("incident-time")),
-            text -> founder.read(new ScenarioFolder.Named(ScenarioFolder.INLINE, text)));
-    this.founder = founder;
+            text ->
+                factory.read(new ScenarioDirectory.ScenarioSource(ScenarioDirectory.INLINE, text)));
+    this.factory = factory;
     this.blocking = blocking;
     CoordinatedShutdown.get(system)
         .addTask(
@@ -91,11 +92,11 @@ final class IncidentEndpoints {
                     INCIDENT,
                     Access.SERVER,
                     call -> empty(() -> incidents.delete(id(call)))),
-                post("decisions", DecisionOrder.class, StatusCodes.OK, this::decide),
-                post("replay", SeedOrder.class, StatusCodes.CREATED, this::replay),
-                post("fit", SeedOrder.class, StatusCodes.CREATED, this::fit),
-                post("what-if", WhatIfOrder.class, StatusCodes.CREATED, this::whatIf),
-                post("rules", RulesOrder.class, StatusCodes.CREATED, this::checkRules),
+                post("decisions", DecisionsRequest.class, StatusCodes.OK, this::decide),
+                post("replay", SeedRequest.class, StatusCodes.CREATED, this::replay),
+                post("fit", SeedRequest.class, StatusCodes.CREATED, this::fit),
+                post("what-if", WhatIfRequest.class, StatusCodes.CREATED, this::whatIf),
+                post("rules", RulesRequest.class, StatusCodes.CREATED, this::checkRules),
                 new Endpoint(GET, INCIDENT + "/report", Access.SERVER, this::report)));
     for (AnalysisKind kind : AnalysisKind.values()) {
       String path = INCIDENT + "/" + kind.key();
@@ -117,7 +118,8 @@ final class IncidentEndpoints {
         Access.SERVER,
         call ->
             call.json(type)
-                .thenCompose(order -> respond(() -> json(status, action.apply(id(call), order)))));
+                .thenCompose(
+                    request -> respond(() -> json(status, action.apply(id(call), request)))));
   }
 
   /** A metrics dump is large, so the body has the limit of a recording. */
@@ -132,34 +134,36 @@ final class IncidentEndpoints {
         .addHeader(Location.create(INCIDENTS + "/" + created.id()));
   }
 
-  private String decide(String id, DecisionOrder order) {
+  private String decide(String id, DecisionsRequest request) {
     return incidents.decide(
-        id, Problem.required(order.decisions(), "decisions", "a list of rows and their commands"));
+        id,
+        HttpProblem.required(
+            request.decisions(), "decisions", "a list of rows and their commands"));
   }
 
-  private String replay(String id, SeedOrder order) {
-    return incidents.replay(id, seed(order.seed()));
+  private String replay(String id, SeedRequest request) {
+    return incidents.replay(id, seed(request.seed()));
   }
 
-  private String fit(String id, SeedOrder order) {
-    return incidents.fit(id, seed(order.seed()));
+  private String fit(String id, SeedRequest request) {
+    return incidents.fit(id, seed(request.seed()));
   }
 
-  private String whatIf(String id, WhatIfOrder order) {
-    String text = Problem.required(order.sooner(), "sooner", "a duration such as 10m or -5m");
-    Duration sooner = Problem.parse("sooner", () -> Quantities.signedDuration(text));
-    return incidents.whatIf(id, sooner, order.changes(), seed(order.seed()));
+  private String whatIf(String id, WhatIfRequest request) {
+    String text = HttpProblem.required(request.sooner(), "sooner", "a duration such as 10m or -5m");
+    Duration sooner = HttpProblem.parse("sooner", () -> Quantities.signedDuration(text));
+    return incidents.whatIf(id, sooner, request.changes(), seed(request.seed()));
   }
 
-  private String checkRules(String id, RulesOrder order) {
+  private String checkRules(String id, RulesRequest request) {
     MonitoringRequest given =
-        new MonitoringRequest(order.rules(), order.routing(), order.profile());
+        new MonitoringRequest(request.rules(), request.routing(), request.profile());
     given.requireRules();
     Incidents.Rules rules =
         new Incidents.Rules(
             scenario -> given.readProfile().map(scenario::withMonitoring).orElse(scenario),
-            scenario -> founder.monitoring(given, scenario));
-    return incidents.checkRules(id, rules, order.firstPage(), seed(order.seed()));
+            scenario -> factory.monitoring(given, scenario));
+    return incidents.checkRules(id, rules, request.firstPage(), seed(request.seed()));
   }
 
   private CompletionStage<HttpResponse> report(Call call) {
@@ -197,7 +201,7 @@ final class IncidentEndpoints {
         blocking);
   }
 
-  private static Problem problem(IncidentException e) {
+  private static HttpProblem problem(IncidentException e) {
     StatusCode status =
         switch (e.kind()) {
           case INVALID -> StatusCodes.BAD_REQUEST;
@@ -206,7 +210,7 @@ final class IncidentEndpoints {
           case BUSY -> StatusCodes.TOO_MANY_REQUESTS;
           case UNAVAILABLE -> StatusCodes.SERVICE_UNAVAILABLE;
         };
-    Problem problem = new Problem(status, String.valueOf(e.getMessage()));
+    HttpProblem problem = new HttpProblem(status, String.valueOf(e.getMessage()));
     return e.problems().isEmpty() ? problem : problem.with("problems", e.problems());
   }
 

@@ -25,12 +25,13 @@ final class JobResponses {
   }
 
   static CompletionStage<HttpResponse> of(String contentType, CompletionStage<String> body) {
-    return body.thenCompose(text -> ServerEndpoints.answer(contentType, text))
+    return body.thenCompose(text -> ServerEndpoints.respond(contentType, text))
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(
                     failure.getCause() instanceof JobInterruptedException interrupted
-                        ? new Problem(StatusCodes.GONE, String.valueOf(interrupted.getMessage()))
+                        ? new HttpProblem(
+                            StatusCodes.GONE, String.valueOf(interrupted.getMessage()))
                         : failure));
   }
 }

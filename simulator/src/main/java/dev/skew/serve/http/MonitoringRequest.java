@@ -12,7 +12,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.MonitoringSetup;
-import dev.skew.serve.sandbox.Plan;
+import dev.skew.serve.sandbox.SandboxDefinition;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,7 +56,7 @@ record MonitoringRequest(
 
   /** The same for rules in another field. */
   MonitoringSetup read(String field, Scenario scenario) {
-    List<Plan.RuleText> files =
+    List<SandboxDefinition.RuleText> files =
         RuleField.files(field, rules, scenario.model()).stream()
             .map(each -> RuleField.isBuiltIn(each) ? each.adaptedTo(scenario) : each)
             .toList();
@@ -75,12 +75,12 @@ record MonitoringRequest(
 
   void requireRules() {
     if (RuleField.isAbsent(rules)) {
-      throw Problem.badRequest(
+      throw HttpProblem.badRequest(
           "rules is required: the contents of a rule file, a built-in name or a list of files");
     }
   }
 
-  private MonitoringFiles stored(List<Plan.RuleText> files) {
+  private MonitoringFiles stored(List<SandboxDefinition.RuleText> files) {
     return new MonitoringFiles(
         files,
         routingWithoutCredentials(),
@@ -98,8 +98,8 @@ record MonitoringRequest(
     }
   }
 
-  static Problem invalid(String field, BadFileException e) {
-    return Problem.invalid(
+  static HttpProblem invalid(String field, BadFileException e) {
+    return HttpProblem.invalid(
         field,
         Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()).map(BadFileException.class::cast))
             .flatMap(each -> each.problems().stream())

@@ -5,7 +5,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.sql.SqlAnswer;
@@ -20,14 +20,14 @@ import dev.skew.serve.result.AlertJson;
 import dev.skew.serve.result.DashboardJson;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.result.SqlJson;
-import dev.skew.serve.sandbox.Handling;
-import dev.skew.serve.sandbox.Handling.Acknowledgement;
-import dev.skew.serve.sandbox.Handling.Matcher;
-import dev.skew.serve.sandbox.Handling.Silencing;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.ResponderActivity.Acknowledgement;
+import dev.skew.serve.sandbox.ResponderActivity.Matcher;
+import dev.skew.serve.sandbox.ResponderActivity.StoredSilence;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.World;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,7 +46,7 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
-/** What engineers look at: dashboards, alerts, tables. */
+/** Endpoints for the dashboards, alerts, silences and SQL tables of a sandbox. */
 final class ObservationEndpoints {
 
   private final Sandboxes sandboxes;
@@ -54,14 +54,14 @@ final class ObservationEndpoints {
   private final SqlQueue sql;
 
   /**
-   * @param queryTime after which a query is given up
+   * @param queryTimeout the query timeout
    */
-  ObservationEndpoints(Sandboxes sandboxes, Duration queryTime, SqlQueue sql) {
+  ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, SqlQueue sql) {
     this.sandboxes = sandboxes;
     this.limits =
         new SqlLimits(
             SqlLimits.STANDARD.rows(),
-            Math.toIntExact(Math.max(1, queryTime.toSeconds())),
+            Math.toIntExact(Math.max(1, queryTimeout.toSeconds())),
             SqlLimits.STANDARD.memoryMegabytes());
     this.sql = sql;
   }
@@ -76,7 +76,7 @@ final class ObservationEndpoints {
             POST, sandbox + "/alerts/{fingerprint}/acknowledge", Access.ON_CALL, this::acknowledge),
         new Endpoint(GET, sandbox + "/silences", Access.ON_CALL, this::silences),
         new Endpoint(POST, sandbox + "/silences", Access.ON_CALL, this::silence),
-        new Endpoint(DELETE, sandbox + "/silences/{silence}", Access.ON_CALL, this::unsilence),
+        new Endpoint(DELETE, sandbox + "/silences/{silence}", Access.ON_CALL, this::expireSilence),
         new Endpoint(POST, sandbox + "/sql", Access.ON_CALL, this::sql));
   }
 
@@ -98,53 +98,54 @@ final class ObservationEndpoints {
   private CompletionStage<HttpResponse> dashboard(Call call) {
     String name = call.variable("name");
     if (!Dashboards.titles().containsKey(name)) {
-      throw new Problem(
+      throw new HttpProblem(
           StatusCodes.NOT_FOUND,
-          "unknown dashboard '" + name + "'" + Nearest.hint(name, Dashboards.titles().keySet()));
+          "unknown dashboard '"
+              + name
+              + "'"
+              + Suggestions.hint(name, Dashboards.titles().keySet()));
     }
     OptionalLong at = call.nanos("at");
-    return sandboxes.look(
+    return sandboxes.query(
         call.id(),
-        world -> {
-          long atNanos = Math.min(at.orElse(Long.MAX_VALUE), world.nowNanos());
+        run -> {
+          long atNanos = Math.min(at.orElse(Long.MAX_VALUE), run.nowNanos());
           DashboardView view =
-              world
-                  .monitoring()
+              run.monitoring()
                   .dashboards()
-                  .view(name, world.monitoring().series(), world.monitoring().millisAt(atNanos));
+                  .view(name, run.monitoring().series(), run.monitoring().millisAt(atNanos));
           return Bodies.json(
               json -> {
                 DashboardJson.write(json, view);
                 Bodies.optional(
                     json,
                     "warning",
-                    world
-                        .monitoring()
-                        .dashboardWarning(name, world.monitoring().millisAt(atNanos)));
+                    run.monitoring().dashboardWarning(name, run.monitoring().millisAt(atNanos)));
               });
         });
   }
 
   private CompletionStage<HttpResponse> alerts(Call call) {
-    Handling handling = call.sandbox().handling();
-    return sandboxes.look(
+    ResponderActivity activity = call.sandbox().activity();
+    return sandboxes.query(
         call.id(),
-        world -> {
-          AlertHistory alerts = world.alerts(handling, world.nowNanos());
+        run -> {
+          AlertHistory alerts = run.alerts(activity, run.nowNanos());
           return Bodies.json(
               json -> {
-                json.writeNumberField("virtualSeconds", JsonNumbers.seconds(world.nowNanos()));
+                json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
                 AlertJson.write(json, alerts);
-                world.setup().notes().writeTo(json);
-                acknowledged(json, handling);
-                silences(json, handling);
+                run.setup().notes().writeTo(json);
+                writeAcknowledgements(json, activity);
+                silences(json, activity);
               });
         });
   }
 
-  private static void acknowledged(JsonGenerator json, Handling handling) throws IOException {
+  private static void writeAcknowledgements(JsonGenerator json, ResponderActivity activity)
+      throws IOException {
     json.writeObjectFieldStart("acknowledged");
-    for (Map.Entry<String, Acknowledgement> each : handling.acknowledged().entrySet()) {
+    for (Map.Entry<String, Acknowledgement> each : activity.acknowledged().entrySet()) {
       json.writeObjectFieldStart(each.getKey());
       json.writeNumberField("at", JsonNumbers.seconds(each.getValue().atNanos()));
       json.writeStringField("by", each.getValue().by());
@@ -153,49 +154,50 @@ final class ObservationEndpoints {
     json.writeEndObject();
   }
 
-  /** Who takes an alert. */
-  record Taking(@Nullable String by) {}
+  record AcknowledgeRequest(@Nullable String by) {}
 
   private CompletionStage<HttpResponse> acknowledge(Call call) {
     String fingerprint = call.variable("fingerprint");
-    return call.json(Taking.class)
+    return call.json(AcknowledgeRequest.class)
         .thenCompose(
-            taking ->
+            request ->
                 handle(
                     call,
-                    world -> firing(world, fingerprint),
+                    run -> firing(run, fingerprint),
                     (now, replyTo) ->
                         new SandboxProtocol.Acknowledge(
-                            fingerprint, new Acknowledgement(now, named(taking.by())), replyTo)))
-        .thenApply(handling -> Bodies.json(json -> acknowledged(json, handling)));
+                            fingerprint,
+                            new Acknowledgement(now, nameOrAnonymous(request.by())),
+                            replyTo)))
+        .thenApply(activity -> Bodies.json(json -> writeAcknowledgements(json, activity)));
   }
 
-  private static long firing(World world, String fingerprint) {
+  private static long firing(SandboxRun run, String fingerprint) {
     boolean isKnown =
-        world.monitoring().alerts(world.routing(), world.nowNanos()).episodes().stream()
+        run.monitoring().alerts(run.routing(), run.nowNanos()).episodes().stream()
             .anyMatch(each -> AlertJson.fingerprint(each.labels()).equals(fingerprint));
     if (!isKnown) {
       throw new SandboxException(
           SandboxException.Kind.UNKNOWN, "no alert has the fingerprint " + fingerprint);
     }
-    return world.nowNanos();
+    return run.nowNanos();
   }
 
-  private static String named(@Nullable String by) {
+  private static String nameOrAnonymous(@Nullable String by) {
     return by == null || by.isBlank() ? "anonymous" : by;
   }
 
   private CompletionStage<HttpResponse> silences(Call call) {
-    return CompletableFuture.completedFuture(silences(call.sandbox().handling()));
+    return CompletableFuture.completedFuture(silences(call.sandbox().activity()));
   }
 
-  private static HttpResponse silences(Handling handling) {
-    return Bodies.json(json -> silences(json, handling));
+  private static HttpResponse silences(ResponderActivity activity) {
+    return Bodies.json(json -> silences(json, activity));
   }
 
-  private static void silences(JsonGenerator json, Handling handling) throws IOException {
+  private static void silences(JsonGenerator json, ResponderActivity activity) throws IOException {
     json.writeArrayFieldStart("silences");
-    for (Silencing each : handling.silences()) {
+    for (StoredSilence each : activity.silences()) {
       json.writeStartObject();
       json.writeStringField("id", each.id());
       json.writeArrayFieldStart("matchers");
@@ -218,124 +220,125 @@ final class ObservationEndpoints {
   }
 
   /**
-   * Whom not to hear, and how long.
+   * A request to create a silence.
    *
-   * @param delay until it begins, in virtual time; at once if missing
-   * @param duration from then on, in virtual time; an hour if missing
+   * @param delay the virtual time until it starts; zero by default
+   * @param duration in virtual time; one hour by default
    */
-  record SilenceOrder(
-      @Nullable List<MatcherOrder> matchers,
+  record SilenceRequest(
+      @Nullable List<MatcherRequest> matchers,
       @Nullable String delay,
       @Nullable String duration,
       @Nullable String createdBy,
       @Nullable String comment) {}
 
-  /** As Alertmanager's interface has it: equal and literal unless told. */
-  record MatcherOrder(
+  /** A matcher as in the Alertmanager API; literal equality by default. */
+  record MatcherRequest(
       @Nullable String name, @Nullable String value, boolean isRegex, @Nullable Boolean isEqual) {
 
     Matcher matcher() {
       if (name == null || value == null) {
-        throw Problem.badRequest("each matcher requires a name and a value");
+        throw HttpProblem.badRequest("each matcher requires a name and a value");
       }
       Matcher matcher = new Matcher(name, value, isRegex, isEqual == null || isEqual);
-      Problem.parse(name, matcher::toLabelMatcher);
+      HttpProblem.parse(name, matcher::toLabelMatcher);
       return matcher;
     }
   }
 
   private CompletionStage<HttpResponse> silence(Call call) {
-    return call.json(SilenceOrder.class)
-        .thenCompose(order -> silence(call, order))
+    return call.json(SilenceRequest.class)
+        .thenCompose(request -> silence(call, request))
         .thenApply(ObservationEndpoints::silences);
   }
 
-  private CompletionStage<Handling> silence(Call call, SilenceOrder order) {
-    if (order.matchers() == null || order.matchers().isEmpty() || order.matchers().contains(null)) {
-      throw Problem.badRequest("matchers is required: a non-empty list without null entries");
+  private CompletionStage<ResponderActivity> silence(Call call, SilenceRequest request) {
+    if (request.matchers() == null
+        || request.matchers().isEmpty()
+        || request.matchers().contains(null)) {
+      throw HttpProblem.badRequest("matchers is required: a non-empty list without null entries");
     }
-    List<Matcher> matchers = order.matchers().stream().map(MatcherOrder::matcher).toList();
+    List<Matcher> matchers = request.matchers().stream().map(MatcherRequest::matcher).toList();
     if (matchers.stream().allMatch(each -> each.toLabelMatcher().matches(Labels.EMPTY))) {
-      throw Problem.badRequest(
+      throw HttpProblem.badRequest(
           "at least one matcher must not match the empty string; to silence all"
               + " alerts, use alertname=~\".+\"");
     }
-    long delay = nanos("delay", order.delay(), "0s");
-    long lasting = nanos("duration", order.duration(), "1h");
-    if (lasting == 0) {
-      throw Problem.badRequest("duration: must be greater than zero");
+    long delay = nanos("delay", request.delay(), "0s");
+    long durationNanos = nanos("duration", request.duration(), "1h");
+    if (durationNanos == 0) {
+      throw HttpProblem.badRequest("duration: must be greater than zero");
     }
     String id = UUID.randomUUID().toString();
-    String by = named(order.createdBy());
-    String comment = order.comment() == null ? "" : order.comment();
+    String by = nameOrAnonymous(request.createdBy());
+    String comment = request.comment() == null ? "" : request.comment();
     return handle(
         call,
-        World::nowNanos,
+        SandboxRun::nowNanos,
         (now, replyTo) ->
             new SandboxProtocol.Silence(
-                new Silencing(id, matchers, now + delay, now + delay + lasting, by, comment),
+                new StoredSilence(
+                    id, matchers, now + delay, now + delay + durationNanos, by, comment),
                 replyTo));
   }
 
-  private static long nanos(String name, @Nullable String duration, String usual) {
-    return Problem.parse(
-        name, () -> Quantities.duration(duration == null ? usual : duration).toNanos());
+  private static long nanos(String name, @Nullable String duration, String defaultValue) {
+    return HttpProblem.parse(
+        name, () -> Quantities.duration(duration == null ? defaultValue : duration).toNanos());
   }
 
-  private CompletionStage<HttpResponse> unsilence(Call call) {
+  private CompletionStage<HttpResponse> expireSilence(Call call) {
     String id = call.variable("silence");
-    if (call.sandbox().handling().silences().stream().noneMatch(each -> each.id().equals(id))) {
-      throw new Problem(StatusCodes.NOT_FOUND, "unknown silence " + id);
+    if (call.sandbox().activity().silences().stream().noneMatch(each -> each.id().equals(id))) {
+      throw new HttpProblem(StatusCodes.NOT_FOUND, "unknown silence " + id);
     }
     return handle(
             call,
-            World::nowNanos,
-            (now, replyTo) -> new SandboxProtocol.Unsilence(id, now, replyTo))
+            SandboxRun::nowNanos,
+            (now, replyTo) -> new SandboxProtocol.ExpireSilence(id, now, replyTo))
         .thenApply(ObservationEndpoints::silences);
   }
 
-  /** Reads the virtual time of the sandbox, and sends it a command that is dated with it. */
-  private CompletionStage<Handling> handle(
+  /** Sends the sandbox a command stamped with its current virtual time. */
+  private CompletionStage<ResponderActivity> handle(
       Call call,
-      Function<World, Long> clock,
-      BiFunction<Long, ActorRef<StatusReply<Handling>>, SandboxProtocol.Command> command) {
+      Function<SandboxRun, Long> clock,
+      BiFunction<Long, ActorRef<StatusReply<ResponderActivity>>, SandboxProtocol.Command> command) {
     return sandboxes
-        .look(call.id(), clock)
+        .query(call.id(), clock)
         .thenCompose(now -> sandboxes.ask(call.id(), replyTo -> command.apply(now, replyTo)));
   }
 
   /**
-   * A question of data.
-   *
-   * @param values for each question mark in it
+   * @param values one for each {@code ?} placeholder
    */
-  record Question(@Nullable String query, @Nullable List<String> values) {}
+  record SqlRequest(@Nullable String query, @Nullable List<String> values) {}
 
-  /** The tables of one instant. */
-  private record Site(List<Table> tables, long dateNanos) {}
+  /** The tables at one point in time. */
+  private record TableSnapshot(List<Table> tables, long dateNanos) {}
 
   private CompletionStage<HttpResponse> sql(Call call) {
-    return call.json(Question.class)
+    return call.json(SqlRequest.class)
         .thenCompose(
-            question -> {
-              if (question.query() == null) {
-                throw Problem.badRequest("query is required; SHOW TABLES lists the tables");
+            request -> {
+              if (request.query() == null) {
+                throw HttpProblem.badRequest("query is required; SHOW TABLES lists the tables");
               }
               return sandboxes
-                  .look(call.id(), world -> new Site(world.tables(), world.dateNanos()))
-                  .thenCompose(site -> sql.submit(call.id(), () -> ask(site, question)));
+                  .query(call.id(), run -> new TableSnapshot(run.tables(), run.dateNanos()))
+                  .thenCompose(snapshot -> sql.submit(call.id(), () -> execute(snapshot, request)));
             });
   }
 
-  private HttpResponse ask(Site site, Question question) {
-    List<String> values = question.values() == null ? List.of() : question.values();
+  private HttpResponse execute(TableSnapshot snapshot, SqlRequest request) {
+    List<String> values = request.values() == null ? List.of() : request.values();
     SqlDatabase database =
-        new SqlDatabase(site.tables(), site.dateNanos(), limits, Optional.empty());
+        new SqlDatabase(snapshot.tables(), snapshot.dateNanos(), limits, Optional.empty());
     try {
-      SqlAnswer answer = database.ask(String.valueOf(question.query()), values);
-      return Bodies.json(json -> SqlJson.write(json, answer));
+      SqlAnswer result = database.execute(String.valueOf(request.query()), values);
+      return Bodies.json(json -> SqlJson.write(json, result));
     } catch (SqlQueryException e) {
-      throw Problem.badRequest(e);
+      throw HttpProblem.badRequest(e);
     }
   }
 }

@@ -8,7 +8,7 @@ import dev.skew.world.fault.spi.FaultTypes;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The description of every route, for programs and for people. */
+/** The OpenAPI document. */
 final class OpenApi {
 
   private static final String FILE = "openapi.yaml";
@@ -19,14 +19,14 @@ final class OpenApi {
     this.document = document;
   }
 
-  /** Read when somebody first asks, and not at each start. */
-  private static final class Shipped {
+  /** Loaded on first use to shorten startup. */
+  private static final class Holder {
 
     static final OpenApi DOCUMENT = read();
   }
 
   static OpenApi get() {
-    return Shipped.DOCUMENT;
+    return Holder.DOCUMENT;
   }
 
   private static OpenApi read() {
@@ -42,8 +42,8 @@ final class OpenApi {
     return document;
   }
 
-  /** The same where there is nothing to look up; else what a {@code $ref} stands for. */
-  JsonNode resolved(JsonNode node) {
+  /** Follows the node's {@code $ref}, if it has one. */
+  JsonNode resolve(JsonNode node) {
     JsonNode reference = node.path("$ref");
     return reference.isMissingNode() ? node : document.at(reference.asText().substring(1));
   }

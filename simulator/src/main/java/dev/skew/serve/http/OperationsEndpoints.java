@@ -2,7 +2,7 @@ package dev.skew.serve.http;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.rehearse.handbook.Handbook.Page;
 import dev.skew.serve.http.Endpoint.Access;
@@ -11,52 +11,52 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
-/** The pages for people on call. They know of no sandbox, so that everybody may read them. */
+/** Serves the operations handbook, which is public because it contains no sandbox data. */
 record OperationsEndpoints(Handbook handbook) {
 
   private static final String MARKDOWN = "text/markdown";
-  private static final String ENDING = ".md";
+  private static final String EXTENSION = ".md";
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/operations", Access.ANYBODY, this::index),
-        new Endpoint(GET, "/operations/{page}", Access.ANYBODY, this::page));
+        new Endpoint(GET, "/operations", Access.PUBLIC, this::index),
+        new Endpoint(GET, "/operations/{page}", Access.PUBLIC, this::page));
   }
 
   private CompletionStage<HttpResponse> index(Call call) {
-    return answer(call, handbook.index(), "operations/");
+    return render(call, handbook.index(), "operations/");
   }
 
   private CompletionStage<HttpResponse> page(Call call) {
     String name = call.variable("page").replaceFirst("\\.md$", "");
     if (name.equals(handbook.index().name())) {
-      return answer(call, handbook.index(), "");
+      return render(call, handbook.index(), "");
     }
     List<String> names = handbook.pages().stream().map(Page::name).toList();
     Page page =
         handbook
             .find(name)
-            .or(() -> handbook.onAlert(name))
+            .or(() -> handbook.forAlert(name))
             .orElseThrow(
                 () ->
-                    new Problem(
+                    new HttpProblem(
                         StatusCodes.NOT_FOUND,
-                        "unknown handbook page '" + name + "'" + Nearest.hint(name, names)));
-    return answer(call, page, "");
+                        "unknown handbook page '" + name + "'" + Suggestions.hint(name, names)));
+    return render(call, page, "");
   }
 
   /**
-   * A page as it is wanted.
+   * Renders a page in the requested format.
    *
-   * @param folder of the pages, seen from the address that was asked for
+   * @param basePath the path of the pages relative to the request URL
    */
-  private CompletionStage<HttpResponse> answer(Call call, Page page, String folder) {
+  private CompletionStage<HttpResponse> render(Call call, Page page, String basePath) {
     boolean isMarkdown =
-        call.variables().getOrDefault("page", "").endsWith(ENDING)
+        call.variables().getOrDefault("page", "").endsWith(EXTENSION)
             || call.header("Accept").orElse("").contains(MARKDOWN);
     return isMarkdown
-        ? ServerEndpoints.answer(MARKDOWN + "; charset=UTF-8", page.markdown())
-        : ServerEndpoints.answer(
-            "text/html; charset=UTF-8", OperationsHtml.of(handbook, page, folder));
+        ? ServerEndpoints.respond(MARKDOWN + "; charset=UTF-8", page.markdown())
+        : ServerEndpoints.respond(
+            "text/html; charset=UTF-8", OperationsHtml.of(handbook, page, basePath));
   }
 }

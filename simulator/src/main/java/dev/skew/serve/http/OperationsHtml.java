@@ -19,7 +19,7 @@ import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.commonmark.renderer.text.TextContentRenderer;
 
-/** A page for people on call, for a browser: it needs nothing from elsewhere, not even a script. */
+/** Renders a handbook page as self-contained HTML without scripts. */
 final class OperationsHtml {
 
   private static final List<Extension> TABLES = List.of(TablesExtension.create());
@@ -31,19 +31,17 @@ final class OperationsHtml {
           .attributeProviderFactory(context -> OperationsHtml::attributes)
           .build();
 
-  /** What is typed; blocks of other languages are there to be read. */
-  private static final Set<String> TYPED = Set.of("console", "sql", "promql");
+  /** The languages of code blocks that contain commands to type. */
+  private static final Set<String> COMMAND_LANGUAGES = Set.of("console", "sql", "promql");
 
   private OperationsHtml() {}
 
   /**
-   * Draws a page.
-   *
-   * @param folder of the pages, seen from the page's own address
+   * @param basePath the path of the pages relative to this page's URL
    */
-  static String of(Handbook handbook, Page page, String folder) {
+  static String of(Handbook handbook, Page page, String basePath) {
     Node document = PARSER.parse(page.markdown());
-    document.accept(new Links(folder));
+    document.accept(new LinkRewriter(basePath));
     List<Tab> tabs = new ArrayList<>();
     tabs.add(new Tab(handbook.index().name(), "Index", handbook.index().equals(page)));
     handbook
@@ -52,7 +50,7 @@ final class OperationsHtml {
     return HtmlPage.render(
         OperationsHtml.class,
         "operations.mustache",
-        Map.of("page", page, "folder", folder, "tabs", tabs, "html", RENDERER.render(document)));
+        Map.of("page", page, "folder", basePath, "tabs", tabs, "html", RENDERER.render(document)));
   }
 
   /** A link in the navigation bar. */
@@ -67,11 +65,11 @@ final class OperationsHtml {
     if (node instanceof Heading) {
       attributes.put("id", anchor(node));
     } else if (node instanceof FencedCodeBlock block && tag.equals("pre")) {
-      attributes.put("class", TYPED.contains(block.getInfo()) ? "type" : "read");
+      attributes.put("class", COMMAND_LANGUAGES.contains(block.getInfo()) ? "type" : "read");
     }
   }
 
-  /** As GitHub makes them, so that one link works in both places. */
+  /** Matches GitHub's anchors, so that links work in both places. */
   private static String anchor(Node heading) {
     return TextContentRenderer.builder()
         .build()
@@ -82,13 +80,15 @@ final class OperationsHtml {
         .replace(' ', '-');
   }
 
-  /** Leads to other pages without their ending, and to no document that the server has not got. */
-  private static final class Links extends AbstractVisitor {
+  /**
+   * Removes the extension from page links, and unlinks documents that the server does not serve.
+   */
+  private static final class LinkRewriter extends AbstractVisitor {
 
-    private final String folder;
+    private final String basePath;
 
-    Links(String folder) {
-      this.folder = folder;
+    LinkRewriter(String basePath) {
+      this.basePath = basePath;
     }
 
     @Override
@@ -100,7 +100,7 @@ final class OperationsHtml {
         }
         link.unlink();
       } else if (!target.startsWith("#")) {
-        link.setDestination(folder + target.replaceFirst("\\.md(?=#|$)", ""));
+        link.setDestination(basePath + target.replaceFirst("\\.md(?=#|$)", ""));
       }
     }
   }

@@ -5,7 +5,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.serve.http.Endpoint.Access;
-import dev.skew.serve.prometheus.ApiAnswer;
+import dev.skew.serve.prometheus.ApiHttpResponse;
 import dev.skew.serve.sandbox.Sandboxes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,13 +21,14 @@ import org.apache.pekko.http.javadsl.model.Query;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
- * A sandbox as a data source of Grafana and promtool, and as a target of a real Prometheus.
+ * Exposes a sandbox as a data source for Grafana and promtool, and as a Prometheus scrape target.
  *
- * @param queryTime for queries that do not ask for another
+ * @param queryTimeout the default query timeout
  */
-record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTime) {
+record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTimeout) {
 
-  private static final String OWN_CLOCK = "/api/sandboxes/{id}/prometheus-virtual/api/v1/{path...}";
+  private static final String VIRTUAL_CLOCK =
+      "/api/sandboxes/{id}/prometheus-virtual/api/v1/{path...}";
   private static final String WALL_CLOCK = "/api/sandboxes/{id}/prometheus/api/v1/{path...}";
 
   List<Endpoint> all() {
@@ -35,30 +36,29 @@ record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTime) {
         new Endpoint(GET, "/api/sandboxes/{id}/metrics", Access.ON_CALL, this::metrics),
         new Endpoint(GET, WALL_CLOCK, Access.ON_CALL, call -> query(call, false)),
         new Endpoint(POST, WALL_CLOCK, Access.ON_CALL, call -> query(call, false)),
-        new Endpoint(GET, OWN_CLOCK, Access.ON_CALL, call -> query(call, true)),
-        new Endpoint(POST, OWN_CLOCK, Access.ON_CALL, call -> query(call, true)));
+        new Endpoint(GET, VIRTUAL_CLOCK, Access.ON_CALL, call -> query(call, true)),
+        new Endpoint(POST, VIRTUAL_CLOCK, Access.ON_CALL, call -> query(call, true)));
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {
     TextFormat format = ServerEndpoints.format(call);
     return sandboxes
-        .look(call.id(), world -> world.monitoring().page(format))
-        .thenCompose(page -> ServerEndpoints.answer(format.contentType(), page));
+        .query(call.id(), run -> run.monitoring().page(format))
+        .thenCompose(page -> ServerEndpoints.respond(format.contentType(), page));
   }
 
-  private CompletionStage<HttpResponse> query(Call call, boolean isByOwnClock) {
+  private CompletionStage<HttpResponse> query(Call call, boolean usesVirtualClock) {
     String method = call.request().method().value();
     CompletionStage<byte[]> form =
         method.equals("POST") ? call.body() : CompletableFuture.completedFuture(new byte[0]);
     return form.thenCompose(
             body -> {
               Map<String, List<String>> parameters = parameters(call, body);
-              return sandboxes.look(
+              return sandboxes.query(
                   call.id(),
-                  world ->
-                      world
-                          .prometheus(isByOwnClock)
-                          .answer(method, call.variable("path"), parameters));
+                  run ->
+                      run.prometheus(usesVirtualClock)
+                          .handle(method, call.variable("path"), parameters));
             })
         .thenApply(PrometheusEndpoints::response);
   }
@@ -71,17 +71,17 @@ record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTime) {
         .forEach(
             (name, values) ->
                 all.computeIfAbsent(name, unseen -> new ArrayList<>()).addAll(values));
-    all.putIfAbsent("timeout", List.of(queryTime.toMillis() + "ms"));
+    all.putIfAbsent("timeout", List.of(queryTimeout.toMillis() + "ms"));
     return all;
   }
 
-  private static HttpResponse response(ApiAnswer answer) {
+  private static HttpResponse response(ApiHttpResponse result) {
     HttpResponse response =
         HttpResponse.create()
-            .withStatus(answer.status())
-            .withEntity(ContentTypes.parse(answer.contentType()), answer.body());
-    return answer.allowedMethods().isEmpty()
+            .withStatus(result.status())
+            .withEntity(ContentTypes.parse(result.contentType()), result.body());
+    return result.allowedMethods().isEmpty()
         ? response
-        : response.addHeader(RawHeader.create("Allow", String.join(", ", answer.allowedMethods())));
+        : response.addHeader(RawHeader.create("Allow", String.join(", ", result.allowedMethods())));
   }
 }

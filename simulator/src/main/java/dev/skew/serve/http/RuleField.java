@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.RuleRedaction;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.serve.sandbox.Plan;
+import dev.skew.serve.sandbox.SandboxDefinition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +31,8 @@ final class RuleField {
   }
 
   /** The files of a text, a built-in name, or a list of named files and built-in names. */
-  static List<Plan.RuleText> files(String field, @Nullable JsonNode value, Model model) {
+  static List<SandboxDefinition.RuleText> files(
+      String field, @Nullable JsonNode value, Model model) {
     if (value == null || value.isNull()) {
       return List.of();
     }
@@ -39,19 +40,19 @@ final class RuleField {
       return List.of(
           isName(value)
               ? builtIn(field, value.asText(), model)
-              : new Plan.RuleText(field, RuleRedaction.apply(value.asText())));
+              : new SandboxDefinition.RuleText(field, RuleRedaction.apply(value.asText())));
     }
     if (!value.isArray() || value.isEmpty() || value.size() > MAX_FILES) {
       throw invalid(
           "%s must be the contents of a rule file, a built-in name, or a list of 1 to %d files"
               .formatted(field, MAX_FILES));
     }
-    Map<String, Plan.RuleText> files = new LinkedHashMap<>();
+    Map<String, SandboxDefinition.RuleText> files = new LinkedHashMap<>();
     for (int i = 0; i < value.size(); i++) {
-      String place = field + "[" + i + "]";
-      Plan.RuleText file = item(place, value.get(i), model);
+      String location = field + "[" + i + "]";
+      SandboxDefinition.RuleText file = item(location, value.get(i), model);
       if (files.put(file.file(), file) != null) {
-        throw invalid(place + ": duplicate name '" + file.file() + "'; names must be unique");
+        throw invalid(location + ": duplicate name '" + file.file() + "'; names must be unique");
       }
     }
     return List.copyOf(files.values());
@@ -72,7 +73,7 @@ final class RuleField {
   }
 
   /** Whether both name and text are those of a built-in file. */
-  static boolean isBuiltIn(Plan.RuleText file) {
+  static boolean isBuiltIn(SandboxDefinition.RuleText file) {
     return Stream.of(RulePack.values())
         .filter(pack -> pack.fileName().equals(file.file()))
         .anyMatch(
@@ -84,41 +85,42 @@ final class RuleField {
     return value.isTextual() && NAME.matcher(value.asText()).matches();
   }
 
-  private static Plan.RuleText item(String place, JsonNode item, Model model) {
+  private static SandboxDefinition.RuleText item(String location, JsonNode item, Model model) {
     if (isName(item)) {
-      return builtIn(place, item.asText(), model);
+      return builtIn(location, item.asText(), model);
     }
     if (item.size() != 2 || !item.path("name").isTextual() || !item.path("text").isTextual()) {
-      throw invalid(place + " must be a built-in name or an object with the strings name and text");
+      throw invalid(
+          location + " must be a built-in name or an object with the strings name and text");
     }
     String name = item.get("name").asText();
     if (!FILE_NAME.matcher(name).matches()) {
-      throw invalid(place + ".name must have 1 to 500 printable characters");
+      throw invalid(location + ".name must have 1 to 500 printable characters");
     }
-    return new Plan.RuleText(name, RuleRedaction.apply(item.get("text").asText()));
+    return new SandboxDefinition.RuleText(name, RuleRedaction.apply(item.get("text").asText()));
   }
 
-  private static Plan.RuleText builtIn(String place, String name, Model model) {
+  private static SandboxDefinition.RuleText builtIn(String location, String name, Model model) {
     if (name.isEmpty()) {
-      throw invalid(place + " is empty; send the contents of a rule file or a built-in name");
+      throw invalid(location + " is empty; send the contents of a rule file or a built-in name");
     }
     List<String> names = new ArrayList<>();
     for (RulePack pack : RulePack.values()) {
       if (pack.fileName().equals(name) || pack.fileName().equals(name + ".yml")) {
-        return new Plan.RuleText(pack.fileName(), text(pack, model));
+        return new SandboxDefinition.RuleText(pack.fileName(), text(pack, model));
       }
       names.add(pack.fileName().replace(".yml", ""));
     }
     throw invalid(
         "%s: unknown built-in rules '%s'; send the contents of a file, or one of %s"
-            .formatted(place, name, String.join(", ", names)));
+            .formatted(location, name, String.join(", ", names)));
   }
 
   private static String text(RulePack pack, Model model) {
     return model.rulePacks().contains(pack) ? model.ruleText(pack) : pack.text();
   }
 
-  private static Problem invalid(String problem) {
-    return Problem.invalid("rules", List.of(problem));
+  private static HttpProblem invalid(String problem) {
+    return HttpProblem.invalid("rules", List.of(problem));
   }
 }

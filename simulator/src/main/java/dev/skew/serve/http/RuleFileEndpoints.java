@@ -22,7 +22,7 @@ record RuleFileEndpoints(Executor blocking) {
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/rules", Access.SERVER, call -> Answers.now(builtIn())),
+        new Endpoint(GET, "/api/rules", Access.SERVER, call -> Responses.completed(builtIn())),
         new Endpoint(
             POST,
             "/api/rules/check",

@@ -3,22 +3,22 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.runbook.Checklist;
 import dev.skew.rehearse.runbook.ChecklistJson;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.Tick;
 import dev.skew.serve.http.Endpoint.Access;
-import dev.skew.serve.sandbox.Handling;
+import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.World;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
-/** What to do, and how much of it is done. */
+/** Endpoints for runbooks and their checklist progress. */
 record RunbookEndpoints(Sandboxes sandboxes) {
 
   List<Endpoint> all() {
@@ -30,28 +30,26 @@ record RunbookEndpoints(Sandboxes sandboxes) {
   }
 
   private CompletionStage<HttpResponse> runbooks(Call call) {
-    return sandboxes.look(
-        call.id(), world -> Bodies.json(json -> ChecklistJson.write(json, world.checklists())));
+    return sandboxes.query(
+        call.id(), run -> Bodies.json(json -> ChecklistJson.write(json, run.checklists())));
   }
 
   private CompletionStage<HttpResponse> runbook(Call call) {
     String name = call.variable("name");
     return sandboxes
-        .look(call.id(), world -> checklist(world, name))
+        .query(call.id(), run -> checklist(run, name))
         .thenApply(checklist -> Bodies.json(json -> ChecklistJson.write(json, checklist)));
   }
 
-  private static Checklist checklist(World world, String name) {
-    return world
-        .checklists()
+  private static Checklist checklist(SandboxRun run, String name) {
+    return run.checklists()
         .of(name)
         .orElseThrow(
             () -> {
-              List<String> known =
-                  world.checklists().runbooks().stream().map(Runbook::name).toList();
-              return new Problem(
+              List<String> known = run.checklists().runbooks().stream().map(Runbook::name).toList();
+              return new HttpProblem(
                   StatusCodes.NOT_FOUND,
-                  "unknown runbook '" + name + "'" + Nearest.hint(name, known));
+                  "unknown runbook '" + name + "'" + Suggestions.hint(name, known));
             });
   }
 
@@ -59,22 +57,22 @@ record RunbookEndpoints(Sandboxes sandboxes) {
     String name = call.variable("name");
     String step = call.variable("step");
     return sandboxes
-        .look(call.id(), world -> tick(world, name, step))
+        .query(call.id(), run -> tick(run, name, step))
         .thenCompose(
             tick ->
-                sandboxes.<Handling>ask(
+                sandboxes.<ResponderActivity>ask(
                     call.id(), replyTo -> new SandboxProtocol.TickStep(tick, replyTo)))
-        .thenCompose(kept -> runbook(call));
+        .thenCompose(stored -> runbook(call));
   }
 
-  private static Tick tick(World world, String name, String step) {
-    int steps = checklist(world, name).items().size();
+  private static Tick tick(SandboxRun run, String name, String step) {
+    int steps = checklist(run, name).items().size();
     int number = step.matches("[0-9]{1,4}") ? Integer.parseInt(step) : -1;
     if (number < 0 || number > steps) {
-      throw new Problem(
+      throw new HttpProblem(
           StatusCodes.NOT_FOUND,
           "%s: step must be 1 to %d, or 0 to reset progress, got %s".formatted(name, steps, step));
     }
-    return new Tick(name, number, world.nowNanos());
+    return new Tick(name, number, run.nowNanos());
   }
 }

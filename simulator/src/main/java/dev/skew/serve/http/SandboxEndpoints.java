@@ -9,27 +9,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceJson;
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.tune.Experiment;
 import dev.skew.rehearse.tune.NamedFault;
-import dev.skew.rehearse.whatif.Act;
+import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.Directory;
-import dev.skew.serve.sandbox.Done;
+import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.MissedScrape;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sandbox.Pace;
-import dev.skew.serve.sandbox.Past;
-import dev.skew.serve.sandbox.Plan;
+import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxStatus;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.Training;
-import dev.skew.serve.sandbox.World;
+import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.FaultEvent;
@@ -50,7 +50,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
-/** Sandboxes: made, ended, moved in time, and broken. */
+/** Endpoints that create and delete sandboxes, control their clocks and run commands. */
 final class SandboxEndpoints {
 
   private static final String SANDBOX = "/api/sandboxes/{id}";
@@ -59,20 +59,24 @@ final class SandboxEndpoints {
   private static final int RECORD_TIMEOUT_SECONDS = 10;
 
   private final Sandboxes sandboxes;
-  private final ScenarioFolder scenarios;
-  private final Founder founder;
-  private final CommandRate rate;
-  private final RunKeeper keeper;
+  private final ScenarioDirectory scenarios;
+  private final SandboxFactory factory;
+  private final CommandRateLimiter rate;
+  private final RunArchiver archiver;
 
-  SandboxEndpoints(RunKeeper keeper, ScenarioFolder scenarios, Founder founder, CommandRate rate) {
-    this.keeper = keeper;
-    this.sandboxes = keeper.sandboxes();
+  SandboxEndpoints(
+      RunArchiver archiver,
+      ScenarioDirectory scenarios,
+      SandboxFactory factory,
+      CommandRateLimiter rate) {
+    this.archiver = archiver;
+    this.sandboxes = archiver.sandboxes();
     this.scenarios = scenarios;
-    this.founder = founder;
+    this.factory = factory;
     this.rate = rate;
   }
 
-  List<Endpoint> all(Skipper skipper) {
+  List<Endpoint> all(DrillPacer pacer) {
     return List.of(
         new Endpoint(POST, "/api/sandboxes", Access.SERVER, this::create),
         new Endpoint(GET, "/api/sandboxes", Access.SERVER, this::list),
@@ -80,7 +84,10 @@ final class SandboxEndpoints {
         new Endpoint(DELETE, SANDBOX, Access.TRAINER, this::delete),
         new Endpoint(POST, "/api/sandboxes/{id}/clock", Access.TRAINER, this::clock),
         new Endpoint(
-            POST, "/api/sandboxes/{id}/commands", Access.ON_CALL, skipper.charging(this::command)));
+            POST,
+            "/api/sandboxes/{id}/commands",
+            Access.ON_CALL,
+            pacer.withStepCost(this::command)));
   }
 
   static boolean isDeletion(Endpoint endpoint) {
@@ -88,17 +95,17 @@ final class SandboxEndpoints {
   }
 
   /**
-   * What a sandbox shall be.
+   * A request to create a sandbox.
    *
    * @param scenario a name, the text of a scenario file, or the same as an object
-   * @param speed virtual seconds a second; 0 to begin with a paused one
-   * @param rules see {@link RuleField}; the built-in rules unless given
-   * @param fault the only kind of fault that happens, or {@code none}; all unless given
-   * @param hints how far hints go in a drill, from 0 for none to 3; as far as they can unless given
+   * @param speed virtual seconds per second; 0 starts paused
+   * @param rules see {@link RuleField}; the built-in rules by default
+   * @param fault the only fault class to inject, or {@code none}; all by default
+   * @param hints the number of hint levels in a drill, from 0 to 3; all by default
    * @param step makes it a stepped drill, in which a command costs this much virtual time
    * @param selfPaced makes it a drill in real time in which the on-call role may skip ahead
    */
-  record Order(
+  record CreateRequest(
       @Nullable JsonNode scenario,
       @Nullable Long seed,
       @Nullable Double speed,
@@ -114,99 +121,105 @@ final class SandboxEndpoints {
       boolean selfPaced) {}
 
   private CompletionStage<HttpResponse> create(Call call) {
-    return call.json(Order.class).thenCompose(this::create);
+    return call.json(CreateRequest.class).thenCompose(this::create);
   }
 
-  private CompletionStage<HttpResponse> create(Order order) {
-    ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
+  private CompletionStage<HttpResponse> create(CreateRequest request) {
+    ScenarioDirectory.ScenarioSource source =
+        scenarios.resolve(request.scenario()).withModel(request.model());
     MonitoringRequest given =
-        new MonitoringRequest(order.rules(), order.routing(), order.profile());
-    Scenario scenario = founder.read(named, given);
-    MonitoringSetup setup = founder.monitoring(given, scenario);
-    long seed = order.seed() == null ? 1 : order.seed();
-    Training training = training(order);
-    return founder.found(
-        new Founder.Order(
-            named.displayName(scenario),
-            named.text(),
+        new MonitoringRequest(request.rules(), request.routing(), request.profile());
+    Scenario scenario = factory.read(source, given);
+    MonitoringSetup setup = factory.monitoring(given, scenario);
+    long seed = request.seed() == null ? 1 : request.seed();
+    SelfPacedSettings training = training(request);
+    return factory.createAndRespond(
+        new SandboxFactory.SandboxSpec(
+            source.displayName(scenario),
+            source.text(),
             seed,
-            setup.files().withMissedScrape(checked(order.missedScrape(), scenario)),
-            order.fault() == null ? Plan.Omission.NONE : allBut(order.fault(), scenario, seed),
-            order.drill() || training != null,
-            hintLevels(order.hints()),
+            setup.files().withMissedScrape(validate(request.missedScrape(), scenario)),
+            request.fault() == null
+                ? SandboxDefinition.Omission.NONE
+                : omitAllExcept(request.fault(), scenario, seed),
+            request.drill() || training != null,
+            hintLevels(request.hints()),
             scenario.model(),
-            Founder.builtInRules(scenario),
+            SandboxFactory.builtInRules(scenario),
             training),
-        training == null ? pace(order.speed()) : training.initialPace(),
-        Past.NONE,
+        training == null ? pace(request.speed()) : training.initialPace(),
+        InheritedHistory.NONE,
         setup.notes()::writeTo);
   }
 
-  private static @Nullable Training training(Order order) {
-    if (order.step() != null && order.speed() != null) {
-      throw Problem.badRequest("step and speed cannot be used together");
+  private static @Nullable SelfPacedSettings training(CreateRequest request) {
+    if (request.step() != null && request.speed() != null) {
+      throw HttpProblem.badRequest("step and speed cannot be used together");
     }
-    if (order.selfPaced() && order.speed() != null) {
-      throw Problem.badRequest("selfPaced and speed cannot be used together");
+    if (request.selfPaced() && request.speed() != null) {
+      throw HttpProblem.badRequest("selfPaced and speed cannot be used together");
     }
-    if (order.step() != null) {
-      return new Training("", "", false, stepNanos(order.step()));
+    if (request.step() != null) {
+      return new SelfPacedSettings("", "", false, stepNanos(request.step()));
     }
-    return order.selfPaced() ? new Training("", "", false, 0) : null;
+    return request.selfPaced() ? new SelfPacedSettings("", "", false, 0) : null;
   }
 
   static long stepNanos(String step) {
     long nanos = nanos(step);
     if (nanos < SimTime.SECOND || nanos > 300 * SimTime.SECOND) {
-      throw Problem.badRequest("step must be between 1s and 5m, got " + step);
+      throw HttpProblem.badRequest("step must be between 1s and 5m, got " + step);
     }
     return nanos;
   }
 
-  /** Leaves out what is not there when rules are judged by a fault, or without any. */
-  private static Plan.Omission allBut(String label, Scenario scenario, long seed) {
-    Experiment rehearsal = Experiment.byClass(scenario);
+  /** Omits the timeline entries outside one fault class, as in a trial of rule tuning. */
+  private static SandboxDefinition.Omission omitAllExcept(
+      String label, Scenario scenario, long seed) {
+    Experiment experiment = Experiment.byClass(scenario);
     Optional<NamedFault> fault =
-        rehearsal.faults().keySet().stream().filter(each -> each.label().equals(label)).findFirst();
+        experiment.faults().keySet().stream()
+            .filter(each -> each.label().equals(label))
+            .findFirst();
     if (fault.isEmpty() && !label.equals("none")) {
-      throw Problem.badRequest(
+      throw HttpProblem.badRequest(
           "fault: '%s' is not in this scenario; expected one of %s, none"
               .formatted(
                   label,
-                  rehearsal.faults().keySet().stream()
+                  experiment.faults().keySet().stream()
                       .map(NamedFault::label)
                       .collect(Collectors.joining(", "))));
     }
-    List<TimelineEntry> kept = fault.map(rehearsal.faults()::get).orElse(List.of());
-    Set<String> happening =
-        Act.from(0, RunRequest.of(scenario, seed)).stream()
-            .map(Act::name)
+    List<TimelineEntry> kept = fault.map(experiment.faults()::get).orElse(List.of());
+    Set<String> scheduled =
+        ScheduledAction.from(0, RunRequest.of(scenario, seed)).stream()
+            .map(ScheduledAction::name)
             .collect(Collectors.toSet());
-    return new Plan.Omission(
+    return new SandboxDefinition.Omission(
         0,
         PlannedEntry.of(scenario.timeline(), new Seed(seed)).stream()
             .filter(each -> !kept.contains(each.entry()))
             .map(PlannedEntry::name)
-            .filter(happening::contains)
+            .filter(scheduled::contains)
             .toList());
   }
 
-  private static @Nullable MissedScrape checked(@Nullable MissedScrape missed, Scenario scenario) {
+  private static @Nullable MissedScrape validate(@Nullable MissedScrape missed, Scenario scenario) {
     List<String> known =
         scenario.topology().nodes().stream().map(node -> node.id().name()).toList();
     for (String node : missed == null ? List.<String>of() : missed.nodes()) {
       if (!known.contains(node)) {
-        throw Problem.badRequest(
-            "missedScrape: unknown node '" + node + "'" + Nearest.hint(node, known));
+        throw HttpProblem.badRequest(
+            "missedScrape: unknown node '" + node + "'" + Suggestions.hint(node, known));
       }
     }
     return missed;
   }
 
-  private static int hintLevels(@Nullable Integer asked) {
-    int levels = asked == null ? DrillLog.ALL_HINTS : asked;
+  private static int hintLevels(@Nullable Integer requested) {
+    int levels = requested == null ? DrillLog.ALL_HINTS : requested;
     if (levels < 0 || levels > DrillLog.ALL_HINTS) {
-      throw Problem.badRequest(
+      throw HttpProblem.badRequest(
           "hints must be between 0 (none) and %d (all), got %d"
               .formatted(DrillLog.ALL_HINTS, levels));
     }
@@ -224,7 +237,7 @@ final class SandboxEndpoints {
     try {
       return Pace.running(speed);
     } catch (IllegalArgumentException e) {
-      throw Problem.badRequest(e);
+      throw HttpProblem.badRequest(e);
     }
   }
 
@@ -242,13 +255,13 @@ final class SandboxEndpoints {
                     json -> {
                       json.writeArrayFieldStart("sandboxes");
                       for (int i = 0; i < entries.size(); i++) {
-                        entry(json, entries.get(i), problems.get(i).join());
+                        writeEntry(json, entries.get(i), problems.get(i).join());
                       }
                       json.writeEndArray();
                     }));
   }
 
-  private static void entry(JsonGenerator json, Directory.Entry entry, String problem)
+  private static void writeEntry(JsonGenerator json, Directory.Entry entry, String problem)
       throws IOException {
     json.writeStartObject();
     json.writeStringField("id", entry.id());
@@ -265,81 +278,80 @@ final class SandboxEndpoints {
 
   private CompletionStage<HttpResponse> show(Call call) {
     Pace pace = call.sandbox().pace();
-    Plan plan = call.sandbox().plan();
+    SandboxDefinition plan = call.sandbox().plan();
     SandboxStatus status = call.sandbox().status();
-    return sandboxes.look(
+    return sandboxes.query(
         call.id(),
-        world ->
+        run ->
             Bodies.json(
                 json -> {
                   json.writeStringField("id", call.id());
-                  time(json, world, status.limit().isPresent() ? pace.paused() : pace);
+                  writeTime(json, run, status.limit().isPresent() ? pace.paused() : pace);
                   json.writeNumberField("model", plan.model());
                   Bodies.optional(json, "limit", status.limit());
                   Bodies.optional(json, "divergence", status.divergence());
                   json.writeStringField(
-                      "date", Instant.EPOCH.plusNanos(world.dateNanos()).toString());
+                      "date", Instant.EPOCH.plusNanos(run.dateNanos()).toString());
                   if (call.isTrainer()) {
                     json.writeStringField("scenario", plan.scenarioFile());
                     json.writeNumberField("seed", plan.seed());
-                    json.writeNumberField("endSeconds", JsonNumbers.seconds(world.endNanos()));
-                    json.writeStringField("traceHash", world.checkpoint().hash());
+                    json.writeNumberField("endSeconds", JsonNumbers.seconds(run.endNanos()));
+                    json.writeStringField("traceHash", run.checkpoint().hash());
                     json.writeNumberField(
-                        "traceHashAt", JsonNumbers.seconds(world.checkpoint().atNanos()));
+                        "traceHashAt", JsonNumbers.seconds(run.checkpoint().atNanos()));
                   }
                 }));
   }
 
-  private static void time(JsonGenerator json, World world, Pace pace) throws IOException {
+  private static void writeTime(JsonGenerator json, SandboxRun run, Pace pace) throws IOException {
     String state =
-        world.isOver() ? "over" : pace.stateAt(world.nowNanos()).name().toLowerCase(Locale.ROOT);
+        run.isOver() ? "over" : pace.stateAt(run.nowNanos()).name().toLowerCase(Locale.ROOT);
     json.writeStringField("state", state);
     json.writeNumberField("speed", pace.speed());
-    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(world.nowNanos()));
+    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
   }
 
   private CompletionStage<HttpResponse> delete(Call call) {
-    return keeper
-        .keep(call.id())
+    return archiver
+        .archive(call.id())
         .toCompletableFuture()
         .orTimeout(RECORD_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .exceptionally(failure -> call.id()) // a sandbox that broke has to go as well
+        .exceptionally(failure -> call.id()) // A failed sandbox must be deleted too.
         .thenCompose(sandboxes::delete)
         .thenApply(id -> HttpResponse.create().withStatus(StatusCodes.NO_CONTENT));
   }
 
   /**
-   * How time shall pass.
+   * A request to control the clock.
    *
-   * @param action pause, resume, speed, step or run-until; speed where there is just that
-   * @param by how far a step goes, as 10s
-   * @param until where to stop, counted from the start, as 5m
+   * @param action pause, resume, speed, step or run-until; optional if a speed is given
+   * @param by the length of a step, such as 10s
+   * @param until the virtual time at which to pause, such as 5m
    */
-  record ClockOrder(
+  record ClockRequest(
       @Nullable String action,
       @Nullable Double speed,
       @Nullable String by,
       @Nullable String until) {}
 
   private CompletionStage<HttpResponse> clock(Call call) {
-    return call.json(ClockOrder.class)
+    return call.json(ClockRequest.class)
         .thenCompose(
-            order ->
-                sandboxes.look(
-                    call.id(), world -> change(order, world.nowNanos(), world.endNanos())))
+            request ->
+                sandboxes.query(call.id(), run -> change(request, run.nowNanos(), run.endNanos())))
         .thenCompose(
             change ->
                 sandboxes.<Pace>ask(
                     call.id(), replyTo -> new SandboxProtocol.SetPace(change, replyTo)))
-        .thenCompose(pace -> sandboxes.look(call.id(), world -> paceSet(call, world, pace)));
+        .thenCompose(pace -> sandboxes.query(call.id(), run -> paceResponse(call, run, pace)));
   }
 
-  private static HttpResponse paceSet(Call call, World world, Pace pace) {
+  private static HttpResponse paceResponse(Call call, SandboxRun run, Pace pace) {
     Optional<String> limit = call.sandbox().status().limit();
     if (limit.isPresent() && pace.state() != Pace.State.PAUSED) {
-      throw new Problem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit.get());
+      throw new HttpProblem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit.get());
     }
-    return Bodies.json(json -> time(json, world, pace));
+    return Bodies.json(json -> writeTime(json, run, pace));
   }
 
   /** Validates the speed now: the sandbox applies the change later, to its pace at that time. */
@@ -348,33 +360,36 @@ final class SandboxEndpoints {
     return pace -> next;
   }
 
-  private static UnaryOperator<Pace> change(ClockOrder order, long nowNanos, long endNanos) {
+  private static UnaryOperator<Pace> change(ClockRequest request, long nowNanos, long endNanos) {
     String action =
-        order.action() == null ? (order.speed() == null ? "" : "speed") : order.action();
+        request.action() == null ? (request.speed() == null ? "" : "speed") : request.action();
     return switch (action) {
       case "pause" -> Pace::paused;
       case "resume" ->
-          order.speed() == null ? pace -> Pace.running(pace.speed()) : toSpeed(order.speed());
+          request.speed() == null ? pace -> Pace.running(pace.speed()) : toSpeed(request.speed());
       case "speed" -> {
-        double speed = Problem.required(order.speed(), "speed", "a number such as 10");
+        double speed = HttpProblem.required(request.speed(), "speed", "a number such as 10");
         yield speed == 0 ? Pace::paused : toSpeed(speed);
       }
       case "step" -> {
-        long by = nanos(order.by() == null ? "1s" : order.by());
-        yield pace -> pace.rushingTo(nowNanos + by);
+        long by = nanos(request.by() == null ? "1s" : request.by());
+        yield pace -> pace.fastForwardTo(nowNanos + by);
       }
       case "run-until" -> {
-        long until = nanos(Problem.required(order.until(), "until", "a virtual time such as 5m"));
+        long until =
+            nanos(HttpProblem.required(request.until(), "until", "a virtual time such as 5m"));
         if (until < nowNanos || until > endNanos) {
-          throw Problem.badRequest(
+          throw HttpProblem.badRequest(
               "until must be between the current time (%s s) and the end (%s s), got %s"
                   .formatted(
-                      JsonNumbers.seconds(nowNanos), JsonNumbers.seconds(endNanos), order.until()));
+                      JsonNumbers.seconds(nowNanos),
+                      JsonNumbers.seconds(endNanos),
+                      request.until()));
         }
-        yield pace -> pace.rushingTo(until);
+        yield pace -> pace.fastForwardTo(until);
       }
       default ->
-          throw Problem.badRequest(
+          throw HttpProblem.badRequest(
               "action must be pause, resume, speed, step or run-until, got '" + action + "'");
     };
   }
@@ -383,51 +398,49 @@ final class SandboxEndpoints {
     try {
       return Quantities.duration(duration).toNanos();
     } catch (IllegalArgumentException | ArithmeticException e) {
-      throw Problem.badRequest(e);
+      throw HttpProblem.badRequest(e);
     }
   }
 
   /**
-   * What somebody types.
-   *
-   * @param id under which the same command can be sent again and is done once
+   * @param id the idempotency key
    */
-  record CommandOrder(@Nullable String command, @Nullable String id) {}
+  record CommandRequest(@Nullable String command, @Nullable String id) {}
 
   private CompletionStage<HttpResponse> command(Call call) {
-    return call.json(CommandOrder.class)
+    return call.json(CommandRequest.class)
         .thenCompose(
-            order -> {
+            request -> {
               String line =
-                  Problem.required(
-                      order.command(),
+                  HttpProblem.required(
+                      request.command(),
                       "command",
                       "a fault command or operator action, such as chaos network heal");
-              call.role().requireMay(line);
-              rate.count(call.id());
+              call.role().authorize(line);
+              rate.acquire(call.id());
               String id =
-                  order.id() == null
+                  request.id() == null
                       ? call.header("Idempotency-Key").orElseGet(() -> UUID.randomUUID().toString())
-                      : order.id();
+                      : request.id();
               return sandboxes
-                  .<Done>ask(
+                  .<CommandResult>ask(
                       call.id(),
                       replyTo ->
-                          new SandboxProtocol.Act(id, line.strip(), call.isTrainer(), replyTo))
-                  .thenApply(done -> answer(id, done));
+                          new SandboxProtocol.Execute(id, line.strip(), call.isTrainer(), replyTo))
+                  .thenApply(result -> commandResponse(id, result));
             });
   }
 
-  private static HttpResponse answer(String id, Done done) {
-    boolean isRefused = done.outcome().stream().anyMatch(FaultEvent.Refused.class::isInstance);
+  private static HttpResponse commandResponse(String id, CommandResult result) {
+    boolean isRejected = result.outcome().stream().anyMatch(FaultEvent.Refused.class::isInstance);
     return Bodies.json(
         json -> {
           json.writeStringField("id", id);
-          json.writeStringField("command", done.line());
-          json.writeNumberField("at", JsonNumbers.seconds(done.atNanos()));
-          json.writeBooleanField("refused", isRefused);
+          json.writeStringField("command", result.line());
+          json.writeNumberField("at", JsonNumbers.seconds(result.atNanos()));
+          json.writeBooleanField("refused", isRejected);
           json.writeArrayFieldStart("outcome");
-          for (FaultEvent event : done.outcome()) {
+          for (FaultEvent event : result.outcome()) {
             json.writeRawValue(new TraceJson().fieldsOf(event).toString());
           }
           json.writeEndArray();

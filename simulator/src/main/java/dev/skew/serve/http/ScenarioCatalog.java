@@ -12,23 +12,23 @@ import java.math.BigDecimal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What there is to choose from, in the words of the files themselves. */
+/** Lists the available scenarios with the metadata from their files. */
 final class ScenarioCatalog {
 
-  private final ScenarioFolder folder;
+  private final ScenarioDirectory directory;
 
-  /** What was read, by its text: a file that is edited is read again. */
-  private final Map<String, Entry> known = new ConcurrentHashMap<>();
+  /** Keyed by file contents, so that an edited file is parsed again. */
+  private final Map<String, Entry> cache = new ConcurrentHashMap<>();
 
-  ScenarioCatalog(ScenarioFolder folder) {
-    this.folder = folder;
+  ScenarioCatalog(ScenarioDirectory directory) {
+    this.directory = directory;
   }
 
   /**
-   * What a list shows of a scenario.
+   * The listed metadata of a scenario.
    *
-   * @param nodes how many there are, without clients
-   * @param problem why it cannot be run; empty where it can
+   * @param nodes the number of nodes, without clients
+   * @param problem why the scenario is invalid; empty if it is valid
    */
   private record Entry(
       String teaches,
@@ -40,12 +40,12 @@ final class ScenarioCatalog {
 
   void writeTo(JsonGenerator json) throws IOException {
     json.writeArrayFieldStart("scenarios");
-    for (ScenarioFolder.Named each : folder.all()) {
+    for (ScenarioDirectory.ScenarioSource each : directory.all()) {
       String name = each.file();
-      Entry entry = known.computeIfAbsent(each.text(), text -> read(name, text));
+      Entry entry = cache.computeIfAbsent(each.text(), text -> read(name, text));
       json.writeStartObject();
       json.writeStringField("name", name);
-      json.writeStringField("kind", folder.kind(name));
+      json.writeStringField("kind", directory.kind(name));
       json.writeStringField("teaches", entry.teaches());
       json.writeStringField("description", entry.description());
       json.writeNumberField("durationSeconds", entry.durationSeconds());

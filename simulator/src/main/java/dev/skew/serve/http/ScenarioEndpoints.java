@@ -25,13 +25,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Scenarios as files: to choose one, to read it, and to write one of one's own. */
+/** Endpoints that list, return and validate scenario files. */
 final class ScenarioEndpoints {
 
-  private final ScenarioFolder scenarios;
+  private final ScenarioDirectory scenarios;
   private final ScenarioCatalog catalog;
 
-  ScenarioEndpoints(ScenarioFolder scenarios) {
+  ScenarioEndpoints(ScenarioDirectory scenarios) {
     this.scenarios = scenarios;
     this.catalog = new ScenarioCatalog(scenarios);
   }
@@ -41,32 +41,31 @@ final class ScenarioEndpoints {
         new Endpoint(GET, "/api/scenarios", Access.SERVER, this::list),
         new Endpoint(POST, "/api/scenarios", Access.SERVER, this::check),
         new Endpoint(GET, "/api/scenarios/{name...}", Access.SERVER, this::text),
-        new Endpoint(GET, "/api/scenario-schema", Access.ANYBODY, this::schema));
+        new Endpoint(GET, "/api/scenario-schema", Access.PUBLIC, this::schema));
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
-    return Answers.now(Bodies.json(catalog::writeTo));
+    return Responses.completed(Bodies.json(catalog::writeTo));
   }
 
   private CompletionStage<HttpResponse> text(Call call) {
-    return ServerEndpoints.answer(
+    return ServerEndpoints.respond(
         "application/yaml; charset=UTF-8", scenarios.text(call.variable("name")));
   }
 
   private CompletionStage<HttpResponse> schema(Call call) {
-    return ServerEndpoints.answer("application/schema+json; charset=UTF-8", ScenarioSchema.json());
+    return ServerEndpoints.respond("application/schema+json; charset=UTF-8", ScenarioSchema.json());
   }
 
-  /** The text of a scenario file, as far as it is written. */
-  record Draft(String text) {}
+  record CheckRequest(String text) {}
 
-  /** Mistakes are what is asked for: they are an answer, not a refusal. */
+  /** Validation errors are the result, so the status is 200 either way. */
   private CompletionStage<HttpResponse> check(Call call) {
-    return call.json(Draft.class)
+    return call.json(CheckRequest.class)
         .thenApply(
-            draft -> {
+            request -> {
               try {
-                Scenario scenario = ScenarioReader.read(ScenarioFolder.INLINE, draft.text());
+                Scenario scenario = ScenarioReader.read(ScenarioDirectory.INLINE, request.text());
                 return Bodies.json(
                     json -> {
                       writeProblems(List.of(), json);

@@ -6,18 +6,18 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.scene.MessageTap.Delivery;
 import dev.skew.rehearse.scene.MessageTap.Loss;
-import dev.skew.rehearse.scene.MessageTap.Passage;
 import dev.skew.rehearse.scene.Scene;
 import dev.skew.rehearse.scene.SceneNode;
-import dev.skew.rehearse.scene.WriteStory;
+import dev.skew.rehearse.scene.WriteTrace;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.World;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.NetworkEvent.MessageDropped;
 import dev.skew.world.network.TouchedLink;
@@ -35,14 +35,14 @@ import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
- * What a picture of the cluster is made from.
+ * Endpoints that provide the data for the cluster visualization.
  *
- * @param blocking for runs that are lived through again
+ * @param blocking runs replays
  */
 record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
 
-  private static final long LONGEST_NANOS = 10 * SimTime.SECOND;
-  private static final int MOST_MESSAGES = 50_000;
+  private static final long MAX_RANGE_NANOS = 10 * SimTime.SECOND;
+  private static final int MAX_MESSAGES = 50_000;
 
   List<Endpoint> all() {
     return List.of(
@@ -53,9 +53,8 @@ record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor block
   private CompletionStage<HttpResponse> map(Call call) {
     OptionalLong at = call.nanos("at");
     return sandboxes
-        .look(
-            call.id(),
-            world -> at.isEmpty() ? world.scenes().now() : world.scenes().at(at.getAsLong()))
+        .query(
+            call.id(), run -> at.isEmpty() ? run.scenes().now() : run.scenes().at(at.getAsLong()))
         .thenApply(scene -> Bodies.json(json -> write(json, scene)));
   }
 
@@ -75,7 +74,7 @@ record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor block
       json.writeNumberField("queueSeconds", JsonNumbers.seconds(node.queueNanos()));
       json.writeBooleanField("cordoned", node.isCordoned());
       json.writeBooleanField("quarantined", quarantined.contains(node.id()));
-      JsonText.strings(json, "misses", node.misses().stream().map(NodeId::name).toList());
+      JsonText.strings(json, "misses", node.missingPeers().stream().map(NodeId::name).toList());
       Consensus consensus = node.consensus();
       if (consensus != null) {
         json.writeObjectFieldStart("consensus");
@@ -91,13 +90,13 @@ record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor block
     json.writeEndArray();
   }
 
-  /** What faults do to the network, and what passed. */
+  /** The links affected by faults, and the messages delivered and lost. */
   private record Traffic(
       long atNanos,
       List<TouchedLink> links,
-      List<Passage> messages,
+      List<Delivery> messages,
       List<Loss> lost,
-      List<WriteStory> writes) {}
+      List<WriteTrace> writes) {}
 
   private CompletionStage<HttpResponse> network(Call call) {
     OptionalLong from = call.nanos("from");
@@ -105,38 +104,40 @@ record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor block
     OptionalLong at = to.isPresent() ? to : call.nanos("at");
     long after = call.nanos("after").orElse(-1);
     if (from.isPresent() != to.isPresent()) {
-      throw Problem.badRequest("from and to must be specified together, in virtual seconds");
+      throw HttpProblem.badRequest("from and to must be specified together, in virtual seconds");
     }
     CompletionStage<Traffic> now =
-        sandboxes.look(
+        sandboxes.query(
             call.id(),
-            world ->
+            run ->
                 new Traffic(
-                    world.nowNanos(),
-                    at.isPresent() ? world.links().at(at.getAsLong()) : world.links().now(),
-                    at.isPresent() ? List.of() : world.messages().after(after),
+                    run.nowNanos(),
+                    at.isPresent() ? run.links().at(at.getAsLong()) : run.links().now(),
+                    at.isPresent() ? List.of() : run.messages().after(after),
                     List.of(),
-                    world.messages().writes()));
-    return (from.isPresent() ? lived(call, now, from.getAsLong(), to.getAsLong()) : now)
+                    run.messages().writes()));
+    return (from.isPresent() ? trafficBetween(call, now, from.getAsLong(), to.getAsLong()) : now)
         .thenApply(traffic -> Bodies.json(json -> write(json, traffic)));
   }
 
-  private CompletionStage<Traffic> lived(
+  private CompletionStage<Traffic> trafficBetween(
       Call call, CompletionStage<Traffic> now, long fromNanos, long toNanos) {
-    if (toNanos <= fromNanos || toNanos - fromNanos > LONGEST_NANOS) {
-      throw Problem.badRequest("to must be later than from, by at most 10 seconds")
-          .with("limit", LONGEST_NANOS / SimTime.SECOND);
+    if (toNanos <= fromNanos || toNanos - fromNanos > MAX_RANGE_NANOS) {
+      throw HttpProblem.badRequest("to must be later than from, by at most 10 seconds")
+          .with("limit", MAX_RANGE_NANOS / SimTime.SECOND);
     }
     return sandboxes
-        .look(call.id(), World::request)
+        .query(call.id(), SandboxRun::request)
         .thenCombineAsync(
-            now, (request, traffic) -> past(request, traffic, fromNanos, toNanos), blocking);
+            now,
+            (request, traffic) -> replayTraffic(request, traffic, fromNanos, toNanos),
+            blocking);
   }
 
-  private Traffic past(RunRequest lived, Traffic now, long fromNanos, long toNanos) {
+  private Traffic replayTraffic(RunRequest request, Traffic now, long fromNanos, long toNanos) {
     Traffic past =
         new Traffic(now.atNanos(), now.links(), new ArrayList<>(), new ArrayList<>(), now.writes());
-    long untilNanos = Math.min(toNanos, lived.untilNanos().orElse(toNanos));
+    long untilNanos = Math.min(toNanos, request.untilNanos().orElse(toNanos));
     if (untilNanos <= fromNanos) {
       return past;
     }
@@ -145,18 +146,17 @@ record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor block
           if (atNanos < fromNanos) {
             return;
           }
-          if (event instanceof MessageDelivered message && past.messages().size() < MOST_MESSAGES) {
-            past.messages().add(Passage.of(message, atNanos));
-          } else if (event instanceof MessageDropped message
-              && past.lost().size() < MOST_MESSAGES) {
+          if (event instanceof MessageDelivered message && past.messages().size() < MAX_MESSAGES) {
+            past.messages().add(Delivery.of(message, atNanos));
+          } else if (event instanceof MessageDropped message && past.lost().size() < MAX_MESSAGES) {
             past.lost().add(Loss.of(message, atNanos));
           }
         };
     runner.run(
         new RunRequest(
-            lived.scenario(),
-            lived.seed(),
-            lived.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList(),
+            request.scenario(),
+            request.seed(),
+            request.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList(),
             OptionalLong.of(untilNanos)),
         new RunListener() {
           @Override
@@ -181,7 +181,7 @@ record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor block
     }
     json.writeEndArray();
     json.writeArrayFieldStart("messages");
-    for (Passage message : traffic.messages()) {
+    for (Delivery message : traffic.messages()) {
       json.writeStartObject();
       json.writeStringField("from", message.from().name());
       json.writeStringField("to", message.to().name());
@@ -204,21 +204,21 @@ record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor block
       json.writeEndObject();
     }
     json.writeEndArray();
-    JsonText.objects(json, "writes", traffic.writes(), SceneEndpoints::story);
+    JsonText.objects(json, "writes", traffic.writes(), SceneEndpoints::writeQuorumWrite);
   }
 
-  private static void story(JsonGenerator json, WriteStory story) throws IOException {
+  private static void writeQuorumWrite(JsonGenerator json, WriteTrace story) throws IOException {
     json.writeStringField("coordinator", story.coordinator().name());
-    json.writeStringField("what", story.what());
-    json.writeNumberField("begun", JsonNumbers.seconds(story.begunNanos()));
+    json.writeStringField("what", story.subject());
+    json.writeNumberField("begun", JsonNumbers.seconds(story.startNanos()));
     json.writeNumberField("quorum", JsonNumbers.seconds(story.quorumNanos()));
     json.writeArrayFieldStart("copies");
-    for (WriteStory.Copy copy : story.copies()) {
+    for (WriteTrace.Copy copy : story.copies()) {
       json.writeStartObject();
       json.writeStringField("to", copy.to().name());
       json.writeNumberField("sent", JsonNumbers.seconds(copy.sentNanos()));
       json.writeNumberField("arrived", JsonNumbers.seconds(copy.arrivedNanos()));
-      json.writeNumberField("heard", JsonNumbers.seconds(copy.heardNanos()));
+      json.writeNumberField("heard", JsonNumbers.seconds(copy.acknowledgedNanos()));
       json.writeEndObject();
     }
     json.writeEndArray();

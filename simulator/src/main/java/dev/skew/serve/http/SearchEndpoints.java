@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.search.PromiseKind;
+import dev.skew.rehearse.search.PropertyKind;
 import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.sandbox.MonitoringFiles;
@@ -23,32 +23,33 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Searches for faults that break a promise. */
-record SearchEndpoints(Searches searches, ScenarioFolder scenarios, Founder founder) {
+/** Endpoints that search for fault schedules that violate a property. */
+record SearchEndpoints(Searches searches, ScenarioDirectory scenarios, SandboxFactory factory) {
 
-  private static final int MOST_RUNS = 10_000;
-  private static final int USUAL_RUNS = 200;
+  private static final int MAX_RUNS = 10_000;
+  private static final int DEFAULT_RUNS = 200;
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(POST, "/api/searches", Access.SERVER, this::begin),
+        new Endpoint(POST, "/api/searches", Access.SERVER, this::start),
         JobResponses.route(GET, "/api/searches/{search}", searches::progress),
         JobResponses.route(DELETE, "/api/searches/{search}", searches::cancel));
   }
 
   /**
-   * What shall be searched.
+   * A request to start a search.
    *
    * @param scenario a name, or the text of a scenario file
-   * @param rules see {@link RuleField}; the built-in rules unless given
-   * @param promises labels; alert where there are rules, else invariant and service-level
-   * @param grace how long users may be served badly before somebody is paged; 2m unless given
-   * @param runs 200 unless given
-   * @param seed 1 unless given
+   * @param rules see {@link RuleField}; the built-in rules by default
+   * @param promises the properties to check; by default alert if there are rules, else invariant
+   *     and service-level
+   * @param grace the longest acceptable SLO violation without a page; 2m by default
+   * @param runs 200 by default
+   * @param seed 1 by default
    * @param model overrides the scenario's model version
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record SearchOrder(
+  record SearchBody(
       @Nullable JsonNode scenario,
       @Nullable JsonNode rules,
       @Nullable String routing,
@@ -60,8 +61,8 @@ record SearchEndpoints(Searches searches, ScenarioFolder scenarios, Founder foun
       @Nullable Integer model) {
 
     /** The request as it is stored, without credentials. */
-    SearchOrder stored(MonitoringFiles files, Model effective) {
-      return new SearchOrder(
+    SearchBody stored(MonitoringFiles files, Model effective) {
+      return new SearchBody(
           scenario,
           RuleField.resolved("rules", rules, effective),
           routing == null ? null : files.routing(),
@@ -74,66 +75,71 @@ record SearchEndpoints(Searches searches, ScenarioFolder scenarios, Founder foun
     }
   }
 
-  private CompletionStage<HttpResponse> begin(Call call) {
-    return call.json(SearchOrder.class).thenCompose(this::begin);
+  private CompletionStage<HttpResponse> start(Call call) {
+    return call.json(SearchBody.class).thenCompose(this::start);
   }
 
-  private CompletionStage<HttpResponse> begin(SearchOrder order) {
-    ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
-    MonitoringRequest given =
-        new MonitoringRequest(order.rules(), order.routing(), order.profile());
-    Scenario scenario = founder.read(named, given);
-    MonitoringSetup setup = founder.monitoring(given, scenario);
-    SearchRequest request = request(order, named, scenario.duration(), setup);
-    String stored = Bodies.text(order.stored(setup.files(), scenario.model()));
-    return Answers.begun(
+  private CompletionStage<HttpResponse> start(SearchBody body) {
+    ScenarioDirectory.ScenarioSource source =
+        scenarios.resolve(body.scenario()).withModel(body.model());
+    MonitoringRequest given = new MonitoringRequest(body.rules(), body.routing(), body.profile());
+    Scenario scenario = factory.read(source, given);
+    MonitoringSetup setup = factory.monitoring(given, scenario);
+    SearchRequest request = request(body, source, scenario.duration(), setup);
+    String stored = Bodies.text(body.stored(setup.files(), scenario.model()));
+    return Responses.startJob(
         "/api/searches",
         setup.notes(),
-        id -> searches.begin(id, stored, request, scenario, setup.notes()));
+        id -> searches.start(id, stored, request, scenario, setup.notes()));
   }
 
   private static SearchRequest request(
-      SearchOrder order, ScenarioFolder.Named scenario, Duration duration, MonitoringSetup setup) {
-    int runs = order.runs() == null ? USUAL_RUNS : order.runs();
-    if (runs < 1 || runs > MOST_RUNS) {
-      throw Problem.badRequest("runs must be between 1 and %d, got %d".formatted(MOST_RUNS, runs))
-          .with("limit", MOST_RUNS);
+      SearchBody body,
+      ScenarioDirectory.ScenarioSource scenario,
+      Duration duration,
+      MonitoringSetup setup) {
+    int runs = body.runs() == null ? DEFAULT_RUNS : body.runs();
+    if (runs < 1 || runs > MAX_RUNS) {
+      throw HttpProblem.badRequest(
+              "runs must be between 1 and %d, got %d".formatted(MAX_RUNS, runs))
+          .with("limit", MAX_RUNS);
     }
-    Set<PromiseKind> promises = promises(order);
-    boolean isWatched = promises.stream().anyMatch(PromiseKind::needsPager);
+    Set<PropertyKind> properties = promises(body);
+    boolean needsAlerts = properties.stream().anyMatch(PropertyKind::needsPager);
     return new SearchRequest(
         scenario.file(),
         scenario.text(),
-        promises,
-        isWatched ? setup.rules().groups() : List.of(),
-        RuleField.isAbsent(order.rules()) ? "the built-in rules" : "the rules",
-        isWatched ? grace(order.grace(), duration) : duration,
+        properties,
+        needsAlerts ? setup.rules().groups() : List.of(),
+        RuleField.isAbsent(body.rules()) ? "the built-in rules" : "the rules",
+        needsAlerts ? grace(body.grace(), duration) : duration,
         runs,
-        order.seed() == null ? 1 : order.seed(),
+        body.seed() == null ? 1 : body.seed(),
         setup.routing());
   }
 
-  private static Set<PromiseKind> promises(SearchOrder order) {
-    if (order.promises() == null || order.promises().isEmpty()) {
-      return PromiseKind.usual(!RuleField.isAbsent(order.rules()) || order.routing() != null);
+  private static Set<PropertyKind> promises(SearchBody body) {
+    if (body.promises() == null || body.promises().isEmpty()) {
+      return PropertyKind.defaults(!RuleField.isAbsent(body.rules()) || body.routing() != null);
     }
-    Set<PromiseKind> promises = EnumSet.noneOf(PromiseKind.class);
-    for (String label : order.promises()) {
-      promises.add(
-          PromiseKind.of(label)
+    Set<PropertyKind> properties = EnumSet.noneOf(PropertyKind.class);
+    for (String label : body.promises()) {
+      properties.add(
+          PropertyKind.of(label)
               .orElseThrow(
                   () ->
-                      Problem.badRequest(
+                      HttpProblem.badRequest(
                           "promises: unknown property '%s'; expected one of %s"
-                              .formatted(label, PromiseKind.LABELS))));
+                              .formatted(label, PropertyKind.LABELS))));
     }
-    return promises;
+    return properties;
   }
 
   private static Duration grace(@Nullable String text, Duration duration) {
-    Duration grace = Problem.parse("grace", () -> Quantities.duration(text == null ? "2m" : text));
+    Duration grace =
+        HttpProblem.parse("grace", () -> Quantities.duration(text == null ? "2m" : text));
     if (grace.toSeconds() < 1 || grace.compareTo(duration) > 0) {
-      throw Problem.badRequest(
+      throw HttpProblem.badRequest(
           "grace must be between 1s and the scenario's duration (%s), got %s"
               .formatted(Quantities.duration(duration), Quantities.duration(grace)));
     }

@@ -5,16 +5,16 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.serve.cluster.ClusterSettings;
-import dev.skew.serve.cluster.SharedSandboxes;
+import dev.skew.serve.cluster.ShardedSandboxes;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.sandbox.AlertSink;
 import dev.skew.serve.sandbox.Directory;
+import dev.skew.serve.sandbox.LocalSandboxRegion;
 import dev.skew.serve.sandbox.MemoryBudget;
+import dev.skew.serve.sandbox.SandboxRunFactory;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.Shelf;
-import dev.skew.serve.sandbox.Worlds;
 import dev.skew.serve.team.Team;
 import dev.skew.serve.team.TeamLog;
 import dev.skew.serve.team.TrainingLog;
@@ -41,7 +41,7 @@ import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.remote.RemoteTransportException;
 
-/** A whole server, from its configuration to its open port. */
+/** Starts and stops a server with its journal, actor system and HTTP listener. */
 public final class Server {
 
   private final ActorSystem<Void> system;
@@ -56,46 +56,45 @@ public final class Server {
   }
 
   /**
-   * Starts.
-   *
-   * @param config with the section {@code skew}
-   * @param version of this program
-   * @return the server once it answers; it fails when the port cannot be had
-   * @throws JournalException when the journal cannot be used
+   * @param config contains the section {@code skew}
+   * @param version the Skew version
+   * @return completes once the server is listening, or fails if the port cannot be bound
+   * @throws JournalException if the journal cannot be used
    */
   public static CompletionStage<Server> start(Config config, String version)
       throws JournalException {
     HttpSettings settings = HttpSettings.of(config.getConfig("skew"));
-    settings.requireTokenWhereStrangersCome();
-    List<Runbook> runbooks = RunbookFolder.read(settings.runbooks());
+    settings.requireTokenUnlessLoopback();
+    List<Runbook> runbooks = RunbookDirectory.read(settings.runbooks());
     Optional<ClusterSettings> cluster = ClusterSettings.from(config);
     String url = cluster.map(ClusterSettings::url).orElse("");
     JournalSettings journal = JournalSettings.from(config);
     MemoryBudget budget = MemoryBudget.of(config.getConfig("skew.limits"));
     Optional<AlertmanagerPush> push = push(settings);
-    Closeable claim = claimAndMigrate(journal);
-    CompletableFuture<RunKeeper> built = new CompletableFuture<>();
+    Closeable lock = lockAndMigrate(journal);
+    CompletableFuture<RunArchiver> archiverReady = new CompletableFuture<>();
     ActorSystem<Void> system =
         system(
             Behaviors.setup(
                 context -> {
                   CoordinatedShutdown shutdown = CoordinatedShutdown.get(context.getSystem());
-                  Worlds worlds =
-                      new Worlds(
+                  SandboxRunFactory runFactory =
+                      new SandboxRunFactory(
                           Clock.systemUTC(),
                           runbooks,
                           alertSink(push, context),
                           id ->
-                              built
+                              archiverReady
                                   .join()
-                                  .keepOver(id, () -> shutdown.getShutdownReason().isPresent()),
+                                  .archiveFinished(
+                                      id, () -> shutdown.getShutdownReason().isPresent()),
                           budget);
                   Team team = team(context, cluster.isPresent());
-                  built.complete(
-                      new RunKeeper(
+                  archiverReady.complete(
+                      new RunArchiver(
                           cluster.isPresent()
-                              ? SharedSandboxes.join(context, journal, url, worlds)
-                              : ownSandboxes(context, worlds),
+                              ? ShardedSandboxes.join(context, journal, url, runFactory)
+                              : localSandboxes(context, runFactory),
                           team,
                           context
                               .getSystem()
@@ -109,10 +108,10 @@ public final class Server {
                 .withFallback(journal.pekkoConfig())
                 .withFallback(config));
     CompletionStage<Done> terminated =
-        system.getWhenTerminated().whenComplete((done, failure) -> release(claim));
-    return built
+        system.getWhenTerminated().whenComplete((done, failure) -> release(lock));
+    return archiverReady
         .thenCompose(
-            keeper -> new HttpServer(system, keeper, url, settings, budget, version).start())
+            archiver -> new HttpServer(system, archiver, url, settings, budget, version).start())
         .thenApply(binding -> new Server(system, binding.localAddress(), terminated))
         .whenComplete(
             (server, failure) -> {
@@ -123,20 +122,20 @@ public final class Server {
   }
 
   /** A journal file is not migrated while another server uses it. */
-  private static Closeable claimAndMigrate(JournalSettings journal) throws JournalException {
-    Closeable claim = journal.claim();
+  private static Closeable lockAndMigrate(JournalSettings journal) throws JournalException {
+    Closeable lock = journal.acquireExclusive();
     try {
       JournalSchema.prepare(journal);
-      return claim;
+      return lock;
     } catch (JournalException e) {
-      release(claim);
+      release(lock);
       throw e;
     }
   }
 
-  private static void release(Closeable claim) {
+  private static void release(Closeable lock) {
     try {
-      claim.close();
+      lock.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -151,7 +150,7 @@ public final class Server {
                 Clock.systemUTC()));
   }
 
-  /** Flushes periodically, and once more at shutdown for the resolves of a last deletion. */
+  /** Flushes periodically, and once more at shutdown to resolve the alerts of deleted sandboxes. */
   private static AlertSink alertSink(
       Optional<AlertmanagerPush> configured, ActorContext<Void> context) {
     if (configured.isEmpty()) {
@@ -171,7 +170,7 @@ public final class Server {
     return push;
   }
 
-  /** One for all servers of a cluster. */
+  /** The team's history, which is shared by all servers of a cluster. */
   private static Team team(ActorContext<Void> context, boolean isInCluster) {
     return new Team(
         singleton(context, isInCluster, TeamLog.create(Clock.systemUTC()), "team"),
@@ -194,34 +193,35 @@ public final class Server {
     }
   }
 
-  private static Sandboxes ownSandboxes(ActorContext<Void> context, Worlds worlds) {
+  private static Sandboxes localSandboxes(
+      ActorContext<Void> context, SandboxRunFactory runFactory) {
     Sandboxes sandboxes =
         new Sandboxes(
-            context.spawn(Shelf.create(worlds), "sandboxes"),
+            context.spawn(LocalSandboxRegion.create(runFactory), "sandboxes"),
             context.spawn(Directory.create(), "directory"),
             context.getSystem().scheduler());
-    sandboxes.wake();
+    sandboxes.resume();
     return sandboxes;
   }
 
-  /** Where it answers; with the port that was free where 0 was asked for. */
+  /** The server's URL, with the actual port if port 0 was configured. */
   public URI uri() {
     String host = address.getHostString();
     return URI.create(
         "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort());
   }
 
-  /** Completes when the server has stopped, whoever stopped it. */
+  /** Completes when the server has stopped for any reason. */
   public CompletionStage<Done> whenTerminated() {
     return terminated;
   }
 
-  /** Why it stopped of its own accord, and what can be done; empty where somebody wanted it. */
-  public Optional<String> complaint() {
+  /** The reason for an unrequested shutdown and how to recover; empty otherwise. */
+  public Optional<String> shutdownReason() {
     return CoordinatedShutdown.get(system).getShutdownReason().flatMap(ClusterSettings::explain);
   }
 
-  /** Finishes the requests that are under way, and stops. */
+  /** Stops after in-flight requests complete. */
   public void stop() {
     system.terminate();
   }

@@ -16,22 +16,22 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.util.ByteString;
 
-/** The server itself: whether it lives, whether it can work, how it is, what it can do. */
+/** Endpoints for the server's liveness, readiness, metrics and OpenAPI document. */
 record ServerEndpoints(
-    Sandboxes sandboxes, Neighbours neighbours, ServerMetrics metrics, JournalProbe journal) {
+    Sandboxes sandboxes, ClusterPeers peers, ServerMetrics metrics, JournalProbe journal) {
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/healthz", Access.ANYBODY, call -> text("alive\n")),
-        new Endpoint(GET, "/readyz", Access.ANYBODY, this::ready),
+        new Endpoint(GET, "/healthz", Access.PUBLIC, call -> text("alive\n")),
+        new Endpoint(GET, "/readyz", Access.PUBLIC, this::ready),
         new Endpoint(GET, "/metrics", Access.SERVER, this::metrics),
-        new Endpoint(GET, "/openapi.json", Access.ANYBODY, call -> json(OpenApi.get().json())));
+        new Endpoint(GET, "/openapi.json", Access.PUBLIC, call -> json(OpenApi.get().json())));
   }
 
   /** Ready means that the journal accepts writes and the list of sandboxes is available. */
   private CompletionStage<HttpResponse> ready(Call call) {
-    if (!neighbours.isMember()) {
-      throw new Problem(
+    if (!peers.isMember()) {
+      throw new HttpProblem(
           StatusCodes.SERVICE_UNAVAILABLE, "this server is not currently a cluster member");
     }
     return journal
@@ -46,33 +46,34 @@ record ServerEndpoints(
         .exceptionally(
             failure ->
                 Bodies.problem(
-                    new Problem(StatusCodes.SERVICE_UNAVAILABLE, "the journal is unavailable")));
+                    new HttpProblem(
+                        StatusCodes.SERVICE_UNAVAILABLE, "the journal is unavailable")));
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {
     TextFormat format = format(call);
-    return answer(format.contentType(), MetricsPage.of(metrics, format));
+    return respond(format.contentType(), MetricsPage.of(metrics, format));
   }
 
-  /** What a scraper asks for. */
+  /** The exposition format that the Accept header selects. */
   static TextFormat format(Call call) {
     return call.header("Accept").orElse("").contains("application/openmetrics-text")
         ? TextFormat.OPEN_METRICS
         : TextFormat.PROMETHEUS;
   }
 
-  /** An answer of a content type that no library needs to know. */
-  static CompletionStage<HttpResponse> answer(String contentType, String text) {
+  /** A text response with an arbitrary content type. */
+  static CompletionStage<HttpResponse> respond(String contentType, String text) {
     return CompletableFuture.completedFuture(
         HttpResponse.create()
             .withEntity(ContentTypes.parse(contentType), ByteString.fromString(text)));
   }
 
   private static CompletionStage<HttpResponse> text(String text) {
-    return answer("text/plain; charset=UTF-8", text);
+    return respond("text/plain; charset=UTF-8", text);
   }
 
   private static CompletionStage<HttpResponse> json(String text) {
-    return answer("application/json", text);
+    return respond("application/json", text);
   }
 }

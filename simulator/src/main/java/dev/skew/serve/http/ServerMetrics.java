@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 
-/** How the server itself is: requests, streams, memory. Any thread may use it. */
+/** Exports the server's own request, stream and JVM metrics. Thread-safe. */
 final class ServerMetrics implements Exporter {
 
   private static final Metric REQUESTS =
@@ -35,8 +35,7 @@ final class ServerMetrics implements Exporter {
     this.streams = streams;
   }
 
-  /** Counts an answer. */
-  synchronized void answered(String method, String route, int status, long nanos) {
+  synchronized void recordRequest(String method, String route, int status, long nanos) {
     requests
         .computeIfAbsent(method + ' ' + route + ' ' + status, key -> Histogram.ofRequests())
         .observeNanos(nanos);

@@ -8,7 +8,7 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.shell.Shell;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.serve.http.Endpoint.Access;
-import dev.skew.serve.http.ShellSession.Printed;
+import dev.skew.serve.http.ShellSession.ShellReply;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.training.Notice;
 import java.io.IOException;
@@ -29,18 +29,18 @@ import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** The on-call shell over HTTP and WebSocket, with what a terminal needs around it. */
-record ShellEndpoints(Skipper skipper, DrillEndpoints drill, FinalScores scores, SqlQueue sql) {
+/** Endpoints of the on-call shell over HTTP and WebSocket, with completion and notices. */
+record ShellEndpoints(DrillPacer pacer, DrillEndpoints drill, FinalScores scores, SqlQueue sql) {
 
-  /** In characters: enough to be told that a shell takes less. */
-  private static final long LONGEST_LINE = 100_000;
+  /** Above the shell's own limit, so that the shell reports an overlong line. */
+  private static final long MAX_LINE_LENGTH = 100_000;
 
-  private static final Duration LINE_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration LINE_TIMEOUT = Duration.ofSeconds(10);
 
   List<Endpoint> all() {
     String path = "/api/sandboxes/{id}/shell";
     return List.of(
-        new Endpoint(POST, path, Access.ON_CALL, this::type),
+        new Endpoint(POST, path, Access.ON_CALL, this::execute),
         new Endpoint(GET, path, Access.ON_CALL, this::connect),
         new Endpoint(POST, path + "/continue", Access.ON_CALL, this::resume),
         new Endpoint(POST, path + "/completions", Access.ON_CALL, this::complete),
@@ -48,68 +48,72 @@ record ShellEndpoints(Skipper skipper, DrillEndpoints drill, FinalScores scores,
   }
 
   /**
-   * A line.
+   * A command line to run.
    *
-   * @param session whose variables and place it has; each without one is on its own
+   * @param session the session whose variables and current host it uses; a new one by default
    * @param interactive whether the client is a terminal, which shows output as it is produced
    */
-  record Typed(
+  record ExecuteRequest(
       @Nullable String line, @Nullable String session, @Nullable String who, boolean interactive) {}
 
-  private CompletionStage<HttpResponse> type(Call call) {
-    return call.json(Typed.class).thenCompose(typed -> type(call, typed)).thenApply(Bodies::json);
+  private CompletionStage<HttpResponse> execute(Call call) {
+    return call.json(ExecuteRequest.class)
+        .thenCompose(request -> execute(call, request))
+        .thenApply(Bodies::json);
   }
 
-  private CompletionStage<JsonText.Content> type(Call call, Typed typed) {
-    String line = typed.line();
+  private CompletionStage<JsonText.Content> execute(Call call, ExecuteRequest request) {
+    String line = request.line();
     if (line == null) {
-      throw Problem.badRequest("line is required; send help to list the shell commands");
+      throw HttpProblem.badRequest("line is required; send help to list the shell commands");
     }
-    if (typed.interactive()) {
-      Problem.required(typed.session(), "session", "the name under which the command continues");
+    if (request.interactive()) {
+      HttpProblem.required(
+          request.session(), "session", "the name under which the command continues");
     }
-    ShellSession session = session(call, typed.session(), typed.who(), typed.interactive());
-    if (typed.interactive() && Shell.isUnfinished(line)) {
+    ShellSession session = session(call, request.session(), request.who(), request.interactive());
+    if (request.interactive() && Shell.isUnfinished(line)) {
       return session
-          .type("")
+          .execute("")
           .thenApply(
-              printed ->
+              output ->
                   json -> {
-                    write(json, printed, true);
+                    write(json, output, true);
                     json.writeBooleanField("incomplete", true);
                   });
     }
-    return session.type(line).thenCompose(printed -> reply(call, printed, typed.interactive()));
+    return session.execute(line).thenCompose(output -> reply(call, output, request.interactive()));
   }
 
-  /** Asks for more output of a running command, or interrupts it as Ctrl-C does. */
-  record Resumed(@Nullable String session, @Nullable String who, boolean interrupt) {}
+  /** Requests more output of a running command, or interrupts it as Ctrl-C does. */
+  record ContinueRequest(@Nullable String session, @Nullable String who, boolean interrupt) {}
 
   private CompletionStage<HttpResponse> resume(Call call) {
-    return call.json(Resumed.class)
+    return call.json(ContinueRequest.class)
         .thenCompose(
-            order -> {
+            request -> {
               String name =
-                  Problem.required(order.session(), "session", "the session of the command");
-              return session(call, name, order.who(), true).resume(order.interrupt());
+                  HttpProblem.required(request.session(), "session", "the session of the command");
+              return session(call, name, request.who(), true).resume(request.interrupt());
             })
-        .thenApply(printed -> Bodies.json(json -> write(json, printed, true)));
+        .thenApply(output -> Bodies.json(json -> write(json, output, true)));
   }
 
-  /** A line that is being edited. The cursor is at its end by default. */
-  record Begun(@Nullable String line, @Nullable Integer cursor, @Nullable String session) {}
+  /** A line to complete. The cursor is at its end by default. */
+  record CompletionRequest(
+      @Nullable String line, @Nullable Integer cursor, @Nullable String session) {}
 
   private CompletionStage<HttpResponse> complete(Call call) {
-    return call.json(Begun.class)
+    return call.json(CompletionRequest.class)
         .thenCompose(
-            begun -> {
-              String line = Problem.required(begun.line(), "line", "the text to complete");
-              int cursor = begun.cursor() == null ? line.length() : begun.cursor();
+            request -> {
+              String line = HttpProblem.required(request.line(), "line", "the text to complete");
+              int cursor = request.cursor() == null ? line.length() : request.cursor();
               if (cursor < 0 || cursor > line.length()) {
-                throw Problem.badRequest(
+                throw HttpProblem.badRequest(
                     "cursor must be between 0 and %d, got %d".formatted(line.length(), cursor));
               }
-              return session(call, begun.session(), null, true)
+              return session(call, request.session(), null, true)
                   .withShell(shell -> shell.complete(line, cursor));
             })
         .thenApply(
@@ -124,67 +128,69 @@ record ShellEndpoints(Skipper skipper, DrillEndpoints drill, FinalScores scores,
   private CompletionStage<HttpResponse> notices(Call call) {
     String after = call.parameter("after").orElse("0");
     if (!after.matches("\\d{1,9}")) {
-      throw Problem.badRequest("after must be the number of notices to omit, got " + after);
+      throw HttpProblem.badRequest("after must be the number of notices to omit, got " + after);
     }
-    return skipper
+    return pacer
         .sandboxes()
-        .look(call.id(), world -> world.notices(call.sandbox().handling()))
+        .query(call.id(), world -> world.notices(call.sandbox().activity()))
         .thenApply(all -> all.stream().skip(Integer.parseInt(after)).toList())
-        .thenApply(news -> Bodies.json(json -> write(json, news)));
+        .thenApply(unseen -> Bodies.json(json -> write(json, unseen)));
   }
 
-  /** One session over a WebSocket: a line in each frame, and an object for each line. */
+  /**
+   * Runs a session over a WebSocket, with one line per incoming frame and one JSON reply per line.
+   */
   private CompletionStage<HttpResponse> connect(Call call) {
     WebSocketUpgrade upgrade =
         call.request()
             .getAttribute(AttributeKeys.webSocketUpgrade)
             .orElseThrow(
                 () ->
-                    new Problem(
+                    new HttpProblem(
                         StatusCodes.UPGRADE_REQUIRED,
                         "WebSocket upgrade required; use POST to run a single command"));
     String name = call.parameter("session").orElseGet(() -> UUID.randomUUID().toString());
     Materializer materializer = call.materializer();
-    Flow<Message, Message, NotUsed> conversation =
+    Flow<Message, Message, NotUsed> flow =
         Flow.<Message>create()
             .filter(Message::isText)
             .mapAsync(1, message -> text(message.asTextMessage(), materializer))
-            .mapAsync(1, line -> session(call, name, null, false).type(line))
-            .takeWhile(printed -> !printed.isLeft(), true)
-            .mapAsync(1, printed -> reply(call, printed, false))
+            .mapAsync(1, line -> session(call, name, null, false).execute(line))
+            .takeWhile(output -> !output.hasExited(), true)
+            .mapAsync(1, output -> reply(call, output, false))
             .map(fields -> TextMessage.create(JsonText.object(fields)));
-    return Answers.now(upgrade.handleMessagesWith(conversation));
+    return Responses.completed(upgrade.handleMessagesWith(flow));
   }
 
   private static CompletionStage<String> text(TextMessage message, Materializer materializer) {
     return message
         .getStreamedText()
-        .limitWeighted(LONGEST_LINE, part -> (long) part.length())
-        .completionTimeout(LINE_PATIENCE)
+        .limitWeighted(MAX_LINE_LENGTH, part -> (long) part.length())
+        .completionTimeout(LINE_TIMEOUT)
         .runFold(new StringBuilder(), StringBuilder::append, materializer)
         .thenApply(StringBuilder::toString);
   }
 
   private ShellSession session(
       Call call, @Nullable String name, @Nullable String who, boolean isInteractive) {
-    // A trainer's session is another one than that of somebody on call, whatever its name.
-    String own = call.role() + " " + (name == null ? UUID.randomUUID() : name);
+    // Sessions of the same name are separate for each role.
+    String key = call.role() + " " + (name == null ? UUID.randomUUID() : name);
     DrillTools tools =
-        new DrillTools(skipper.sandboxes(), drill, call, DrillEndpoints.named(call, who));
-    return new ShellSession(skipper, tools, sql, own, isInteractive);
+        new DrillTools(pacer.sandboxes(), drill, call, DrillEndpoints.responderName(call, who));
+    return new ShellSession(pacer, tools, sql, key, isInteractive);
   }
 
   /** Adds the score once a self-paced drill has ended. */
   private CompletionStage<JsonText.Content> reply(
-      Call call, Printed printed, boolean isInteractive) {
+      Call call, ShellReply output, boolean isInteractive) {
     CompletionStage<Optional<String>> score =
-        printed.isOver() && !isInteractive && call.sandbox().plan().training() != null
+        output.isOver() && !isInteractive && call.sandbox().plan().training() != null
             ? scores.of(call.id())
             : CompletableFuture.completedFuture(Optional.empty());
     return score.thenApply(
         stored ->
             json -> {
-              write(json, printed, isInteractive);
+              write(json, output, isInteractive);
               if (stored.isPresent()) {
                 json.writeFieldName("score");
                 json.writeRawValue(stored.get());
@@ -192,20 +198,20 @@ record ShellEndpoints(Skipper skipper, DrillEndpoints drill, FinalScores scores,
             });
   }
 
-  private static void write(JsonGenerator json, Printed printed, boolean isInteractive)
+  private static void write(JsonGenerator json, ShellReply output, boolean isInteractive)
       throws IOException {
-    json.writeStringField("out", printed.answer().out());
-    json.writeStringField("err", printed.answer().err());
-    json.writeNumberField("exitCode", printed.answer().exitCode());
-    json.writeStringField("prompt", printed.prompt());
-    json.writeBooleanField("left", printed.isLeft());
-    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(printed.nowNanos()));
-    json.writeBooleanField("over", printed.isOver());
+    json.writeStringField("out", output.output().out());
+    json.writeStringField("err", output.output().err());
+    json.writeNumberField("exitCode", output.output().exitCode());
+    json.writeStringField("prompt", output.prompt());
+    json.writeBooleanField("left", output.hasExited());
+    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(output.nowNanos()));
+    json.writeBooleanField("over", output.isOver());
     if (isInteractive) {
-      json.writeBooleanField("running", printed.isRunning());
-      JsonText.objects(json, "chunks", printed.answer().chunks(), ShellEndpoints::write);
+      json.writeBooleanField("running", output.isRunning());
+      JsonText.objects(json, "chunks", output.output().chunks(), ShellEndpoints::write);
     } else {
-      write(json, printed.notices());
+      write(json, output.notices());
     }
   }
 

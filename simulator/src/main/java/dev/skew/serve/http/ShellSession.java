@@ -6,14 +6,14 @@ import dev.skew.rehearse.shell.Outcome;
 import dev.skew.rehearse.shell.Shell;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.serve.sandbox.Done;
-import dev.skew.serve.sandbox.Handling;
+import dev.skew.serve.sandbox.CommandResult;
+import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxAlertmanager;
 import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.Terminal;
-import dev.skew.serve.sandbox.Wait;
-import dev.skew.serve.sandbox.World;
+import dev.skew.serve.sandbox.ShellSessionState;
+import dev.skew.serve.sandbox.ShellWait;
 import dev.skew.serve.training.Notice;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -26,105 +26,105 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to a shell session in a sandbox. What a line changes is journaled like any command,
- * and where it has to wait, it waits for the sandbox's time.
+ * Handles one request to a shell session in a sandbox. Changes are journaled like any command, and
+ * waits follow the sandbox's virtual time.
  */
 final class ShellSession {
 
-  /** Longer than any tool waits for its answer. */
-  private static final long ANSWER_NANOS = 60 * SimTime.MINUTE;
+  /** Longer than the timeout of any tool. */
+  private static final long RESPONSE_TIMEOUT_NANOS = 60 * SimTime.MINUTE;
 
   /** After this much wall time, an interactive request returns the output so far. */
   private static final long SLICE_NANOS = 250_000_000;
 
-  /** Any other request stops waiting for a clock that stands still for this long. */
-  private static final long PATIENCE_NANOS = 30_000_000_000L;
+  /** A non-interactive request stops waiting if the clock is paused for this long. */
+  private static final long STALL_TIMEOUT_NANOS = 30_000_000_000L;
 
   /** A line is interrupted before its request times out, so that its output is not lost. */
-  private static final long LONGEST_REQUEST_NANOS = 270_000_000_000L;
+  private static final long MAX_REQUEST_NANOS = 270_000_000_000L;
 
-  /** Time stands still after the end, so a loop that waits for a change would only spin. */
-  private static final int MOST_WAITS_AFTER_END = 50;
+  /** The clock stops at the end of the run, so a loop that waits for a change would spin. */
+  private static final int MAX_WAITS_AFTER_END = 50;
 
   private final Sandboxes sandboxes;
-  private final Skipper skipper;
+  private final DrillPacer pacer;
   private final DrillTools tools;
   private final SqlQueue sql;
   private final Call call;
   private final String name;
   private final boolean isInteractive;
-  private final long beganWallNanos = System.nanoTime();
-  private Handling handling;
+  private final long startWallNanos = System.nanoTime();
+  private ResponderActivity activity;
   private int waitsAfterEnd;
 
   /**
    * The reply to a request.
    *
-   * @param answer the output since the previous reply
+   * @param output the output since the previous reply
    * @param isRunning whether the command continues
    * @param notices since the previous reply
    */
-  record Printed(
-      ShellAnswer answer,
+  record ShellReply(
+      ShellAnswer output,
       String prompt,
-      boolean isLeft,
+      boolean hasExited,
       boolean isRunning,
       List<Notice> notices,
       long nowNanos,
       boolean isOver) {}
 
   /**
-   * @param name of the session
+   * @param name the session name
    * @param isInteractive whether a command that waits is returned in parts
    */
   ShellSession(
-      Skipper skipper, DrillTools tools, SqlQueue sql, String name, boolean isInteractive) {
-    this.sandboxes = skipper.sandboxes();
-    this.skipper = skipper;
+      DrillPacer pacer, DrillTools tools, SqlQueue sql, String name, boolean isInteractive) {
+    this.sandboxes = pacer.sandboxes();
+    this.pacer = pacer;
     this.tools = tools;
     this.sql = sql;
     this.call = tools.call();
     this.name = name;
     this.isInteractive = isInteractive;
-    this.handling = call.sandbox().handling();
+    this.activity = call.sandbox().activity();
   }
 
-  CompletionStage<Printed> type(String line) {
+  CompletionStage<ShellReply> execute(String line) {
     return tools
         .record(line)
         .thenCompose(
             current -> {
-              handling = current;
-              return go(
-                  world -> {
-                    terminal(world).reset();
-                    return terminal(world).shell().type(line);
+              activity = current;
+              return step(
+                  run -> {
+                    terminal(run).reset();
+                    return terminal(run).shell().type(line);
                   });
             });
   }
 
   /** Continues the command of an earlier interactive request. */
-  CompletionStage<Printed> resume(boolean interrupts) {
-    return look(world -> terminal(world).resume())
+  CompletionStage<ShellReply> resume(boolean interrupts) {
+    return inspect(run -> terminal(run).resume())
         .thenCompose(
             wait -> {
               if (wait.isEmpty()) {
-                return look(world -> printed(world, ShellAnswer.NOTHING, false));
+                return inspect(run -> reply(run, ShellAnswer.NOTHING, false));
               }
-              return interrupts ? go(this::interrupt) : await(wait.get());
+              return interrupts ? step(this::interrupt) : await(wait.get());
             });
   }
 
-  <T> CompletionStage<T> withShell(Function<Shell, T> question) {
-    return look(world -> question.apply(terminal(world).shell()));
+  <T> CompletionStage<T> withShell(Function<Shell, T> query) {
+    return inspect(run -> query.apply(terminal(run).shell()));
   }
 
-  private Turn interrupt(World world) {
-    return Turn.done(terminal(world).shell().cancel());
+  private Turn interrupt(SandboxRun run) {
+    return Turn.done(terminal(run).shell().cancel());
   }
 
-  private Terminal terminal(World world) {
-    Terminal terminal = world.terminal(name, handling);
+  private ShellSessionState terminal(SandboxRun run) {
+    ShellSessionState terminal = run.shellSession(name, activity);
     terminal.setUpOnce(
         () -> {
           tools.addTo(terminal.shell());
@@ -135,135 +135,135 @@ final class ShellSession {
     return terminal;
   }
 
-  private <T> CompletionStage<T> look(Function<World, T> question) {
-    return sandboxes.look(call.id(), question);
+  private <T> CompletionStage<T> inspect(Function<SandboxRun, T> query) {
+    return sandboxes.query(call.id(), query);
   }
 
-  private CompletionStage<Printed> go(Function<World, Turn> next) {
-    return look(next).thenCompose(this::follow);
+  private CompletionStage<ShellReply> step(Function<SandboxRun, Turn> next) {
+    return inspect(next).thenCompose(this::handleTurn);
   }
 
-  private CompletionStage<Printed> follow(Turn turn) {
+  private CompletionStage<ShellReply> handleTurn(Turn turn) {
     if (turn instanceof Turn.Act act) {
       return perform(act);
     }
     if (turn instanceof Turn.Sleep sleep) {
-      return look(World::nowNanos)
+      return inspect(SandboxRun::nowNanos)
           .thenApply(
-              now -> new Wait(now + sleep.time().toNanos(), w -> false, w -> sleep.then().get()))
+              now ->
+                  new ShellWait(now + sleep.time().toNanos(), w -> false, w -> sleep.then().get()))
           .thenCompose(wait -> await(stepped(wait, now -> wait.untilNanos())));
     }
     if (turn instanceof Turn.Tick tick) {
-      return look(world -> new Tick(tick.runbook(), tick.step(), world.nowNanos()))
+      return inspect(run -> new Tick(tick.runbook(), tick.step(), run.nowNanos()))
           .thenCompose(
               given ->
-                  sandboxes.<Handling>ask(
+                  sandboxes.<ResponderActivity>ask(
                       call.id(), replyTo -> new SandboxProtocol.TickStep(given, replyTo)))
-          .thenCompose(kept -> go(world -> tick.then().get()));
+          .thenCompose(stored -> step(run -> tick.then().get()));
     }
     if (turn instanceof Turn.Offload offload) {
-      return sql.submit(call.id(), offload.work()).thenCompose(then -> go(world -> then.get()));
+      return sql.submit(call.id(), offload.work()).thenCompose(then -> step(run -> then.get()));
     }
     if (turn instanceof Turn.Request request && SandboxAlertmanager.isChange(request)) {
       return changeSilences(request);
     }
     if (turn instanceof Turn.Request request) {
       return DrillTools.skipsAhead(request)
-          ? look(world -> DrillTools.skip(request, world, handling, knownNotices(world)))
+          ? inspect(run -> DrillTools.skip(request, run, activity, knownNotices(run)))
               .thenCompose(this::await)
-          : tools.answer(request).thenCompose(answer -> go(world -> request.then().apply(answer)));
+          : tools.execute(request).thenCompose(answer -> step(run -> request.then().apply(answer)));
     }
-    return look(world -> printed(world, ((Turn.Done) turn).answer(), false));
+    return inspect(run -> reply(run, ((Turn.Done) turn).answer(), false));
   }
 
-  private CompletionStage<Printed> changeSilences(Turn.Request request) {
+  private CompletionStage<ShellReply> changeSilences(Turn.Request request) {
     return sandboxes
-        .<Handling>ask(call.id(), replyTo -> SandboxAlertmanager.command(request, replyTo))
+        .<ResponderActivity>ask(call.id(), replyTo -> SandboxAlertmanager.command(request, replyTo))
         .thenApply(
             current -> {
-              handling = current;
+              activity = current;
               return ShellAnswer.NOTHING;
             })
         .exceptionally(failure -> ShellAnswer.failure(1, "amtool: error: " + reason(failure)))
         .thenCompose(
             answer ->
-                go(
-                    world -> {
-                      terminal(world); // shows the new silences to the rest of the line
+                step(
+                    run -> {
+                      terminal(run); // Makes the new silences visible to the rest of the line.
                       return request.then().apply(answer);
                     }));
   }
 
-  /** An interactive client polls for notices; any other learns of them only from replies. */
-  private int knownNotices(World world) {
-    return isInteractive ? world.notices(handling).size() : terminal(world).sentNotices();
+  /** An interactive client polls for notices; other clients receive them only in replies. */
+  private int knownNotices(SandboxRun run) {
+    return isInteractive ? run.notices(activity).size() : terminal(run).sentNotices();
   }
 
-  private Wait stepped(Wait wait, LongUnaryOperator next) {
-    return Skipper.isStepped(call) ? wait.skipping(next) : wait;
+  private ShellWait stepped(ShellWait wait, LongUnaryOperator next) {
+    return DrillPacer.isStepped(call) ? wait.skipping(next) : wait;
   }
 
-  private Printed printed(World world, ShellAnswer output, boolean isRunning) {
-    Terminal terminal = terminal(world);
-    return new Printed(
+  private ShellReply reply(SandboxRun run, ShellAnswer output, boolean isRunning) {
+    ShellSessionState terminal = terminal(run);
+    return new ShellReply(
         terminal.unsent(output),
         terminal.shell().prompt(),
-        terminal.shell().isLeft(),
+        terminal.shell().hasExited(),
         isRunning,
-        isInteractive ? List.of() : terminal.unsent(world.notices(handling)),
-        world.nowNanos(),
-        world.isOver());
+        isInteractive ? List.of() : terminal.unsent(run.notices(activity)),
+        run.nowNanos(),
+        run.isOver());
   }
 
-  private CompletionStage<Printed> perform(Turn.Act act) {
+  private CompletionStage<ShellReply> perform(Turn.Act act) {
     return submit(act)
         .handle(
-            (done, failure) -> {
+            (result, failure) -> {
               if (failure != null) {
-                return go(world -> act.then().apply(Outcome.refused(reason(failure))));
+                return step(run -> act.then().apply(Outcome.refused(reason(failure))));
               }
               return act.isAnswered()
-                  ? await(answerTo(act, done))
-                  : go(world -> act.then().apply(Outcome.of(done.outcome())));
+                  ? await(waitForResponse(act, result))
+                  : step(run -> act.then().apply(Outcome.of(result.outcome())));
             })
         .thenCompose(Function.identity());
   }
 
-  private CompletionStage<Done> submit(Turn.Act act) {
+  private CompletionStage<CommandResult> submit(Turn.Act act) {
     try {
-      if (act.isInjection()) { // what the tools of the trade do is for whoever is on call
-        call.role().requireMay(act.line());
+      if (act.isInjection()) { // Operator tools need no authorization; only fault injection does.
+        call.role().authorize(act.line());
       }
-    } catch (Problem problem) {
+    } catch (HttpProblem problem) {
       return CompletableFuture.failedFuture(problem);
     }
     boolean isInjection = act.isInjection() && call.isTrainer();
     return sandboxes.ask(
         call.id(),
         replyTo ->
-            new SandboxProtocol.Act(
+            new SandboxProtocol.Execute(
                 UUID.randomUUID().toString(), act.line(), isInjection, replyTo));
   }
 
   /** Each skip is journaled, so they double in length, from 10 ms up to a second. */
-  private Wait answerTo(Turn.Act act, Done done) {
-    Wait wait =
-        new Wait(
-            done.atNanos() + ANSWER_NANOS,
-            world -> world.answerTo(done.number()).isPresent(),
-            world ->
+  private ShellWait waitForResponse(Turn.Act act, CommandResult result) {
+    ShellWait wait =
+        new ShellWait(
+            result.atNanos() + RESPONSE_TIMEOUT_NANOS,
+            run -> run.responseTo(result.index()).isPresent(),
+            run ->
                 act.then()
                     .apply(
-                        world
-                            .answerTo(done.number())
+                        run.responseTo(result.index())
                             .map(answer -> Outcome.of(List.of(answer)))
-                            .orElseGet(() -> Outcome.of(done.outcome()))));
+                            .orElseGet(() -> Outcome.of(result.outcome()))));
     return stepped(
         wait,
         now ->
             now
                 + Math.min(
-                    Math.max(now - done.atNanos(), 10 * SimTime.MILLISECOND), SimTime.SECOND));
+                    Math.max(now - result.atNanos(), 10 * SimTime.MILLISECOND), SimTime.SECOND));
   }
 
   static String reason(Throwable failure) {
@@ -275,29 +275,27 @@ final class ShellSession {
   }
 
   /** The next turn, a reply with the output so far, or neither. */
-  private record Polled(@Nullable Turn turn, @Nullable Printed partial, long nowNanos) {}
+  private record PollResult(@Nullable Turn turn, @Nullable ShellReply partial, long nowNanos) {}
 
-  private CompletionStage<Printed> await(Wait wait) {
+  private CompletionStage<ShellReply> await(ShellWait wait) {
     return await(wait, System.nanoTime());
   }
 
-  private CompletionStage<Printed> await(Wait wait, long sinceWallNanos) {
-    return look(world -> poll(world, wait, sinceWallNanos))
+  private CompletionStage<ShellReply> await(ShellWait wait, long sinceWallNanos) {
+    return inspect(run -> poll(run, wait, sinceWallNanos))
         .thenCompose(
             polled -> {
               if (polled.turn() != null) {
-                return follow(polled.turn());
+                return handleTurn(polled.turn());
               }
               if (polled.partial() != null) {
                 return CompletableFuture.completedFuture(polled.partial());
               }
-              Wait next = wait.at(polled.nowNanos());
+              ShellWait next = wait.at(polled.nowNanos());
               if (next.skippingToNanos() > wait.skippingToNanos()) {
-                return skipper
-                    .begin(call, next.skippingToNanos())
-                    .thenCompose(begun -> await(next));
+                return pacer.skipTo(call, next.skippingToNanos()).thenCompose(pace -> await(next));
               }
-              return skipper.whileAdvancing(
+              return pacer.whileAdvancing(
                   call,
                   polled.nowNanos(),
                   wait.skip() != null,
@@ -305,18 +303,17 @@ final class ShellSession {
             });
   }
 
-  private Polled poll(World world, Wait wait, long sinceWallNanos) {
+  private PollResult poll(SandboxRun run, ShellWait wait, long sinceWallNanos) {
     long wallNanos = System.nanoTime();
-    if ((world.isOver() && ++waitsAfterEnd > MOST_WAITS_AFTER_END)
-        || wallNanos - beganWallNanos > LONGEST_REQUEST_NANOS) {
-      return new Polled(interrupt(world), null, world.nowNanos());
+    if ((run.isOver() && ++waitsAfterEnd > MAX_WAITS_AFTER_END)
+        || wallNanos - startWallNanos > MAX_REQUEST_NANOS) {
+      return new PollResult(interrupt(run), null, run.nowNanos());
     }
-    if (isInteractive && wallNanos - beganWallNanos > SLICE_NANOS) {
-      terminal(world).suspend(wait);
-      return new Polled(
-          null, printed(world, terminal(world).shell().output(), true), world.nowNanos());
+    if (isInteractive && wallNanos - startWallNanos > SLICE_NANOS) {
+      terminal(run).suspend(wait);
+      return new PollResult(null, reply(run, terminal(run).shell().output(), true), run.nowNanos());
     }
-    boolean continues = wait.isOver(world) || wallNanos - sinceWallNanos > PATIENCE_NANOS;
-    return new Polled(continues ? wait.then().apply(world) : null, null, world.nowNanos());
+    boolean continues = wait.isDone(run) || wallNanos - sinceWallNanos > STALL_TIMEOUT_NANOS;
+    return new PollResult(continues ? wait.then().apply(run) : null, null, run.nowNanos());
   }
 }

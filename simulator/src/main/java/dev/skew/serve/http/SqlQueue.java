@@ -28,14 +28,14 @@ final class SqlQueue {
   synchronized <T> CompletionStage<T> submit(String sandbox, Supplier<T> query) {
     Lane lane = lanes.getOrDefault(sandbox, new Lane(CompletableFuture.completedFuture(true), 0));
     if (lane.pending() == MAX_PENDING) {
-      throw new Problem(
+      throw new HttpProblem(
           StatusCodes.TOO_MANY_REQUESTS,
           "the sandbox has " + MAX_PENDING + " unfinished SQL queries; wait for their results");
     }
     CompletableFuture<T> result =
         lane.last().handleAsync((previous, failure) -> query.get(), blocking);
     lanes.put(sandbox, new Lane(result, lane.pending() + 1));
-    return result.whenComplete((answer, failure) -> finish(sandbox));
+    return result.whenComplete((value, failure) -> finish(sandbox));
   }
 
   private synchronized void finish(String sandbox) {

@@ -15,15 +15,15 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** One scenario over many seeds, by every server that there is. */
-record SweepEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder) {
+/** Endpoints that run a scenario over a range of seeds, on all servers. */
+record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, SandboxFactory factory) {
 
-  private static final long MOST_SEEDS = 100_000;
-  private static final int RUNS_A_PAGE = 100;
+  private static final long MAX_SEEDS = 100_000;
+  private static final int RUNS_PER_PAGE = 100;
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(POST, "/api/sweeps", Access.SERVER, this::begin),
+        new Endpoint(POST, "/api/sweeps", Access.SERVER, this::start),
         JobResponses.route(GET, "/api/sweeps/{sweep}", sweeps::progress),
         new Endpoint(GET, "/api/sweeps/{sweep}/scenario", Access.SERVER, this::scenario),
         new Endpoint(GET, "/api/sweeps/{sweep}/runs", Access.SERVER, this::runs),
@@ -31,14 +31,14 @@ record SweepEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder) 
   }
 
   /**
-   * What shall be swept.
+   * A request to start a sweep.
    *
    * @param scenario a name, the text of a scenario file, or the same as an object
-   * @param firstSeed 1 unless given
-   * @param lastSeed included
+   * @param firstSeed 1 by default
+   * @param lastSeed inclusive
    * @param model overrides the scenario's model version
    */
-  record SweepOrder(
+  record SweepRequest(
       @Nullable JsonNode scenario,
       @Nullable Long firstSeed,
       @Nullable Long lastSeed,
@@ -47,56 +47,57 @@ record SweepEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder) 
       @Nullable String routing,
       @Nullable String profile) {}
 
-  private CompletionStage<HttpResponse> begin(Call call) {
-    return call.json(SweepOrder.class)
+  private CompletionStage<HttpResponse> start(Call call) {
+    return call.json(SweepRequest.class)
         .thenCompose(
-            order -> {
-              ScenarioFolder.Named scenario =
-                  scenarios.resolve(order.scenario()).under(order.model());
+            request -> {
+              ScenarioDirectory.ScenarioSource scenario =
+                  scenarios.resolve(request.scenario()).withModel(request.model());
               MonitoringRequest given =
-                  new MonitoringRequest(order.rules(), order.routing(), order.profile());
-              Scenario parsed = founder.read(scenario, given);
-              MonitoringSetup setup = founder.monitoring(given, parsed);
+                  new MonitoringRequest(request.rules(), request.routing(), request.profile());
+              Scenario parsed = factory.read(scenario, given);
+              MonitoringSetup setup = factory.monitoring(given, parsed);
               Workload workload =
                   new Workload(
                       scenario.displayName(parsed),
                       scenario.text(),
                       parsed.model().number(),
                       setup.files());
-              long first = order.firstSeed() == null ? 1 : order.firstSeed();
-              long last = Problem.required(order.lastSeed(), "lastSeed", "an integer such as 200");
-              requireSeeds(first, last, 1, MOST_SEEDS);
-              return Answers.begun(
+              long first = request.firstSeed() == null ? 1 : request.firstSeed();
+              long last =
+                  HttpProblem.required(request.lastSeed(), "lastSeed", "an integer such as 200");
+              requireSeeds(first, last, 1, MAX_SEEDS);
+              return Responses.startJob(
                   "/api/sweeps",
                   setup.notes(),
-                  id -> sweeps.begin(id, workload, first, last, setup.notes()));
+                  id -> sweeps.start(id, workload, first, last, setup.notes()));
             });
   }
 
   /** Rejects a range of seeds, both ends included, that is too small or too large. */
-  static void requireSeeds(long first, long last, long least, long most) {
+  static void requireSeeds(long first, long last, long minCount, long maxCount) {
     long count = last - first + 1;
-    if (count < least || count > most) {
-      throw Problem.badRequest(
+    if (count < minCount || count > maxCount) {
+      throw HttpProblem.badRequest(
               "seed range %d..%d has size %d; expected %d to %d seeds"
-                  .formatted(first, last, count, least, most))
-          .with("limit", most);
+                  .formatted(first, last, count, minCount, maxCount))
+          .with("limit", maxCount);
     }
   }
 
-  /** What is swept, to have one of its runs again whatever became of the file. */
+  /** The scenario as submitted, so that a run can be reproduced after the file has changed. */
   private CompletionStage<HttpResponse> scenario(Call call) {
     return JobResponses.of(
         "application/yaml; charset=UTF-8", sweeps.scenario(call.variable("sweep")));
   }
 
-  /** One line for each run that is done, as {@code skew run --format json} writes them. */
+  /** One line per finished run, in the format of {@code skew run --format json}. */
   private CompletionStage<HttpResponse> runs(Call call) {
     int from;
     try {
       from = Integer.parseUnsignedInt(call.parameter("from").orElse("0"));
     } catch (NumberFormatException e) {
-      throw Problem.badRequest("from must be a number of results to skip, such as 100");
+      throw HttpProblem.badRequest("from must be a number of results to skip, such as 100");
     }
     return JobResponses.of(
         "application/x-ndjson",
@@ -104,6 +105,6 @@ record SweepEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder) 
             call.variable("sweep"),
             call.flag("failed"),
             from < 0 ? Integer.MAX_VALUE : from,
-            RUNS_A_PAGE));
+            RUNS_PER_PAGE));
   }
 }

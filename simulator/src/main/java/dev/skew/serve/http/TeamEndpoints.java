@@ -5,15 +5,15 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.PUT;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.dashboard.Trend;
 import dev.skew.rehearse.maturity.Answers;
 import dev.skew.rehearse.maturity.MaturityJson;
 import dev.skew.rehearse.maturity.PastRun;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.DashboardJson;
-import dev.skew.serve.team.Standing;
 import dev.skew.serve.team.Team;
+import dev.skew.serve.team.TeamAssessment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -26,11 +26,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
-/** What a team knows of itself over time: its score, and whether it is better than last time. */
-record TeamEndpoints(Team team, ScenarioFolder scenarios) {
+/** Endpoints for the team's maturity score and for trends across runs. */
+record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
 
-  /** As many as stand side by side on a screen. */
-  private static final int MOST_RUNS = 10;
+  /** The number of columns that fit on a screen. */
+  private static final int MAX_RUNS = 10;
 
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -41,17 +41,17 @@ record TeamEndpoints(Team team, ScenarioFolder scenarios) {
             GET,
             "/api/maturity",
             Access.SERVER,
-            call -> team.standing().thenApply(TeamEndpoints::json)),
-        new Endpoint(PUT, "/api/maturity/answers", Access.SERVER, this::answer),
+            call -> team.assessment().thenApply(TeamEndpoints::json)),
+        new Endpoint(PUT, "/api/maturity/answers", Access.SERVER, this::updateAnswers),
         new Endpoint(GET, "/api/trends/{name}", Access.SERVER, this::trend));
   }
 
-  private static HttpResponse json(Standing standing) {
+  private static HttpResponse json(TeamAssessment standing) {
     return Bodies.json(
         json -> {
           MaturityJson.write(json, standing.maturity());
           json.writeArrayFieldStart("history");
-          for (Standing.Point each : standing.history()) {
+          for (TeamAssessment.Point each : standing.history()) {
             json.writeStartObject();
             json.writeStringField("day", each.day().toString());
             json.writeNumberField("points", each.points());
@@ -61,10 +61,10 @@ record TeamEndpoints(Team team, ScenarioFolder scenarios) {
         });
   }
 
-  private CompletionStage<HttpResponse> answer(Call call) {
+  private CompletionStage<HttpResponse> updateAnswers(Call call) {
     return call.body()
         .thenApply(bytes -> answers(new String(bytes, StandardCharsets.UTF_8)))
-        .thenCompose(team::answer)
+        .thenCompose(team::setAnswers)
         .thenApply(TeamEndpoints::json);
   }
 
@@ -72,32 +72,32 @@ record TeamEndpoints(Team team, ScenarioFolder scenarios) {
     try {
       return Answers.read("answers", text);
     } catch (BadFileException e) {
-      throw Problem.invalid("answers", e.problems());
+      throw HttpProblem.invalid("answers", e.problems());
     }
   }
 
   private CompletionStage<HttpResponse> trend(Call call) {
     String name = call.variable("name");
     if (!Trend.DASHBOARDS.contains(name)) {
-      throw new Problem(
+      throw new HttpProblem(
           StatusCodes.NOT_FOUND,
-          "no trend for dashboard '" + name + "'" + Nearest.hint(name, Trend.DASHBOARDS));
+          "no trend for dashboard '" + name + "'" + Suggestions.hint(name, Trend.DASHBOARDS));
     }
     String scenario =
         call.parameter("scenario")
             .orElseThrow(
-                () -> Problem.badRequest("scenario is required: a name such as truth-crisis"));
+                () -> HttpProblem.badRequest("scenario is required: a name such as truth-crisis"));
     // An inline scenario may be named like the last part of a built-in one: its runs come first.
-    return team.runs(scenario, MOST_RUNS)
+    return team.runs(scenario, MAX_RUNS)
         .thenCompose(
             runs ->
                 runs.isEmpty()
-                    ? team.runs(scenarios.find(scenario).orElse(scenario), MOST_RUNS)
+                    ? team.runs(scenarios.find(scenario).orElse(scenario), MAX_RUNS)
                     : CompletableFuture.completedFuture(runs))
         .thenApply(
             runs -> {
               if (runs.isEmpty() && scenarios.find(scenario).isEmpty()) {
-                throw new Problem(
+                throw new HttpProblem(
                     StatusCodes.NOT_FOUND,
                     "no finished runs of scenario '%s'%s"
                         .formatted(scenario, scenarios.hint(scenario)));
@@ -113,8 +113,8 @@ record TeamEndpoints(Team team, ScenarioFolder scenarios) {
       json.writeStartObject();
       json.writeStringField("sandbox", run.id());
       json.writeStringField("ended", run.ended().toString());
-      json.writeStringField("verdict", word(run.verdict()));
-      json.writeStringField("medal", word(run.medal()));
+      json.writeStringField("verdict", label(run.verdict()));
+      json.writeStringField("medal", label(run.medal()));
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -134,7 +134,7 @@ record TeamEndpoints(Team team, ScenarioFolder scenarios) {
     json.writeEndObject();
   }
 
-  private static @Nullable String word(@Nullable Enum<?> value) {
+  private static @Nullable String label(@Nullable Enum<?> value) {
     return value == null ? null : value.name().toLowerCase(Locale.ROOT);
   }
 }

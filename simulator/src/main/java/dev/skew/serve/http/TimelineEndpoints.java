@@ -9,14 +9,14 @@ import dev.skew.observe.log.LogLine.Level;
 import dev.skew.rehearse.scene.Chronicle;
 import dev.skew.rehearse.scene.Chronicle.Landmark;
 import dev.skew.rehearse.scene.Chronicle.Phase;
-import dev.skew.rehearse.scene.FaultHistory.Spell;
+import dev.skew.rehearse.scene.FaultHistory.FaultPeriod;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.sandbox.ClaimOrHint;
 import dev.skew.serve.sandbox.EventFeed.Entry;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.Saying;
 import dev.skew.world.topology.NodeId;
 import java.io.IOException;
 import java.util.Arrays;
@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** The whole run in one answer, so that people find the instant that they look for. */
+/** Endpoints that summarize a run for navigation: its timeline, faults and log. */
 record TimelineEndpoints(Sandboxes sandboxes) {
 
   private static final int LINES_BEFORE = 200;
@@ -41,24 +41,24 @@ record TimelineEndpoints(Sandboxes sandboxes) {
   }
 
   private CompletionStage<HttpResponse> timeline(Call call) {
-    Description known = call.sandbox();
-    return sandboxes.look(
+    Description sandbox = call.sandbox();
+    return sandboxes.query(
         call.id(),
-        world ->
+        run ->
             Bodies.json(
                 json -> {
-                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(world.nowNanos()));
-                  counts(json, world.chronicle(), world.nowNanos());
+                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
+                  counts(json, run.chronicle(), run.nowNanos());
                   JsonText.objects(
-                      json, "phases", world.chronicle().phases(), TimelineEndpoints::phase);
+                      json, "phases", run.chronicle().phases(), TimelineEndpoints::phase);
+                  JsonText.objects(
+                      json, "landmarks", run.chronicle().landmarks(), TimelineEndpoints::landmark);
+                  JsonText.objects(json, "acts", sandbox.actions(), TimelineEndpoints::writeAction);
                   JsonText.objects(
                       json,
-                      "landmarks",
-                      world.chronicle().landmarks(),
-                      TimelineEndpoints::landmark);
-                  JsonText.objects(json, "acts", known.acts(), TimelineEndpoints::act);
-                  JsonText.objects(
-                      json, "said", known.handling().sayings(), TimelineEndpoints::saying);
+                      "said",
+                      sandbox.activity().sayings(),
+                      TimelineEndpoints::writeClaimOrHint);
                 }));
   }
 
@@ -92,30 +92,30 @@ record TimelineEndpoints(Sandboxes sandboxes) {
     json.writeStringField("message", line.message());
   }
 
-  private static void act(JsonGenerator json, TimedCommand act) throws IOException {
-    json.writeNumberField("at", JsonNumbers.seconds(act.atNanos()));
-    json.writeStringField("command", act.line());
+  private static void writeAction(JsonGenerator json, TimedCommand action) throws IOException {
+    json.writeNumberField("at", JsonNumbers.seconds(action.atNanos()));
+    json.writeStringField("command", action.line());
   }
 
-  private static void saying(JsonGenerator json, Saying each) throws IOException {
+  private static void writeClaimOrHint(JsonGenerator json, ClaimOrHint each) throws IOException {
     json.writeNumberField("at", JsonNumbers.seconds(each.atNanos()));
     json.writeStringField("who", each.who());
     json.writeStringField("claim", each.claim().isEmpty() ? null : each.claim());
   }
 
   private CompletionStage<HttpResponse> faults(Call call) {
-    Set<Long> acts =
-        call.sandbox().acts().stream().map(TimedCommand::atNanos).collect(Collectors.toSet());
-    return sandboxes.look(
+    Set<Long> actionNanos =
+        call.sandbox().actions().stream().map(TimedCommand::atNanos).collect(Collectors.toSet());
+    return sandboxes.query(
         call.id(),
-        world ->
+        run ->
             Bodies.json(
                 json -> {
-                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(world.nowNanos()));
+                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
                   json.writeArrayFieldStart("faults");
-                  for (Spell each : world.faultHistory().spells()) {
-                    if (acts.contains(each.fromNanos())) {
-                      continue; // a restart by people on call
+                  for (FaultPeriod each : run.faultHistory().periods()) {
+                    if (actionNanos.contains(each.fromNanos())) {
+                      continue; // An operator action, not a fault.
                     }
                     json.writeStartObject();
                     json.writeStringField("entry", each.entry());
@@ -132,25 +132,26 @@ record TimelineEndpoints(Sandboxes sandboxes) {
   private CompletionStage<HttpResponse> log(Call call) {
     OptionalLong at = call.nanos("at");
     String name = call.parameter("level").orElse(Level.INFO.label());
-    Level least =
+    Level minLevel =
         Arrays.stream(Level.values())
             .filter(level -> level.label().equals(name))
             .findFirst()
             .orElseThrow(
-                () -> Problem.badRequest("level must be debug, info, warn or error, got " + name));
-    return sandboxes.look(
+                () ->
+                    HttpProblem.badRequest(
+                        "level must be debug, info, warn or error, got " + name));
+    return sandboxes.query(
         call.id(),
-        world ->
+        run ->
             Bodies.json(
                 json -> {
-                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(world.nowNanos()));
+                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
                   json.writeArrayFieldStart("lines");
                   for (Entry line :
-                      world
-                          .feed()
-                          .around(at.orElse(world.nowNanos()), least, LINES_BEFORE, LINES_AFTER)) {
+                      run.feed()
+                          .around(at.orElse(run.nowNanos()), minLevel, LINES_BEFORE, LINES_AFTER)) {
                     json.writeStartObject();
-                    json.writeStringField("id", line.place().toString());
+                    json.writeStringField("id", line.position().toString());
                     EventPages.write(json, line);
                     json.writeEndObject();
                   }
@@ -158,7 +159,7 @@ record TimelineEndpoints(Sandboxes sandboxes) {
                 }));
   }
 
-  /** From an instant to another, or to null while it lasts. */
+  /** Writes a time range; {@code to} is null while it is open. */
   private static void span(JsonGenerator json, long fromNanos, OptionalLong toNanos)
       throws IOException {
     json.writeNumberField("from", JsonNumbers.seconds(fromNanos));

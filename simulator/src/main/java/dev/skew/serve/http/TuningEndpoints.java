@@ -11,7 +11,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.Experiment;
 import dev.skew.rehearse.tune.PlannedScenario;
-import dev.skew.rehearse.tune.RuleBook;
+import dev.skew.rehearse.tune.RuleSet;
 import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.TuningPlan;
 import dev.skew.serve.http.Endpoint.Access;
@@ -28,22 +28,22 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Alert rules judged by many futures, as {@code skew tune} does it. */
+/** Endpoints that evaluate alert rules over many runs, as {@code skew tune} does. */
 record TuningEndpoints(
-    Sweeps sweeps, ScenarioFolder scenarios, Founder founder, Executor blocking) {
+    Sweeps sweeps, ScenarioDirectory scenarios, SandboxFactory factory, Executor blocking) {
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(POST, "/api/tunings", Access.SERVER, this::begin),
+        new Endpoint(POST, "/api/tunings", Access.SERVER, this::start),
         JobResponses.route(GET, "/api/tunings/{tuning}", sweeps::tuning),
         JobResponses.route(DELETE, "/api/tunings/{tuning}", sweeps::cancelTuning));
   }
 
-  private CompletionStage<HttpResponse> begin(Call call) {
+  private CompletionStage<HttpResponse> start(Call call) {
     return call.json(TuningRequest.class)
         .thenApplyAsync(this::prepare, blocking)
         .thenCompose(
-            run -> Answers.begun("/api/tunings", run.notes(), id -> sweeps.begin(id, run)));
+            run -> Responses.startJob("/api/tunings", run.notes(), id -> sweeps.start(id, run)));
   }
 
   private TuningRun prepare(TuningRequest request) {
@@ -53,34 +53,36 @@ record TuningEndpoints(
     } catch (BadFileException e) {
       throw MonitoringRequest.invalid("rules", e);
     } catch (IllegalArgumentException e) {
-      throw Problem.badRequest(e);
+      throw HttpProblem.badRequest(e);
     }
   }
 
   private TuningOrder inScenario(TuningRequest request) throws BadFileException {
     if (request.faults() != null) {
-      throw Problem.badRequest("faults selects automatic faults; remove it or the scenario");
+      throw HttpProblem.badRequest("faults selects automatic faults; remove it or the scenario");
     }
-    ScenarioFolder.Named named = scenarios.resolve(request.scenario()).under(request.model());
-    Scenario scenario = founder.read(named, request.monitoring());
+    ScenarioDirectory.ScenarioSource source =
+        scenarios.resolve(request.scenario()).withModel(request.model());
+    Scenario scenario = factory.read(source, request.monitoring());
     Inputs inputs = Inputs.read(request, scenario, scenario.model());
     Experiment experiment = Experiment.byClass(scenario);
     if (experiment.faults().isEmpty()) {
-      throw Problem.badRequest("the scenario has no faults to detect; add a fault to its timeline");
+      throw HttpProblem.badRequest(
+          "the scenario has no faults to detect; add a fault to its timeline");
     }
-    return inputs.order(
+    return inputs.toSpec(
         Tuner.Setup.of(inputs.book(), List.of(experiment), request.seeds()),
         Optional.empty(),
-        Map.of(scenario.name(), named.text()));
+        Map.of(scenario.name(), source.text()));
   }
 
   private static TuningOrder planned(TuningRequest request) throws BadFileException {
-    Model model = Objects.requireNonNullElse(Founder.model(request.model()), Model.DEFAULT);
+    Model model = Objects.requireNonNullElse(SandboxFactory.model(request.model()), Model.DEFAULT);
     Inputs inputs = Inputs.read(request, request.monitoring().referenceScenario(), model);
     TuningPlan plan =
         TuningPlan.of(inputs.book(), inputs.old(), inputs.profile(), model)
             .only(Objects.requireNonNullElse(request.faults(), List.of()));
-    return inputs.order(
+    return inputs.toSpec(
         plan.setup(inputs.book(), request.seeds()),
         Optional.of(plan),
         plan.scenarios().stream()
@@ -93,29 +95,29 @@ record TuningEndpoints(
       Model model,
       MonitoringProfile profile,
       MonitoringSetup monitoring,
-      RuleBook book,
-      Optional<RuleBook> old) {
+      RuleSet book,
+      Optional<RuleSet> old) {
 
     static Inputs read(TuningRequest request, Scenario scenario, Model model)
         throws BadFileException {
       TuningRequest stored = request.stored(model);
       MonitoringSetup monitoring = stored.monitoring().read(scenario);
       Routing routing = monitoring.routing().orElseGet(model::routing);
-      Optional<RuleBook> old = Optional.empty();
+      Optional<RuleSet> old = Optional.empty();
       if (stored.against() != null) {
         MonitoringRequest against = new MonitoringRequest(stored.against(), null, null);
-        old = Optional.of(RuleBook.of(against.read("against", scenario).rules(), routing));
+        old = Optional.of(RuleSet.of(against.read("against", scenario).rules(), routing));
       }
       return new Inputs(
           stored,
           model,
           scenario.monitoring(),
           monitoring,
-          RuleBook.of(monitoring.rules(), routing),
+          RuleSet.of(monitoring.rules(), routing),
           old);
     }
 
-    TuningOrder order(Tuner.Setup setup, Optional<TuningPlan> plan, Map<String, String> texts) {
+    TuningOrder toSpec(Tuner.Setup setup, Optional<TuningPlan> plan, Map<String, String> texts) {
       return new TuningOrder(
           Bodies.text(stored),
           model,

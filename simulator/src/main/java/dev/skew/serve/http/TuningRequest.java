@@ -44,7 +44,7 @@ record TuningRequest(
 
   MonitoringRequest monitoring() {
     if (routing != null && alertmanager != null) {
-      throw Problem.badRequest(
+      throw HttpProblem.badRequest(
           "routing and alertmanager are two names for one field; send only routing");
     }
     return new MonitoringRequest(rules, routing == null ? alertmanager : routing, profile);
@@ -72,7 +72,9 @@ record TuningRequest(
 
   Gate gate() {
     return new Gate(
-        require == null ? List.of() : Problem.parse("require", () -> Requirement.parse(require)),
+        require == null
+            ? List.of()
+            : HttpProblem.parse("require", () -> Requirement.parse(require)),
         monitoring().routing() != null,
         Boolean.TRUE.equals(allowUntested),
         Boolean.TRUE.equals(allowUndelivered));
@@ -83,16 +85,16 @@ record TuningRequest(
       return Map.of();
     }
     if (!baseline.isTextual() && !baseline.isObject()) {
-      throw Problem.badRequest(
+      throw HttpProblem.badRequest(
           "baseline must be \"off\" or weekly rates such as {\"rolling-restart\": 2}");
     }
     if (baseline.isTextual()) {
-      return Problem.parse("baseline", () -> RoutineRates.parse(baseline.asText()));
+      return HttpProblem.parse("baseline", () -> RoutineRates.parse(baseline.asText()));
     }
     Map<String, Double> rates = new TreeMap<>();
     baseline.forEachEntry(
         (event, rate) -> rates.put(event, rate.isNumber() ? rate.asDouble() : Double.NaN));
-    return Problem.parse("baseline", () -> RoutineRates.checked(rates));
+    return HttpProblem.parse("baseline", () -> RoutineRates.checked(rates));
   }
 
   Seeds seeds() {

@@ -1,7 +1,6 @@
 /**
- * Sandboxes over HTTP. {@link dev.skew.serve.http.HttpServer} is the whole; every route stands in a
- * table of {@code Endpoint}s, from which requests are matched, rights are checked, and the OpenAPI
- * document is held to the truth.
+ * The HTTP API. {@link dev.skew.serve.http.HttpServer} assembles a table of {@code Endpoint}s,
+ * which drives routing and authorization and is tested against the OpenAPI document.
  */
 @NullMarked
 package dev.skew.serve.http;

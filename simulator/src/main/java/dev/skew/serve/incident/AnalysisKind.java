@@ -1,6 +1,6 @@
 package dev.skew.serve.incident;
 
-/** What can be simulated for an incident. The latest result of each kind is stored. */
+/** A kind of incident analysis. The latest result of each kind is stored. */
 public enum AnalysisKind {
   REPLAY("replay"),
   WHAT_IF("what-if"),

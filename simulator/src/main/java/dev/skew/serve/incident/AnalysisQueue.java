@@ -56,7 +56,7 @@ final class AnalysisQueue implements AutoCloseable {
     this.store = store;
     this.runner = runner;
     this.timeLimit = timeLimit;
-    var unused = heartbeat.scheduleWithFixedDelay(this::beat, 1, 1, TimeUnit.SECONDS);
+    var unused = heartbeat.scheduleWithFixedDelay(this::sendHeartbeats, 1, 1, TimeUnit.SECONDS);
   }
 
   private static Thread daemon(Runnable task) {
@@ -72,7 +72,7 @@ final class AnalysisQueue implements AutoCloseable {
     }
     Job job = new Job(task);
     try {
-      store.begin(incident, kind, job.id, revision);
+      store.start(incident, kind, job.id, revision);
     } catch (IncidentException e) {
       slots.release();
       throw e;
@@ -81,7 +81,7 @@ final class AnalysisQueue implements AutoCloseable {
     workers.execute(job::execute);
   }
 
-  private void beat() {
+  private void sendHeartbeats() {
     try {
       for (Job job : jobs) {
         if (!store.advance(job.id, IncidentStore.RUNNING, job.percent, "")) {

@@ -24,7 +24,7 @@ final class BuiltInDrill {
    */
   static String of(Incident incident, String scenarioText) {
     Set<Integer> response =
-        incident.response().stream().map(Change::entry).collect(Collectors.toSet());
+        incident.response().stream().map(TimelineChange::entry).collect(Collectors.toSet());
     Map<?, ?> scenario =
         (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(scenarioText);
     List<?> timeline = list(scenario, "timeline");

@@ -33,15 +33,15 @@ record Curve(String name, String unit, String note, List<Line> lines) {
 
   record Line(String source, List<Point> points) {
 
-    /** Thins a long series, keeping the extremes and gaps of each stretch. */
+    /** Downsamples a long series, keeping the extremes and gaps of each bucket. */
     static Line of(String source, List<Point> points) {
       if (points.size() <= MAX_POINTS) {
         return new Line(source, points);
       }
       List<Point> kept = new ArrayList<>();
-      int stretch = 3 * points.size() / MAX_POINTS + 1;
-      for (int from = 0; from < points.size(); from += stretch) {
-        kept.addAll(extremes(points.subList(from, Math.min(points.size(), from + stretch))));
+      int bucketSize = 3 * points.size() / MAX_POINTS + 1;
+      for (int from = 0; from < points.size(); from += bucketSize) {
+        kept.addAll(extremes(points.subList(from, Math.min(points.size(), from + bucketSize))));
       }
       return new Line(source, kept);
     }

@@ -30,7 +30,7 @@ final class Documents {
     }
   }
 
-  /** Virtual time as documents have it: seconds, to the millisecond. */
+  /** Converts virtual time to seconds, rounded to the millisecond. */
   static double seconds(long nanos) {
     return Math.round(nanos / 1e6) / 1e3;
   }

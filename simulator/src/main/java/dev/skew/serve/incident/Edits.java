@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What users changed in an incident after its import.
+ * The user's changes to an incident after its import.
  *
  * @param commands by row; an empty one removes the suggestion. The findings in the metrics are
  *     numbered after the rows of the timeline.

@@ -27,7 +27,7 @@ record Incident(
   private static final Pattern NEGATION =
       Pattern.compile("(?i)\\b(no|not|nobody|never|without|should|would)\\b|n['’]t\\b");
 
-  /** Whether a row says more than the value of a metric. */
+  /** Whether a row contains more than the value of a metric. */
   static boolean isEvent(Row row) {
     return row.measured() == null || !row.message().isEmpty() || !row.fault().isEmpty();
   }
@@ -43,16 +43,16 @@ record Incident(
     return timeline.rows().get(index);
   }
 
-  List<Change> changes() {
-    return Change.of(scenario.timeline());
+  List<TimelineChange> changes() {
+    return TimelineChange.of(scenario.timeline());
   }
 
   /** In an incident that has only operator actions, the first of them is the fault. */
   OptionalLong firstFaultNanos() {
     return changes().stream()
-        .filter(this::isOfIncident)
-        .sorted(Comparator.comparing(Change::isResponse))
-        .mapToLong(Change::atNanos)
+        .filter(this::isPartOfIncident)
+        .sorted(Comparator.comparing(TimelineChange::isResponse))
+        .mapToLong(TimelineChange::atNanos)
         .findFirst();
   }
 
@@ -70,21 +70,22 @@ record Incident(
    * The actions and repairs from the first page on. Earlier ones, such as an automatic failover,
    * are part of the incident.
    */
-  List<Change> response() {
+  List<TimelineChange> response() {
     long faultNanos = firstFaultNanos().orElse(0);
-    List<Change> all =
+    List<TimelineChange> all =
         changes().stream()
-            .filter(change -> isOfIncident(change) && change.atNanos() > faultNanos)
+            .filter(change -> isPartOfIncident(change) && change.atNanos() > faultNanos)
             .filter(change -> change.isResponse() || isRecordedAction(change))
             .toList();
     long pageNanos =
         firstPageRow().stream().mapToLong(i -> clock.virtualNanos(row(i).offsetNanos())).sum();
-    List<Change> later = all.stream().filter(change -> change.atNanos() >= pageNanos).toList();
+    List<TimelineChange> later =
+        all.stream().filter(change -> change.atNanos() >= pageNanos).toList();
     return later.isEmpty() ? all : later;
   }
 
   /** Excludes routine events, and leader transfers that only reproduce the recorded elections. */
-  private boolean isOfIncident(Change change) {
+  private boolean isPartOfIncident(TimelineChange change) {
     TimelineEntry entry = scenario.timeline().get(change.entry());
     boolean isSetup =
         metrics != null
@@ -94,7 +95,7 @@ record Incident(
   }
 
   /** Responders can also use a fault, as when they pause a slow leader. */
-  private boolean isRecordedAction(Change change) {
+  private boolean isRecordedAction(TimelineChange change) {
     return timeline.rows().stream()
         .filter(row -> row.kind().equals("action") || row.kind().equals("mitigate"))
         .anyMatch(row -> clock.virtualNanos(row.offsetNanos()) == change.atNanos());

@@ -36,8 +36,8 @@ record IncidentBuilder(Function<String, Scenario> parser) {
 
   record Built(Incident incident, IncidentDocument document) {}
 
-  /** What the scenario does for a row. */
-  private record Use(String command, String status, String reason) {}
+  /** The scenario's command for a row. */
+  private record RowCommand(String command, String status, String reason) {}
 
   private record Header(
       String id, String name, int revision, boolean isBuiltIn, @Nullable FitResult fit) {}
@@ -57,7 +57,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
     List<Draft.Step> steps = draft.steps();
     List<Event> events =
         new ArrayList<>(
-            events(incident, row -> use(steps.get(row), edits.commands().containsKey(row))));
+            events(incident, row -> rowCommand(steps.get(row), edits.commands().containsKey(row))));
     events.addAll(detected(incident, findings, edits.commands()));
     events.sort(Comparator.comparingDouble(Event::at));
     return build(
@@ -77,7 +77,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
     return build(
         new Header(given.name(), given.name(), revision(given), true, null),
         incident,
-        events(incident, row -> new Use("", "none", "")),
+        events(incident, row -> new RowCommand("", "none", "")),
         new Texts(
             given.scenarioText(), BuiltInDrill.of(incident, given.scenarioText()), List.of()));
   }
@@ -91,35 +91,38 @@ record IncidentBuilder(Function<String, Scenario> parser) {
   static Draft draft(
       IncidentSource.Content content, Map<Integer, String> commands, List<Finding> findings) {
     int rows = content.timeline().rows().size();
-    Map<Integer, String> ofRows = new HashMap<>();
-    Map<Integer, String> ofFindings = new HashMap<>();
+    Map<Integer, String> rowCommands = new HashMap<>();
+    Map<Integer, String> findingCommands = new HashMap<>();
     commands.forEach(
         (row, command) -> {
           if (row < 0 || row >= rows + findings.size()) {
             throw IncidentException.invalid("the timeline has no row " + row);
           } else if (row < rows) {
-            ofRows.put(row, command);
+            rowCommands.put(row, command);
           } else {
-            ofFindings.put(row - rows, command);
+            findingCommands.put(row - rows, command);
           }
         });
     try {
       Draft draft = Draft.of(content.timeline()).named(content.name());
       Analysis metrics = content.metrics();
       if (metrics != null) {
-        draft = draft.withMetrics(metrics, findings, ofFindings);
+        draft = draft.withMetrics(metrics, findings, findingCommands);
       }
-      return draft.withCommands(ofRows);
+      return draft.withCommands(rowCommands);
     } catch (IllegalArgumentException e) {
       throw IncidentException.invalid(String.valueOf(e.getMessage()));
     }
   }
 
-  private static Use use(Draft.Step step, boolean isDecided) {
+  private static RowCommand rowCommand(Draft.Step step, boolean isDecided) {
     if (step.command().isEmpty()) {
-      return isDecided ? new Use("", "removed", "") : new Use("", "none", step.reason());
+      return isDecided
+          ? new RowCommand("", "removed", "")
+          : new RowCommand("", "none", step.reason());
     }
-    return new Use(step.command(), step.origin().name().toLowerCase(Locale.ROOT), step.reason());
+    return new RowCommand(
+        step.command(), step.origin().name().toLowerCase(Locale.ROOT), step.reason());
   }
 
   private static IncidentClock clock(Timeline timeline, IntToLongFunction virtualNanos) {
@@ -177,14 +180,14 @@ record IncidentBuilder(Function<String, Scenario> parser) {
             .orElse(null);
   }
 
-  private static List<Event> events(Incident incident, IntFunction<Use> uses) {
+  private static List<Event> events(Incident incident, IntFunction<RowCommand> commands) {
     return IntStream.range(0, incident.timeline().rows().size())
         .filter(row -> Incident.isEvent(incident.row(row)))
-        .mapToObj(row -> event(incident, row, uses.apply(row)))
+        .mapToObj(row -> event(incident, row, commands.apply(row)))
         .toList();
   }
 
-  private static Event event(Incident incident, int index, Use use) {
+  private static Event event(Incident incident, int index, RowCommand command) {
     Row row = incident.row(index);
     Instant datetime = row.datetime();
     return new Event(
@@ -195,9 +198,9 @@ record IncidentBuilder(Function<String, Scenario> parser) {
         row.actor(),
         row.message(),
         row.file() + ":" + row.line(),
-        use.command(),
-        use.status(),
-        use.reason(),
+        command.command(),
+        command.status(),
+        command.reason(),
         false);
   }
 
@@ -233,7 +236,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
   }
 
   private static List<ScenarioChange> changes(Incident incident) {
-    List<Change> response = incident.response();
+    List<TimelineChange> response = incident.response();
     return incident.changes().stream()
         .map(
             each ->

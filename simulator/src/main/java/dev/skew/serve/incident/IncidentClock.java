@@ -41,7 +41,7 @@ final class IncidentClock {
       Map.Entry<Long, Long> nearest = before == null ? after : before;
       return nearest == null ? x : nearest.getValue() + x - nearest.getKey();
     }
-    double share = (double) (x - before.getKey()) / (after.getKey() - before.getKey());
-    return before.getValue() + Math.round(share * (after.getValue() - before.getValue()));
+    double fraction = (double) (x - before.getKey()) / (after.getKey() - before.getKey());
+    return before.getValue() + Math.round(fraction * (after.getValue() - before.getValue()));
   }
 }

@@ -2,7 +2,7 @@ package dev.skew.serve.incident;
 
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.serve.incident.IncidentDocument.Event;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -30,7 +30,8 @@ record IncidentReport(IncidentDocument incident) {
   }
 
   /** Leaves out the section of each result that is null. */
-  String render(@Nullable Replay replay, @Nullable WhatIf whatIf, @Nullable RuleCheck rules) {
+  String render(
+      @Nullable IncidentReplay replay, @Nullable WhatIf whatIf, @Nullable RuleCheck rules) {
     Map<String, Object> values = new HashMap<>();
     values.put("incident", incident);
     values.put("axis", incident.start() == null ? "virtual time" : "UTC");
@@ -58,7 +59,7 @@ record IncidentReport(IncidentDocument incident) {
             : event.command());
   }
 
-  private Map<String, Object> section(Replay replay) {
+  private Map<String, Object> section(IncidentReplay replay) {
     return Map.of(
         "result",
         replay,
@@ -121,11 +122,11 @@ record IncidentReport(IncidentDocument incident) {
   private String time(double at) {
     String start = incident.start();
     return start == null
-        ? Words.shortClock(Documents.nanos(at))
+        ? DisplayText.shortClock(Documents.nanos(at))
         : CLOCK.format(Instant.parse(start).plusNanos(Documents.nanos(at)));
   }
 
   private static String offset(double seconds) {
-    return (seconds < 0 ? "T-" : "T+") + Words.shortClock(Documents.nanos(Math.abs(seconds)));
+    return (seconds < 0 ? "T-" : "T+") + DisplayText.shortClock(Documents.nanos(Math.abs(seconds)));
   }
 }

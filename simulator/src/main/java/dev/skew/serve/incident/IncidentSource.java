@@ -66,7 +66,7 @@ public record IncidentSource(
     }
   }
 
-  /** What the files hold. */
+  /** The parsed files. */
   record Content(
       String name, Timeline timeline, @Nullable Analysis metrics, List<String> warnings) {}
 
@@ -95,7 +95,7 @@ public record IncidentSource(
           title(timeline, decoded),
           timeline,
           readMetrics(),
-          result.remarks().stream().map(Object::toString).toList());
+          result.warnings().stream().map(Object::toString).toList());
     } catch (BadFileException e) {
       throw new IncidentException(Kind.INVALID, "invalid timeline", e.problems());
     }

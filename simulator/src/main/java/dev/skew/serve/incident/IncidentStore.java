@@ -29,7 +29,7 @@ record IncidentStore(JournalSettings journal, Clock clock) {
 
   record Summary(String id, String name, String created) {}
 
-  /** What an incident is rebuilt from. */
+  /** The stored data from which an incident is rebuilt. */
   record Input(int revision, String source, String decisions) {}
 
   /**
@@ -111,7 +111,7 @@ record IncidentStore(JournalSettings journal, Clock clock) {
   }
 
   /** Replaces the previous analysis of this kind, whose job stops at its next heartbeat. */
-  void begin(String id, AnalysisKind kind, String job, int revision) {
+  void start(String id, AnalysisKind kind, String job, int revision) {
     update(
         "INSERT INTO incident_analysis VALUES (?, ?, ?, ?, ?, 0, ?, '')"
             + " ON CONFLICT (incident, kind) DO UPDATE SET job = excluded.job,"

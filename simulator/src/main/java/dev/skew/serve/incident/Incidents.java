@@ -114,7 +114,7 @@ public final class Incidents implements AutoCloseable {
             if (each == null || each.row() == null) {
               throw IncidentException.invalid("decisions: each entry requires a row");
             }
-            commands.compute(each.row(), (row, old) -> checked(each.command()));
+            commands.compute(each.row(), (row, old) -> validate(each.command()));
           }
           return before.withCommands(commands);
         });
@@ -131,7 +131,7 @@ public final class Incidents implements AutoCloseable {
     return json;
   }
 
-  private static @Nullable String checked(@Nullable String command) {
+  private static @Nullable String validate(@Nullable String command) {
     if (command != null && (command.length() > MAX_COMMAND_LENGTH || command.contains("\n"))) {
       throw IncidentException.invalid(
           "a command must be one line of at most " + MAX_COMMAND_LENGTH + " characters");
@@ -170,15 +170,16 @@ public final class Incidents implements AutoCloseable {
   }
 
   public String replay(String id, long seed) {
-    return begin(
+    return start(
         id,
         AnalysisKind.REPLAY,
-        incident -> new AnalysisQueue.Task(1, runner -> Replay.run(incident, seed, runner)));
+        incident ->
+            new AnalysisQueue.Task(1, runner -> IncidentReplay.run(incident, seed, runner)));
   }
 
   /** Moves the given changes, or if they are null, the response. */
   public String whatIf(String id, Duration sooner, @Nullable List<String> changes, long seed) {
-    return begin(
+    return start(
         id, AnalysisKind.WHAT_IF, incident -> WhatIf.prepare(incident, sooner, changes, seed));
   }
 
@@ -192,7 +193,7 @@ public final class Incidents implements AutoCloseable {
 
   /** Compares with the page in the given row, or if it is null, with the built-in rules. */
   public String checkRules(String id, Rules rules, @Nullable Integer pageRow, long seed) {
-    return begin(
+    return start(
         id,
         AnalysisKind.RULES,
         incident -> {
@@ -202,7 +203,7 @@ public final class Incidents implements AutoCloseable {
         });
   }
 
-  private String begin(String id, AnalysisKind kind, Function<Incident, AnalysisQueue.Task> task) {
+  private String start(String id, AnalysisKind kind, Function<Incident, AnalysisQueue.Task> task) {
     Built built = build(id);
     queue.submit(id, built.document().revision(), kind, task.apply(built.incident()));
     return status(id, kind);
@@ -237,7 +238,7 @@ public final class Incidents implements AutoCloseable {
     IncidentDocument document = Documents.read(get(id), IncidentDocument.class);
     return new IncidentReport(document)
         .render(
-            result(document, AnalysisKind.REPLAY, Replay.class),
+            result(document, AnalysisKind.REPLAY, IncidentReplay.class),
             result(document, AnalysisKind.WHAT_IF, WhatIf.class),
             result(document, AnalysisKind.RULES, RuleCheck.class));
   }

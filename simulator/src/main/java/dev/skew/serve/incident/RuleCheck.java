@@ -33,7 +33,7 @@ record RuleCheck(
     List<Result> rules,
     List<String> warnings) {
 
-  /** What a rule did, in the order in which results are listed. */
+  /** The outcome of a rule, in the order in which results are listed. */
   enum State {
     PAGED("paged"),
     FIRED("fired"),
@@ -58,9 +58,9 @@ record RuleCheck(
   record Result(String name, String state, @Nullable Double delay, String detail) {}
 
   /**
-   * Validates a question without simulating anything.
+   * Validates the request without simulating anything.
    *
-   * @param scenario that of the incident, under the user's monitoring profile
+   * @param scenario the incident's scenario, under the user's monitoring profile
    * @param pageRow the recorded first page; null to compare only with the built-in rules
    */
   static AnalysisQueue.Task prepare(
@@ -89,19 +89,19 @@ record RuleCheck(
     return new AnalysisQueue.Task(
         2,
         runner ->
-            new Question(request, setup.alerting(), faultNanos, recorded, notes).answer(runner));
+            new Evaluation(request, setup.alerting(), faultNanos, recorded, notes).run(runner));
   }
 
-  private record Question(
+  private record Evaluation(
       RunRequest request,
       AlertingConfig alerting,
       long faultNanos,
       @Nullable Double recorded,
       List<String> notes) {
 
-    RuleCheck answer(SimulationRunner runner) {
-      Double builtIn = firstPage(results(Outcome.of(request, runner)));
-      Outcome outcome = Outcome.of(request, alerting, runner);
+    RuleCheck run(SimulationRunner runner) {
+      Double builtIn = firstPage(results(MonitoredRun.of(request, runner)));
+      MonitoredRun outcome = MonitoredRun.of(request, alerting, runner);
       List<Result> results = new ArrayList<>(results(outcome));
       alerting
           .skipped()
@@ -133,16 +133,16 @@ record RuleCheck(
           warnings);
     }
 
-    private List<Result> results(Outcome outcome) {
+    private List<Result> results(MonitoredRun outcome) {
       List<AlertDelivery> pages = outcome.audit().pages();
       return AlertingConfig.of(outcome.monitoring().ruleGroups()).alerts().stream()
           .map(rule -> result(rule, outcome, pages))
           .toList();
     }
 
-    private Result result(Rule.Alerting rule, Outcome outcome, List<AlertDelivery> pages) {
+    private Result result(Rule.Alerting rule, MonitoredRun outcome, List<AlertDelivery> pages) {
       List<AlertEpisode> own =
-          outcome.monitoring().episodes().stream().filter(each -> isOf(rule, each)).toList();
+          outcome.monitoring().episodes().stream().filter(each -> belongsTo(rule, each)).toList();
       long faultMillis = outcome.monitoring().millisAt(faultNanos);
       List<AlertEpisode> caused =
           own.stream()
@@ -167,8 +167,8 @@ record RuleCheck(
         return new Result(rule.name(), State.UNTESTED.key, null, untested.get());
       }
       if (own.stream().anyMatch(each -> each.firedAtMillis().isPresent())) {
-        String why = "active before the first fault, or only because series are missing";
-        return new Result(rule.name(), State.UNRELATED.key, null, why);
+        String reason = "active before the first fault, or only because series are missing";
+        return new Result(rule.name(), State.UNRELATED.key, null, reason);
       }
       return caused.isEmpty()
           ? new Result(rule.name(), State.SILENT.key, null, "")
@@ -182,7 +182,7 @@ record RuleCheck(
     }
 
     /** Rules may share a name and differ in a label, such as the severity. */
-    private static boolean isOf(Rule.Alerting rule, AlertEpisode episode) {
+    private static boolean belongsTo(Rule.Alerting rule, AlertEpisode episode) {
       return rule.name().equals(episode.alertName())
           && rule.labels().entrySet().stream()
               .filter(label -> label.getValue().isConstant())

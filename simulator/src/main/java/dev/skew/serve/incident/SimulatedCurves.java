@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** The standard charts of a run: what clients saw, and the main metrics of its systems. */
+/**
+ * The standard charts of a run: client availability and latency, and the main metrics of its
+ * systems.
+ */
 final class SimulatedCurves {
 
   private static final int STEPS = 180;
@@ -36,7 +39,7 @@ final class SimulatedCurves {
   private SimulatedCurves() {}
 
   /** All charts that have data. Apply {@link #notable} after overlaying runs. */
-  static List<Curve> of(Outcome outcome, String source) {
+  static List<Curve> of(MonitoredRun outcome, String source) {
     List<Curve> curves = new ArrayList<>(clients(outcome.overview().traffic(), source));
     Monitoring monitoring = outcome.monitoring();
     String window =
@@ -93,7 +96,7 @@ final class SimulatedCurves {
    * Each series of a query over the whole run, without the first scrape interval, in which targets
    * appear one by one.
    */
-  static List<List<Point>> range(Outcome outcome, String query) {
+  static List<List<Point>> range(MonitoredRun outcome, String query) {
     Monitoring monitoring = outcome.monitoring();
     long end = monitoring.millisAt(outcome.report().virtualNanos());
     long start = monitoring.millisAt(monitoring.profile().longestScrapeInterval().toNanos());

@@ -53,18 +53,18 @@ record WhatIf(
       boolean notable) {}
 
   /**
-   * Validates a question without simulating anything.
+   * Validates the request without simulating anything.
    *
-   * @param ids of the changes to move; null for the incident's response
+   * @param ids the changes to move; null for the incident's response
    */
   static AnalysisQueue.Task prepare(
       Incident incident, Duration sooner, @Nullable List<String> ids, long seed) {
     if (sooner.isZero() || sooner.abs().compareTo(Duration.ofDays(7)) > 0) {
       throw IncidentException.invalid("sooner must be nonzero and at most 7 days, such as 10m");
     }
-    Map<Change, Long> newNanos = new LinkedHashMap<>();
+    Map<TimelineChange, Long> newNanos = new LinkedHashMap<>();
     IncidentClock clock = incident.clock();
-    for (Change change : select(incident, ids)) {
+    for (TimelineChange change : select(incident, ids)) {
       long shifted = clock.virtualNanos(clock.offsetNanos(change.atNanos()) - sooner.toNanos());
       requireAfterCause(incident, change, shifted);
       newNanos.put(change, shifted);
@@ -72,7 +72,8 @@ record WhatIf(
     RunRequest base = extended(incident.request(seed), newNanos);
     RunRequest shifted =
         base.withScenario(
-            base.scenario().withTimeline(Change.move(base.scenario().timeline(), newNanos)));
+            base.scenario()
+                .withTimeline(TimelineChange.move(base.scenario().timeline(), newNanos)));
     List<Move> moves = new ArrayList<>();
     newNanos.forEach(
         (change, to) ->
@@ -84,17 +85,17 @@ record WhatIf(
                     Documents.seconds(to))));
     List<String> warnings = reordered(incident, newNanos);
     return new AnalysisQueue.Task(
-        2, runner -> compare(base, shifted, runner).describing(sooner, moves, warnings));
+        2, runner -> compare(base, shifted, runner).withShift(sooner, moves, warnings));
   }
 
-  private static List<Change> select(Incident incident, @Nullable List<String> ids) {
-    List<Change> all = incident.changes();
+  private static List<TimelineChange> select(Incident incident, @Nullable List<String> ids) {
+    List<TimelineChange> all = incident.changes();
     for (String id : ids == null ? List.<String>of() : ids) {
       if (all.stream().noneMatch(change -> change.id().equals(id))) {
         throw IncidentException.invalid("changes: unknown ID '" + id + "'");
       }
     }
-    List<Change> selected =
+    List<TimelineChange> selected =
         ids == null
             ? incident.response()
             : all.stream().filter(change -> ids.contains(change.id())).toList();
@@ -107,23 +108,25 @@ record WhatIf(
   }
 
   /** A repair before its fault does nothing, which would make acting sooner look harmful. */
-  private static void requireAfterCause(Incident incident, Change change, long shiftedNanos) {
+  private static void requireAfterCause(
+      Incident incident, TimelineChange change, long shiftedNanos) {
     long earliest = change.isResponse() ? incident.firstFaultNanos().orElse(0) : 0;
     if (change.atNanos() <= earliest ? shiftedNanos < 0 : shiftedNanos <= earliest) {
       boolean isFault = change.atNanos() > earliest && earliest > 0;
       IncidentClock clock = incident.clock();
-      long room = clock.offsetNanos(change.atNanos()) - clock.offsetNanos(isFault ? earliest : 0);
+      long maxShiftNanos =
+          clock.offsetNanos(change.atNanos()) - clock.offsetNanos(isFault ? earliest : 0);
       throw IncidentException.invalid(
           "'%s' comes only %s after %s; use a smaller shift"
               .formatted(
                   change.description(),
-                  Quantities.duration(Duration.ofSeconds(room / SimTime.SECOND)),
+                  Quantities.duration(Duration.ofSeconds(maxShiftNanos / SimTime.SECOND)),
                   isFault ? "the first fault" : "the start of the run"));
     }
   }
 
   /** Both runs last long enough, with traffic, to show the recovery from a later response. */
-  private static RunRequest extended(RunRequest request, Map<Change, Long> newNanos) {
+  private static RunRequest extended(RunRequest request, Map<TimelineChange, Long> newNanos) {
     long delay = 0;
     for (var each : newNanos.entrySet()) {
       delay = Math.max(delay, each.getValue() - each.getKey().atNanos());
@@ -137,7 +140,7 @@ record WhatIf(
             OptionalLong.of(request.endNanos() + delay));
   }
 
-  private static List<String> reordered(Incident incident, Map<Change, Long> newNanos) {
+  private static List<String> reordered(Incident incident, Map<TimelineChange, Long> newNanos) {
     List<String> warnings = new ArrayList<>();
     newNanos.forEach(
         (moved, to) ->
@@ -157,8 +160,8 @@ record WhatIf(
   }
 
   private static WhatIf compare(RunRequest base, RunRequest shifted, SimulationRunner runner) {
-    Outcome first = Outcome.of(base, runner);
-    Outcome second = Outcome.of(shifted, runner);
+    MonitoredRun first = MonitoredRun.of(base, runner);
+    MonitoredRun second = MonitoredRun.of(shifted, runner);
     List<String> warnings = new ArrayList<>();
     first.warnings().forEach(each -> warnings.add("As it happened: " + each));
     second.warnings().forEach(each -> warnings.add("What if: " + each));
@@ -183,8 +186,8 @@ record WhatIf(
         warnings);
   }
 
-  private WhatIf describing(Duration shift, List<Move> moved, List<String> more) {
-    List<String> all = new ArrayList<>(more);
+  private WhatIf withShift(Duration shift, List<Move> moved, List<String> extraWarnings) {
+    List<String> all = new ArrayList<>(extraWarnings);
     all.addAll(warnings);
     return new WhatIf(
         seed, Documents.seconds(shift.toNanos()), duration, moved, measures, curves, all);

@@ -20,30 +20,30 @@ final class FileJournal extends JournalSettings {
   private static final int CANTOPEN = 14;
   private static final int NOTADB = 26;
 
-  private final Path folder;
+  private final Path directory;
   private final Path file;
 
-  FileJournal(Path folder) {
-    this.folder = folder.toAbsolutePath();
-    file = this.folder.resolve("journal.db");
+  FileJournal(Path directory) {
+    this.directory = directory.toAbsolutePath();
+    file = this.directory.resolve("journal.db");
   }
 
   /**
-   * The driver is named, since {@link java.sql.DriverManager} would first start all that there are.
+   * Uses the driver directly, because {@link java.sql.DriverManager} would first load all drivers.
    */
   @Override
   public Connection connect() throws SQLException {
-    // Without a folder the driver says why it cannot write there.
-    folder.toFile().mkdirs();
+    // If this fails, the driver reports the reason.
+    directory.toFile().mkdirs();
     // The first connection switches the file to WAL mode, which ignores busy_timeout.
     synchronized (FileJournal.class) {
       return new JDBC().connect(url(), driverProperties());
     }
   }
 
-  /** SQLite would let both write, and each would have its own idea of every sandbox. */
+  /** SQLite would allow two servers to write, and their sandbox states would diverge. */
   @Override
-  public Closeable claim() throws JournalException {
+  public Closeable acquireExclusive() throws JournalException {
     // Creates the directory, and explains why it cannot be used.
     try {
       connect().close();
@@ -53,7 +53,7 @@ final class FileJournal extends JournalSettings {
     try {
       FileChannel channel =
           FileChannel.open(
-              folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+              directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       if (channel.tryLock() == null) {
         channel.close();
         throw inUse();
@@ -62,13 +62,13 @@ final class FileJournal extends JournalSettings {
     } catch (OverlappingFileLockException e) {
       throw inUse();
     } catch (IOException e) {
-      throw new JournalException(folder + ": cannot be locked: " + e.getMessage());
+      throw new JournalException(directory + ": cannot be locked: " + e.getMessage());
     }
   }
 
   private JournalException inUse() {
     return new JournalException(
-        folder
+        directory
             + ": in use by another server; stop that server or use a different --data directory");
   }
 
@@ -77,7 +77,7 @@ final class FileJournal extends JournalSettings {
     return "jdbc:sqlite:" + file;
   }
 
-  /** Who begins a transaction means to write, so that two never wait for each other. */
+  /** Immediate transactions take the write lock at the start, which prevents deadlocks. */
   @Override
   Map<String, String> properties() {
     return Map.of(
@@ -88,7 +88,7 @@ final class FileJournal extends JournalSettings {
         "foreign_keys", "true");
   }
 
-  /** There is one writer at a time anyway, and more connections halve what it gets done. */
+  /** SQLite has a single writer, and more connections halve its throughput. */
   @Override
   int connections() {
     return 1;
@@ -104,7 +104,7 @@ final class FileJournal extends JournalSettings {
     return "sqlite.sql";
   }
 
-  /** An immediate transaction has the lock from its first statement on. */
+  /** An immediate transaction holds the lock from its first statement. */
   @Override
   public void lock(Statement sql) throws SQLException {
     sql.execute("SELECT 1");

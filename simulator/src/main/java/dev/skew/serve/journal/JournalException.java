@@ -1,6 +1,6 @@
 package dev.skew.serve.journal;
 
-/** A journal that cannot be used; the message says where, why, and what would be right. */
+/** The journal cannot be used; the message gives its location, the cause and the fix. */
 public final class JournalException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -7,11 +7,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.regex.Pattern;
 
-/** The tables of a journal, with the version that says which program can use them. */
+/** Creates and migrates the versioned tables of a journal. */
 public final class JournalSchema {
 
   /**
-   * Grows with every change of the tables or their contents; {@code migration-N.sql} leads to N.
+   * Incremented with every change to the tables or their contents; {@code migration-N.sql} migrates
+   * to version N.
    */
   private static final int VERSION = 3;
 
@@ -20,8 +21,8 @@ public final class JournalSchema {
   private JournalSchema() {}
 
   /**
-   * Creates the tables, or migrates existing ones in a single transaction. To be called before the
-   * actor system starts, by as many processes at once as like to.
+   * Creates the tables, or migrates existing ones in a single transaction. Call before the actor
+   * system starts; concurrent processes are safe.
    */
   public static void prepare(JournalSettings settings) throws JournalException {
     try (Connection connection = settings.connect();

@@ -15,18 +15,18 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/** Which database keeps the journal. As text it is the database's place, without any password. */
+/** The database that stores the journal. Its string form is the location, without a password. */
 public abstract sealed class JournalSettings permits FileJournal, PostgresJournal {
 
   private static final String SECTION = "skew.journal";
 
-  /** SQLite in the file {@code journal.db} of a folder, which is made if need be. */
-  public static JournalSettings file(Path folder) {
-    return new FileJournal(folder);
+  /** SQLite in the file {@code journal.db} of a directory, which is created if necessary. */
+  public static JournalSettings file(Path directory) {
+    return new FileJournal(directory);
   }
 
   /**
-   * A database of a PostgreSQL server, where any number of nodes may share it.
+   * A PostgreSQL database, which any number of servers may share.
    *
    * @param url {@code jdbc:postgresql://host:port/database}
    */
@@ -65,7 +65,7 @@ public abstract sealed class JournalSettings permits FileJournal, PostgresJourna
     return paths.stream().map(config::getString).toList();
   }
 
-  /** What makes Pekko keep events and snapshots there; goes before the application's own. */
+  /** The Pekko Persistence configuration, which takes precedence over the application's. */
   public final Config pekkoConfig() {
     Map<String, Object> database =
         Map.of(
@@ -82,7 +82,7 @@ public abstract sealed class JournalSettings permits FileJournal, PostgresJourna
             Map.of(
                 "pekko-persistence-jdbc.shared-databases.slick",
                 database,
-                // What waits for a connection is written together when there is one.
+                // Writes that wait for a connection are batched.
                 "jdbc-journal.parallelism",
                 connections()),
             toString())
@@ -93,7 +93,7 @@ public abstract sealed class JournalSettings permits FileJournal, PostgresJourna
                 ConfigParseOptions.defaults().setAllowMissing(false)));
   }
 
-  /** A connection beside those that Pekko has. */
+  /** Opens a connection outside Pekko's pool. */
   public Connection connect() throws SQLException {
     return DriverManager.getConnection(url(), driverProperties());
   }
@@ -105,17 +105,17 @@ public abstract sealed class JournalSettings permits FileJournal, PostgresJourna
   }
 
   /**
-   * Keeps other servers away until it is closed, where only one may use the journal.
+   * Locks a single-server journal until the result is closed.
    *
-   * @throws JournalException when another one uses it
+   * @throws JournalException if another server uses it
    */
-  public Closeable claim() throws JournalException {
+  public Closeable acquireExclusive() throws JournalException {
     return () -> {};
   }
 
   abstract String url();
 
-  /** What the driver is told besides the URL, under its own names. */
+  /** The JDBC driver properties. */
   abstract Map<String, String> properties();
 
   abstract int connections();
@@ -125,11 +125,9 @@ public abstract sealed class JournalSettings permits FileJournal, PostgresJourna
   /** The resource that creates the tables. */
   abstract String script();
 
-  /**
-   * Keeps all others that take this lock of the same database waiting until the transaction ends.
-   */
+  /** Takes a database-wide exclusive lock until the transaction ends. */
   public abstract void lock(Statement sql) throws SQLException;
 
-  /** Says to a person why the database cannot be used. */
+  /** Converts a database error to a message for the user. */
   abstract JournalException explain(SQLException reason);
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A database of a PostgreSQL server. */
+/** A journal in a PostgreSQL database. */
 final class PostgresJournal extends JournalSettings {
 
   private static final Pattern URL =
@@ -14,18 +14,18 @@ final class PostgresJournal extends JournalSettings {
 
   private static final String DEFAULT_PORT = ":5432";
 
-  /** Any number that no other program on the same database takes: "skew" in ASCII. */
-  private static final int LOCK = 0x736b6577;
+  /** The advisory lock key: "skew" in ASCII, which other programs are unlikely to use. */
+  private static final int LOCK_KEY = 0x736b6577;
 
   private final String url;
   private final String user;
   private final String password;
-  private final String place;
+  private final String location;
 
   PostgresJournal(String url, String user, String password) throws JournalException {
     Matcher parts = URL.matcher(url);
     if (!parts.matches()) {
-      // What was given is not repeated, since it may hold a password.
+      // The message omits the URL, which may contain a password.
       throw new JournalException(
           "skew.journal.url must have the form jdbc:postgresql://host:5432/database");
     }
@@ -33,7 +33,7 @@ final class PostgresJournal extends JournalSettings {
     this.user = user;
     this.password = password;
     String port = parts.group("port");
-    place =
+    location =
         "postgresql://%s%s/%s"
             .formatted(
                 parts.group("host"), port == null ? DEFAULT_PORT : port, parts.group("name"));
@@ -44,7 +44,7 @@ final class PostgresJournal extends JournalSettings {
     return url;
   }
 
-  /** Times in seconds; without them a server that vanished is waited for without end. */
+  /** Timeouts are in seconds; without them, a call to an unreachable server would block forever. */
   @Override
   Map<String, String> properties() {
     return Map.of(
@@ -73,26 +73,26 @@ final class PostgresJournal extends JournalSettings {
 
   @Override
   public void lock(Statement sql) throws SQLException {
-    sql.execute("SELECT pg_advisory_xact_lock(" + LOCK + ")");
+    sql.execute("SELECT pg_advisory_xact_lock(" + LOCK_KEY + ")");
   }
 
-  /** By its states, see Appendix A of PostgreSQL's manual. */
+  /** Maps SQLSTATE codes; see Appendix A of the PostgreSQL manual. */
   @Override
   JournalException explain(SQLException reason) {
     String state = String.valueOf(reason.getSQLState());
-    String why = reason.getMessage();
+    String message = reason.getMessage();
     if (state.startsWith("08")) {
-      why = "cannot connect; check that PostgreSQL is running and reachable";
+      message = "cannot connect; check that PostgreSQL is running and reachable";
     } else if (state.equals("28P01")) {
-      why = "password authentication failed for user " + user;
+      message = "password authentication failed for user " + user;
     } else if (state.equals("3D000")) {
-      why = "the database does not exist; create it first";
+      message = "the database does not exist; create it first";
     }
-    return new JournalException(place + ": " + why);
+    return new JournalException(location + ": " + message);
   }
 
   @Override
   public String toString() {
-    return place;
+    return location;
   }
 }

@@ -1,10 +1,9 @@
 /**
- * The storage under event-sourced entities: a file for a server that stands alone, PostgreSQL for a
- * cluster.
+ * Storage for event-sourced entities: a file for a standalone server, or PostgreSQL for a cluster.
  *
- * <p>{@link JournalSettings} says which, {@link JournalSchema} makes its tables before the actor
- * system starts, and {@link Stored} marks what may be written. Knows nothing of what the entities
- * are; must not import sandboxes nor anything that serves them.
+ * <p>{@link JournalSettings} selects the database, {@link JournalSchema} creates its tables before
+ * the actor system starts, and {@link Stored} marks the stored types. This package must not depend
+ * on sandboxes or the HTTP API.
  */
 @NullMarked
 package dev.skew.serve.journal;

@@ -1,13 +1,13 @@
 package dev.skew.serve.prometheus;
 
-/** A request that has no answer, and why. */
+/** An error of the Prometheus HTTP API. */
 final class ApiException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   private final Kind kind;
 
-  /** What went wrong, as Prometheus tells programs. */
+  /** The {@code errorType} of the response. */
   enum Kind {
     BAD_DATA(400, "bad_data"),
     EXECUTION(422, "execution"),
@@ -35,7 +35,7 @@ final class ApiException extends RuntimeException {
     this.kind = kind;
   }
 
-  /** A parameter that cannot be read, or cannot be meant. */
+  /** A malformed or invalid parameter. */
   static ApiException ofParameter(String name, String reason) {
     return new ApiException(Kind.BAD_DATA, "invalid parameter \"%s\": %s".formatted(name, reason));
   }

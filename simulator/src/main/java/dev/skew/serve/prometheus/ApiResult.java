@@ -4,10 +4,10 @@ import dev.skew.kernel.text.JsonText.Content;
 import java.util.List;
 
 /**
- * What a request yields.
+ * The result of a successful request.
  *
- * @param warnings what is missing in it
- * @param infos what else there is to say of it
+ * @param warnings report missing data
+ * @param infos informational annotations
  */
 record ApiResult(Content data, List<String> warnings, List<String> infos) {
 
@@ -15,8 +15,7 @@ record ApiResult(Content data, List<String> warnings, List<String> infos) {
     return new ApiResult(data, List.of(), List.of());
   }
 
-  /** Strings in their order, as many as were asked for. */
-  static ApiResult ofStrings(Limited<String> strings) {
+  static ApiResult ofStrings(LimitedList<String> strings) {
     return new ApiResult(json -> json.writeObject(strings.items()), strings.warnings(), List.of());
   }
 }

@@ -5,39 +5,36 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * What time it was in a sandbox when it was some time on the wall, and the other way round. Virtual
- * time goes on from anchor to anchor, at the speed of each; before the first one both clocks go at
- * the same pace. For one writer.
+ * Converts between wall-clock time and a sandbox's virtual time. The mapping is piecewise linear
+ * between anchors, and has speed 1 before the first. Supports a single writer.
  *
- * <p>At speed 1 a dashboard reads as it does over a real Prometheus. At others this holds:
+ * <p>At speed 1, dashboards behave as with a real Prometheus. At other speeds:
  *
- * <ul>
- *   <li>Start, end, step and the times of an answer are wall time. Each point is what the query
- *       yielded in the sandbox at that moment, so that the last 15 minutes follow a sandbox at 10x
- *       and show 150 minutes of it, and a sandbox that stands draws a level line.
- *   <li>What stands in an expression is virtual time: {@code [5m]}, {@code offset}, {@code @}, and
- *       what {@code time()} and {@code timestamp()} yield. So rates are per virtual second, and
- *       rules mean what they say.
- *   <li>A window that was chosen by a wall step is too short by the speed. At 10x and a step of 15
- *       s the points lie 150 virtual seconds apart, and {@code rate(x[1m])} sees less than half of
- *       what happens: windows as long as {@code $__rate_interval} need its length times the speed.
- *   <li>Times are whole milliseconds of the wall, which are as many virtual ones as the speed says.
- * </ul>
+ * <p>Start, end, step and result timestamps are in wall time, with millisecond resolution. Each
+ * point is the query's value at the corresponding virtual time, so 15 minutes at 10x show 150
+ * virtual minutes, and a paused sandbox draws a flat line.
+ *
+ * <p>Times in expressions are virtual: {@code [5m]}, {@code offset}, {@code @}, {@code time()} and
+ * {@code timestamp()}. Rates are therefore per virtual second, and rules keep their meaning.
+ *
+ * <p>A window derived from the wall step, such as {@code $__rate_interval}, must be multiplied by
+ * the speed. At 10x, a step of 15 s is 150 virtual seconds, of which {@code rate(x[1m])} covers
+ * less than half.
  */
 public final class ClockMap {
 
-  /** In the year 318857: further than anybody asks, and near enough to calculate with. */
-  static final long FAR_MILLIS = 10_000_000_000_000_000L;
+  /** The year 318857: beyond any query, but small enough to avoid overflow. */
+  static final long MAX_MILLIS = 10_000_000_000_000_000L;
 
   private final List<Anchor> anchors = new ArrayList<>();
 
-  /** The latest time that the wall clock has shown. */
+  /** The latest wall time observed. */
   private long latestMillis;
 
   /**
-   * A moment on both clocks, and how they go on.
+   * A pair of corresponding times.
    *
-   * @param speed virtual milliseconds in one of the wall; 0 where the sandbox stands
+   * @param speed virtual milliseconds per wall millisecond from here on; 0 if paused
    */
   private record Anchor(long wallMillis, long virtualMillis, double speed) {
 
@@ -48,28 +45,22 @@ public final class ClockMap {
     }
   }
 
-  /**
-   * A sandbox that begins.
-   *
-   * @param wallMillis since the epoch
-   * @param virtualMillis since the epoch
-   * @param speed virtual time in wall time
-   */
+  /** Creates a map with one anchor. Both times are Unix timestamps. */
   public ClockMap(long wallMillis, long virtualMillis, double speed) {
     this.latestMillis = wallMillis;
     anchors.add(new Anchor(wallMillis, virtualMillis, speed));
   }
 
-  /** Virtual time itself, for finished runs and for who names dates of the scenario. */
+  /** The identity mapping, for finished runs and queries in virtual time. */
   public static ClockMap absolute() {
     return new ClockMap(0, 0, 1);
   }
 
   /**
-   * Goes on from here: after a change of speed, a pause, a leap, or where a busy machine has fallen
-   * behind. A wall clock that was set back stands until it is where it was.
+   * Adds an anchor after a speed change, pause or jump, or when the sandbox has fallen behind. If
+   * the wall clock was set back, its latest earlier value is used.
    *
-   * @throws IllegalArgumentException for a virtual time before that of the last anchor
+   * @throws IllegalArgumentException if the virtual time precedes the last anchor
    */
   public void anchor(long wallMillis, long virtualMillis, double speed) {
     Anchor last = anchors.get(anchors.size() - 1);
@@ -95,8 +86,8 @@ public final class ClockMap {
   }
 
   /**
-   * The virtual time at which to evaluate a query. Beyond the present of the run, time passes at
-   * speed 1 at most: a client whose clock is a second ahead asks a second ahead at any speed.
+   * The virtual time at which to evaluate a query. Beyond the run's current time, the speed is at
+   * most 1, so a client whose clock is a second ahead queries only a second ahead.
    */
   long toQueryTime(long wallMillis, long nowMillis) {
     long virtualMillis = toVirtual(wallMillis);
@@ -107,7 +98,7 @@ public final class ClockMap {
     return anchors.equals(List.of(new Anchor(0, 0, 1)));
   }
 
-  /** What time it was in the sandbox; never less for a later time. */
+  /** The virtual time at a wall time; monotonic. */
   public long toVirtual(long wallMillis) {
     int next = firstAfter(wallMillis, Anchor::wallMillis);
     if (next == 0) {
@@ -116,10 +107,10 @@ public final class ClockMap {
     Anchor from = anchors.get(next - 1);
     double millis = from.virtualMillis + (wallMillis - from.wallMillis) * from.speed;
     boolean isLast = next == anchors.size();
-    return Math.min(Math.round(millis), isLast ? FAR_MILLIS : anchors.get(next).virtualMillis);
+    return Math.min(Math.round(millis), isLast ? MAX_MILLIS : anchors.get(next).virtualMillis);
   }
 
-  /** When it became that time in the sandbox; for a time that it leapt over, when it leapt. */
+  /** The wall time at which a virtual time was first reached or skipped. */
   public long toWall(long virtualMillis) {
     int next = firstAfter(virtualMillis - 1, Anchor::virtualMillis);
     if (next == 0) {
@@ -131,10 +122,10 @@ public final class ClockMap {
       return from.wallMillis;
     }
     double millis = from.wallMillis + (virtualMillis - from.virtualMillis) / from.speed;
-    return Math.min(Math.round(millis), isLast ? FAR_MILLIS : anchors.get(next).wallMillis);
+    return Math.min(Math.round(millis), isLast ? MAX_MILLIS : anchors.get(next).wallMillis);
   }
 
-  /** The index of the first anchor that lies behind a time, by one of the clocks. */
+  /** The index of the first anchor after a time on the given clock. */
   private int firstAfter(long millis, ToLongFunction<Anchor> clock) {
     int low = 0;
     int high = anchors.size();

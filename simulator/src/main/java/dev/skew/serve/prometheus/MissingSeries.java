@@ -1,6 +1,6 @@
 package dev.skew.serve.prometheus;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
@@ -18,28 +18,28 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Looks for series that an expression cannot do without, and that have never been there. */
+/** Finds selectors that an expression requires but that have never matched a series. */
 record MissingSeries(SeriesSource source) {
 
-  /** As many values of a label as can be read in one line. */
-  private static final int FEW = 5;
+  /** The number of label values that fit on one line. */
+  private static final int MAX_LISTED_VALUES = 5;
 
-  Optional<Reason> in(Expr expression) {
+  Optional<EmptyResultCause> explain(Expr expression) {
     if (expression instanceof VectorSelector selector) {
-      return reason(selector).map(words -> new Reason(selector, words));
+      return reason(selector).map(message -> new EmptyResultCause(selector, message));
     }
     if (expression instanceof Call call && call.function().name().startsWith("absent")) {
       return Optional.empty();
     }
     if (expression instanceof Binary binary && binary.operator() == BinaryOperator.OR) {
-      return in(binary.left()).filter(left -> in(binary.right()).isPresent());
+      return explain(binary.left()).filter(left -> explain(binary.right()).isPresent());
     }
     if (expression instanceof Binary binary && binary.operator() == BinaryOperator.UNLESS) {
-      return in(binary.left());
+      return explain(binary.left());
     }
     return expression.children().stream()
         .filter(MissingSeries::hasSeries)
-        .flatMap(each -> in(each).stream())
+        .flatMap(each -> explain(each).stream())
         .findFirst();
   }
 
@@ -59,7 +59,7 @@ record MissingSeries(SeriesSource source) {
       return Optional.of("no series matches all of these labels");
     }
     if (family.isEmpty()) {
-      return Optional.of("unknown metric " + metric + near(metric));
+      return Optional.of("unknown metric " + metric + suggestion(metric));
     }
     for (LabelMatcher each : selector.matchers()) {
       if (family.stream().noneMatch(series -> each.matches(series.labels()))) {
@@ -88,10 +88,12 @@ record MissingSeries(SeriesSource source) {
     return source.select(matchers, Long.MIN_VALUE, Long.MAX_VALUE);
   }
 
-  private String near(String metric) {
+  private String suggestion(String metric) {
     NavigableSet<String> known = new TreeSet<>();
     select(List.of()).forEach(each -> known.add(each.labels().metric()));
-    return Nearest.of(metric, known).map(name -> "; did you mean " + name + "?").orElse("");
+    return Suggestions.closest(metric, known)
+        .map(name -> "; did you mean " + name + "?")
+        .orElse("");
   }
 
   private static String valuesOf(LabelMatcher matcher, List<Series> family) {
@@ -101,8 +103,8 @@ record MissingSeries(SeriesSource source) {
     if (values.isEmpty()) {
       return "the metric has no label " + matcher.name();
     }
-    List<String> first = new ArrayList<>(values.stream().limit(FEW).toList());
-    if (values.size() > FEW) {
+    List<String> first = new ArrayList<>(values.stream().limit(MAX_LISTED_VALUES).toList());
+    if (values.size() > MAX_LISTED_VALUES) {
       first.add("...");
     }
     return "existing values: " + String.join(", ", first);

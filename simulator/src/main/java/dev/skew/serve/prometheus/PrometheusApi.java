@@ -18,77 +18,74 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers what is asked below {@code /api/v1/} of a Prometheus, from the monitoring system of one
- * sandbox. Shapes, codes and words were held beside those of a real Prometheus 2.42; parameters
- * that came later are those of 3.
+ * Implements the Prometheus API below {@code /api/v1/} for one sandbox. Formats, status codes and
+ * messages were checked against Prometheus 2.42; newer parameters follow version 3.
  *
- * <p>It reads what a run writes, so the run must not go on while it answers.
+ * <p>The run must not advance during a request.
  */
 public final class PrometheusApi {
 
   private static final Pattern LABEL_VALUES = Pattern.compile("label/(.+)/values");
 
-  private static final List<String> READ = List.of("GET");
-  private static final List<String> READ_OR_FORM = List.of("GET", "POST");
+  private static final List<String> GET_ONLY = List.of("GET");
+  private static final List<String> GET_OR_POST = List.of("GET", "POST");
 
   private final Map<String, Endpoint> endpoints;
   private final SeriesEndpoints series;
 
-  private record Endpoint(List<String> methods, Function<Parameters, ApiResult> handler) {}
+  private record Endpoint(List<String> methods, Function<ApiParameters, ApiResult> handler) {}
 
   /**
-   * An interface to one run.
-   *
-   * @param clock by which people ask, and are answered
-   * @param nowMillis where the run stands, in virtual time since the epoch
+   * @param clock converts the times of requests and responses
+   * @param nowMillis the run's current virtual time, since the epoch
    */
   public PrometheusApi(
       Monitoring monitoring, ClockMap clock, LongSupplier nowMillis, QueryLimits limits) {
     WallDates dates = new WallDates(clock);
     long scrapeMillis = monitoring.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
-    Remarks remarks = new Remarks(monitoring.series(), scrapeMillis);
+    QueryAnnotations annotations = new QueryAnnotations(monitoring.series(), scrapeMillis);
     PromqlOptions options = monitoring.profile().promqlOptions();
     QueryEndpoints queries =
-        new QueryEndpoints(monitoring.series(), clock, nowMillis, limits, remarks, options);
-    RuleEndpoints rules = new RuleEndpoints(monitoring, dates, remarks);
+        new QueryEndpoints(monitoring.series(), clock, nowMillis, limits, annotations, options);
+    RuleEndpoints rules = new RuleEndpoints(monitoring, dates, annotations);
     TargetEndpoints targets = new TargetEndpoints(monitoring, dates);
     this.series = new SeriesEndpoints(monitoring.series(), clock, nowMillis, options);
-    // There is no status/flags: some releases of Grafana take whoever has it for Thanos.
+    // status/flags is omitted, because some Grafana releases take a server that has it for Thanos.
     this.endpoints =
         Map.ofEntries(
-            Map.entry("query", new Endpoint(READ_OR_FORM, queries::query)),
-            Map.entry("query_range", new Endpoint(READ_OR_FORM, queries::queryRange)),
-            Map.entry("query_exemplars", new Endpoint(READ_OR_FORM, queries::exemplars)),
-            Map.entry("format_query", new Endpoint(READ_OR_FORM, queries::format)),
-            Map.entry("series", new Endpoint(READ_OR_FORM, series::series)),
-            Map.entry("labels", new Endpoint(READ_OR_FORM, series::labelNames)),
-            Map.entry("metadata", new Endpoint(READ, series::metadata)),
-            Map.entry("rules", new Endpoint(READ, rules::rules)),
-            Map.entry("alerts", new Endpoint(READ, parameters -> rules.alerts())),
-            Map.entry("targets", new Endpoint(READ, targets::targets)),
-            Map.entry("status/buildinfo", new Endpoint(READ, parameters -> buildInfo())));
+            Map.entry("query", new Endpoint(GET_OR_POST, queries::query)),
+            Map.entry("query_range", new Endpoint(GET_OR_POST, queries::queryRange)),
+            Map.entry("query_exemplars", new Endpoint(GET_OR_POST, queries::exemplars)),
+            Map.entry("format_query", new Endpoint(GET_OR_POST, queries::format)),
+            Map.entry("series", new Endpoint(GET_OR_POST, series::series)),
+            Map.entry("labels", new Endpoint(GET_OR_POST, series::labelNames)),
+            Map.entry("metadata", new Endpoint(GET_ONLY, series::metadata)),
+            Map.entry("rules", new Endpoint(GET_ONLY, rules::rules)),
+            Map.entry("alerts", new Endpoint(GET_ONLY, parameters -> rules.alerts())),
+            Map.entry("targets", new Endpoint(GET_ONLY, targets::targets)),
+            Map.entry("status/buildinfo", new Endpoint(GET_ONLY, parameters -> buildInfo())));
   }
 
   /**
-   * Answers one request.
+   * Handles one request.
    *
-   * @param path what stands behind {@code /api/v1/}, decoded
-   * @param parameters of the query string and of a form, together
+   * @param path the decoded path after {@code /api/v1/}
+   * @param parameters the query and form parameters
    */
-  public ApiAnswer answer(String method, String path, Map<String, List<String>> parameters) {
+  public ApiHttpResponse handle(String method, String path, Map<String, List<String>> parameters) {
     Endpoint endpoint = endpoint(path);
     if (endpoint == null) {
-      return ApiAnswer.NO_SUCH_PATH;
+      return ApiHttpResponse.NOT_FOUND;
     }
     if (!endpoint.methods().contains(method)) {
-      return ApiAnswer.methodNotAllowed(endpoint.methods());
+      return ApiHttpResponse.methodNotAllowed(endpoint.methods());
     }
     try {
-      return success(endpoint.handler().apply(new Parameters(parameters)));
+      return success(endpoint.handler().apply(new ApiParameters(parameters)));
     } catch (ApiException e) {
       return error(e);
     } catch (PromqlException e) {
-      return error(reasonOf(e));
+      return error(toApiException(e));
     }
   }
 
@@ -96,12 +93,12 @@ public final class PrometheusApi {
     Matcher label = LABEL_VALUES.matcher(path);
     if (label.matches()) {
       String name = EscapedName.decode(label.group(1));
-      return new Endpoint(READ, parameters -> series.labelValues(name, parameters));
+      return new Endpoint(GET_ONLY, parameters -> series.labelValues(name, parameters));
     }
     return endpoints.get(path);
   }
 
-  private static ApiException reasonOf(PromqlException e) {
+  private static ApiException toApiException(PromqlException e) {
     String message = String.valueOf(e.getMessage());
     if (e instanceof PromqlRangeException range) {
       return range.parameter().isEmpty()
@@ -112,7 +109,9 @@ public final class PrometheusApi {
         e instanceof PromqlTimeoutException ? Kind.TIMEOUT : Kind.EXECUTION, message);
   }
 
-  /** By the version Grafana chooses what it asks; a key {@code features} would make it Mimir. */
+  /**
+   * Grafana selects its requests by version, and would take a {@code features} key to mean Mimir.
+   */
   private static ApiResult buildInfo() {
     return ApiResult.of(
         json -> {
@@ -126,19 +125,19 @@ public final class PrometheusApi {
         });
   }
 
-  private static ApiAnswer success(ApiResult result) {
+  private static ApiHttpResponse success(ApiResult result) {
     return json(
         200,
         json -> {
           json.writeStringField("status", "success");
           json.writeFieldName("data");
           result.data().writeTo(json);
-          Json.writeUnlessEmpty("warnings", result.warnings(), json);
-          Json.writeUnlessEmpty("infos", result.infos(), json);
+          ApiJson.writeUnlessEmpty("warnings", result.warnings(), json);
+          ApiJson.writeUnlessEmpty("infos", result.infos(), json);
         });
   }
 
-  private static ApiAnswer error(ApiException e) {
+  private static ApiHttpResponse error(ApiException e) {
     return json(
         e.kind().status(),
         json -> {
@@ -148,9 +147,9 @@ public final class PrometheusApi {
         });
   }
 
-  private static ApiAnswer json(int status, JsonText.Content fields) {
+  private static ApiHttpResponse json(int status, JsonText.Content fields) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     JsonText.object(body, fields);
-    return ApiAnswer.json(status, body.toByteArray());
+    return ApiHttpResponse.json(status, body.toByteArray());
   }
 }

@@ -15,15 +15,15 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
-/** What takes an expression. */
+/** The endpoints that take a PromQL expression. */
 final class QueryEndpoints {
 
   private final SeriesSource series;
   private final ClockMap clock;
   private final LongSupplier nowMillis;
   private final QueryLimits limits;
-  private final Remarks remarks;
-  private final PromqlEngine reader;
+  private final QueryAnnotations annotations;
+  private final PromqlEngine parser;
   private final PromqlOptions options;
 
   QueryEndpoints(
@@ -31,33 +31,36 @@ final class QueryEndpoints {
       ClockMap clock,
       LongSupplier nowMillis,
       QueryLimits limits,
-      Remarks remarks,
+      QueryAnnotations annotations,
       PromqlOptions options) {
     this.options = options;
-    this.reader = new PromqlEngine(options);
+    this.parser = new PromqlEngine(options);
     this.series = series;
     this.clock = clock;
     this.nowMillis = nowMillis;
     this.limits = limits;
-    this.remarks = remarks;
+    this.annotations = annotations;
   }
 
-  ApiResult query(Parameters parameters) {
-    long askedMillis = parameters.time("time").orElseGet(() -> clock.toWall(nowMillis.getAsLong()));
+  ApiResult query(ApiParameters parameters) {
+    long requestedMillis =
+        parameters.time("time").orElseGet(() -> clock.toWall(nowMillis.getAsLong()));
     PromqlEngine engine = engine(parameters);
     Expr expression = expression(parameters);
-    long atMillis = clock.toQueryTime(askedMillis, nowMillis.getAsLong());
-    // Only samples of a range selector have times of their own.
-    LongUnaryOperator shown = millis -> millis == atMillis ? askedMillis : clock.toWall(millis);
-    return result(expression, part -> engine.instant(part, series, atMillis), parameters, shown);
+    long atMillis = clock.toQueryTime(requestedMillis, nowMillis.getAsLong());
+    // Only the samples of a range selector have their own timestamps.
+    LongUnaryOperator toResponseTime =
+        millis -> millis == atMillis ? requestedMillis : clock.toWall(millis);
+    return result(
+        expression, part -> engine.instant(part, series, atMillis), parameters, toResponseTime);
   }
 
-  ApiResult queryRange(Parameters parameters) {
+  ApiResult queryRange(ApiParameters parameters) {
     PromqlRange range =
         new PromqlRange(
             parameters.requiredTime("start"),
             parameters.requiredTime("end"),
-            parameters.span("step"),
+            parameters.durationMillis("step"),
             millis -> clock.toQueryTime(millis, nowMillis.getAsLong()));
     PromqlEngine engine = engine(parameters);
     return result(
@@ -68,71 +71,71 @@ final class QueryEndpoints {
   }
 
   /**
-   * Answers, and says what there is to say of the question.
+   * Evaluates an expression and adds annotations.
    *
-   * @param answers what an expression yields at the time that is asked for
+   * @param evaluator evaluates an expression at the requested time or range
    */
   private ApiResult result(
       Expr expression,
-      Function<Expr, PromqlResult> answers,
-      Parameters parameters,
-      LongUnaryOperator shown) {
-    PromqlResult result = answers.apply(expression);
+      Function<Expr, PromqlResult> evaluator,
+      ApiParameters parameters,
+      LongUnaryOperator toResponseTime) {
+    PromqlResult result = evaluator.apply(expression);
     int limit = parameters.limit("limit");
-    PromqlResult left = result;
+    PromqlResult limited = result;
     List<String> warnings = List.of();
     if (result instanceof Vector vector) {
-      Limited<PromqlResult.Sample> samples = Limited.of(vector.samples(), limit);
-      left = new Vector(samples.items());
+      LimitedList<PromqlResult.Sample> samples = LimitedList.of(vector.samples(), limit);
+      limited = new Vector(samples.items());
       warnings = samples.warnings();
     } else if (result instanceof Matrix matrix) {
-      Limited<PromqlResult.Points> points = Limited.of(matrix.series(), limit);
-      left = new Matrix(points.items());
+      LimitedList<PromqlResult.Points> points = LimitedList.of(matrix.series(), limit);
+      limited = new Matrix(points.items());
       warnings = points.warnings();
     }
-    PromqlResult written = left;
+    PromqlResult written = limited;
     return new ApiResult(
-        json -> QueryJson.write(written, shown, json),
+        json -> QueryJson.write(written, toResponseTime, json),
         warnings,
-        remarks.on(expression, parameters.text("query"), result, answers));
+        annotations.infos(expression, parameters.text("query"), result, evaluator));
   }
 
-  /** One that gives up when the time of this request is over. */
-  private PromqlEngine engine(Parameters parameters) {
+  /** Creates an engine that enforces the request's timeout. */
+  private PromqlEngine engine(ApiParameters parameters) {
     long timeoutMillis = limits.timeout().toMillis();
     if (!parameters.text("timeout").isEmpty()) {
-      timeoutMillis = Math.min(timeoutMillis, parameters.span("timeout"));
+      timeoutMillis = Math.min(timeoutMillis, parameters.durationMillis("timeout"));
     }
     long timeoutNanos = timeoutMillis * 1_000_000;
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     return new PromqlEngine(
         options.withLimits(
             new PromqlOptions.Limits(
                 limits.points(),
                 limits.samples(),
-                () -> System.nanoTime() - begun >= timeoutNanos,
+                () -> System.nanoTime() - startNanos >= timeoutNanos,
                 limits.onSamples())));
   }
 
   /**
-   * None of the exporters has any. Without a selector in the expression, 2.42 answers 204 and no
-   * JSON, which its clients cannot read.
+   * Always empty, because no exporter has exemplars. Prometheus 2.42 responds with 204 to an
+   * expression without a selector, which its clients cannot read.
    */
-  ApiResult exemplars(Parameters parameters) {
+  ApiResult exemplars(ApiParameters parameters) {
     parameters.time("start");
     parameters.time("end");
     expression(parameters);
-    return ApiResult.ofStrings(Limited.of(List.of(), 0));
+    return ApiResult.ofStrings(LimitedList.of(List.of(), 0));
   }
 
-  ApiResult format(Parameters parameters) {
+  ApiResult format(ApiParameters parameters) {
     String formatted = PromqlEngine.format(expression(parameters));
     return ApiResult.of(json -> json.writeString(formatted));
   }
 
-  private Expr expression(Parameters parameters) {
+  private Expr expression(ApiParameters parameters) {
     try {
-      return reader.parse(parameters.text("query"));
+      return parser.parse(parameters.text("query"));
     } catch (PromqlParseException e) {
       throw ApiException.ofParameter("query", String.valueOf(e.getMessage()));
     }

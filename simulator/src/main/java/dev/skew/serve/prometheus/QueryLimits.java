@@ -5,16 +5,16 @@ import java.time.Duration;
 import java.util.function.LongConsumer;
 
 /**
- * What no query may exceed.
+ * The limits of a query.
  *
- * @param points between the start and the end of a range query
+ * @param points per series of a range query
  * @param samples read and computed
- * @param timeout of the machine's time; a request may ask for less
- * @param onSamples is told of samples as they are read or computed
+ * @param timeout in wall time; a request may lower it
+ * @param onSamples receives the number of samples as they are read or computed
  */
 public record QueryLimits(int points, long samples, Duration timeout, LongConsumer onSamples) {
 
-  /** Those of Prometheus. */
+  /** The defaults of Prometheus. */
   public static final QueryLimits DEFAULT =
       new QueryLimits(
           PromqlOptions.Limits.DEFAULT.points(),

@@ -16,8 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Rules and the alerts that they raise. An evaluation takes no virtual time. */
-record RuleEndpoints(Monitoring monitoring, WallDates dates, Remarks remarks) {
+/** The endpoints for rules and alerts. An evaluation takes no virtual time. */
+record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations annotations) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -32,23 +32,26 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, Remarks remarks) {
         });
   }
 
-  ApiResult rules(Parameters parameters) {
+  ApiResult rules(ApiParameters parameters) {
     RuleFilter filter = RuleFilter.of(parameters);
     Map<String, List<RuleStatus>> groups = new LinkedHashMap<>();
     for (RuleStatus rule : monitoring.rules()) {
-      if (filter.takes(rule)) {
+      if (filter.matches(rule)) {
         groups.computeIfAbsent(token(rule.group()), key -> new ArrayList<>()).add(rule);
       }
     }
     List<String> tokens = List.copyOf(groups.keySet());
     int from = filter.firstGroup(tokens);
-    int to = filter.groups() == 0 ? tokens.size() : Math.min(tokens.size(), from + filter.groups());
+    int to =
+        filter.groupLimit() == 0
+            ? tokens.size()
+            : Math.min(tokens.size(), from + filter.groupLimit());
     return ApiResult.of(
         json -> {
           json.writeStartObject();
           json.writeArrayFieldStart("groups");
           for (String token : tokens.subList(from, to)) {
-            writeGroup(groups.getOrDefault(token, List.of()), filter.wantsAlerts(), json);
+            writeGroup(groups.getOrDefault(token, List.of()), filter.includesAlerts(), json);
           }
           json.writeEndArray();
           if (to < tokens.size()) {
@@ -58,7 +61,7 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, Remarks remarks) {
         });
   }
 
-  /** What a group is known by. */
+  /** The pagination token of a group. */
   private static String token(RuleGroup group) {
     return group.file() + ";" + group.name();
   }
@@ -74,7 +77,7 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, Remarks remarks) {
       writeRule(each, withAlerts, json);
     }
     json.writeEndArray();
-    Json.writeSeconds("interval", group.intervalMillis() * NANOS_PER_MILLI, json);
+    ApiJson.writeSeconds("interval", group.intervalMillis() * NANOS_PER_MILLI, json);
     json.writeNumberField("limit", group.limit());
     writeEvaluation(rules.get(0), json);
     json.writeEndObject();
@@ -89,7 +92,7 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, Remarks remarks) {
     if (!status.error().isEmpty()) {
       json.writeStringField("lastError", status.error());
     }
-    Json.writeUnlessEmpty("infos", remarks.on(status), json);
+    ApiJson.writeUnlessEmpty("infos", annotations.infos(status), json);
     if (status.rule() instanceof Rule.Alerting alerting) {
       writeAlerting(alerting, status, json);
       writeAlerts(withAlerts ? status.alerts() : List.of(), json);
@@ -112,13 +115,13 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, Remarks remarks) {
       throws IOException {
     json.writeStringField("type", "alerting");
     json.writeStringField("state", state(status).label());
-    Json.writeSeconds("duration", rule.forMillis() * NANOS_PER_MILLI, json);
-    Json.writeSeconds("keepFiringFor", rule.keepFiringForMillis() * NANOS_PER_MILLI, json);
+    ApiJson.writeSeconds("duration", rule.forMillis() * NANOS_PER_MILLI, json);
+    ApiJson.writeSeconds("keepFiringFor", rule.keepFiringForMillis() * NANOS_PER_MILLI, json);
     JsonText.strings(json, "labels", AlertTemplate.texts(rule.labels()));
     JsonText.strings(json, "annotations", AlertTemplate.texts(rule.annotations()));
   }
 
-  /** That of the alert that has come furthest. */
+  /** The most advanced state among the rule's alerts. */
   private static AlertState state(RuleStatus status) {
     return status.alerts().stream()
         .map(RuleStatus.Alert::state)

@@ -5,22 +5,22 @@ import dev.skew.observe.alert.RuleStatus;
 import java.util.List;
 
 /**
- * Which rules a request wants.
+ * The filter and pagination parameters of a request for rules.
  *
- * @param type {@code alert}, {@code record}, or nothing for both
- * @param groups at most so many of them; 0 for all
- * @param nextToken of the first group, from the answer before; nothing for the first answer
+ * @param type {@code alert}, {@code record}, or empty for both
+ * @param groupLimit the page size; 0 for all
+ * @param nextToken the token from the previous page; empty for the first
  */
 record RuleFilter(
     String type,
     List<String> ruleNames,
     List<String> groupNames,
     List<String> files,
-    boolean wantsAlerts,
-    int groups,
+    boolean includesAlerts,
+    int groupLimit,
     String nextToken) {
 
-  static RuleFilter of(Parameters parameters) {
+  static RuleFilter of(ApiParameters parameters) {
     String type = parameters.text("type");
     if (!List.of("", "alert", "record").contains(type)) {
       throw ApiException.ofParameter(
@@ -41,19 +41,19 @@ record RuleFilter(
         parameters.text("group_next_token"));
   }
 
-  boolean takes(RuleStatus status) {
+  boolean matches(RuleStatus status) {
     boolean isAlerting = status.rule() instanceof Rule.Alerting;
     return (type.isEmpty() || type.equals(isAlerting ? "alert" : "record"))
-        && isWanted(status.rule().name(), ruleNames)
-        && isWanted(status.group().name(), groupNames)
-        && isWanted(status.group().file(), files);
+        && isSelected(status.rule().name(), ruleNames)
+        && isSelected(status.group().name(), groupNames)
+        && isSelected(status.group().file(), files);
   }
 
-  private static boolean isWanted(String name, List<String> wanted) {
-    return wanted.isEmpty() || wanted.contains(name);
+  private static boolean isSelected(String name, List<String> selected) {
+    return selected.isEmpty() || selected.contains(name);
   }
 
-  /** Where the answer begins among groups that are known by these tokens. */
+  /** The index of the page's first group among these tokens. */
   int firstGroup(List<String> tokens) {
     int first = nextToken.isEmpty() ? 0 : tokens.indexOf(nextToken);
     if (first < 0) {

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
-/** Which series there are, and what their metrics mean. */
+/** The endpoints for series, labels and metric metadata. */
 final class SeriesEndpoints {
 
   private static final String MATCH = "match[]";
@@ -26,21 +26,21 @@ final class SeriesEndpoints {
   private final TimeSeriesStore store;
   private final ClockMap clock;
   private final LongSupplier nowMillis;
-  private final PromqlEngine reader;
+  private final PromqlEngine parser;
 
   SeriesEndpoints(
       TimeSeriesStore store, ClockMap clock, LongSupplier nowMillis, PromqlOptions options) {
-    this.reader = new PromqlEngine(options);
+    this.parser = new PromqlEngine(options);
     this.nowMillis = nowMillis;
     this.store = store;
     this.clock = clock;
   }
 
-  ApiResult series(Parameters parameters) {
+  ApiResult series(ApiParameters parameters) {
     if (parameters.all(MATCH).isEmpty()) {
       throw new ApiException(ApiException.Kind.BAD_DATA, "no match[] parameter provided");
     }
-    Limited<Labels> found = Limited.of(selected(parameters), parameters.limit("limit"));
+    LimitedList<Labels> found = LimitedList.of(selected(parameters), parameters.limit("limit"));
     return new ApiResult(
         json -> {
           json.writeStartArray();
@@ -53,21 +53,21 @@ final class SeriesEndpoints {
         List.of());
   }
 
-  ApiResult labelNames(Parameters parameters) {
+  ApiResult labelNames(ApiParameters parameters) {
     NavigableSet<String> names = new TreeSet<>();
     selected(parameters).forEach(each -> names.addAll(each.names()));
-    return ApiResult.ofStrings(Limited.of(names, parameters.limit("limit")));
+    return ApiResult.ofStrings(LimitedList.of(names, parameters.limit("limit")));
   }
 
-  ApiResult labelValues(String name, Parameters parameters) {
+  ApiResult labelValues(String name, ApiParameters parameters) {
     NavigableSet<String> values = new TreeSet<>();
     selected(parameters).forEach(each -> values.add(each.get(name)));
     values.remove("");
-    return ApiResult.ofStrings(Limited.of(values, parameters.limit("limit")));
+    return ApiResult.ofStrings(LimitedList.of(values, parameters.limit("limit")));
   }
 
-  /** What any of the selectors takes; all series where there is none. */
-  private NavigableSet<Labels> selected(Parameters parameters) {
+  /** The series that match any selector, or all series if there is none. */
+  private NavigableSet<Labels> selected(ApiParameters parameters) {
     OptionalLong start = parameters.time("start");
     OptionalLong end = parameters.time("end");
     // A wall time range of a paused or slow sandbox may contain no scrape, yet queries have
@@ -84,11 +84,11 @@ final class SeriesEndpoints {
     return selected;
   }
 
-  private List<List<LabelMatcher>> selectors(Parameters parameters) {
+  private List<List<LabelMatcher>> selectors(ApiParameters parameters) {
     List<List<LabelMatcher>> selectors = new ArrayList<>();
     for (String each : parameters.all(MATCH)) {
       try {
-        selectors.add(reader.parseSelector(each));
+        selectors.add(parser.parseSelector(each));
       } catch (PromqlParseException e) {
         throw ApiException.ofParameter(MATCH, String.valueOf(e.getMessage()));
       }
@@ -96,14 +96,14 @@ final class SeriesEndpoints {
     return selectors.isEmpty() ? List.of(List.of()) : selectors;
   }
 
-  /** Those that Prometheus makes itself, as {@code up}, are explained as well. */
-  ApiResult metadata(Parameters parameters) {
-    String wanted = parameters.text("metric");
+  /** Includes the metrics that Prometheus generates itself, such as {@code up}. */
+  ApiResult metadata(ApiParameters parameters) {
+    String name = parameters.text("metric");
     Collection<Metric> metrics =
         store.metrics().stream()
-            .filter(each -> wanted.isEmpty() || each.name().equals(wanted))
+            .filter(each -> name.isEmpty() || each.name().equals(name))
             .toList();
-    Limited<Metric> found = Limited.of(metrics, parameters.limit("limit"));
+    LimitedList<Metric> found = LimitedList.of(metrics, parameters.limit("limit"));
     return new ApiResult(
         json -> {
           json.writeStartObject();
@@ -112,7 +112,7 @@ final class SeriesEndpoints {
             json.writeStartObject();
             json.writeStringField("type", type(metric));
             json.writeStringField("help", metric.help());
-            // Only pages of OpenMetrics name units.
+            // Only OpenMetrics expositions have units.
             json.writeStringField("unit", "");
             json.writeEndObject();
             json.writeEndArray();

@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** What is scraped, and how that went the last time. */
+/** The endpoint for scrape targets and their last scrapes. */
 record TargetEndpoints(Monitoring monitoring, WallDates dates) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /** Targets that relabeling drops are not listed. */
-  ApiResult targets(Parameters parameters) {
-    boolean wantsActive = List.of("", "any", "active").contains(parameters.text("state"));
-    List<TargetStatus> targets = wantsActive ? monitoring.targets() : List.of();
+  ApiResult targets(ApiParameters parameters) {
+    boolean includesActive = List.of("", "any", "active").contains(parameters.text("state"));
+    List<TargetStatus> targets = includesActive ? monitoring.targets() : List.of();
     return ApiResult.of(
         json -> {
           json.writeStartObject();
@@ -62,17 +62,17 @@ record TargetEndpoints(Monitoring monitoring, WallDates dates) {
     json.writeStringField(
         "lastScrape",
         dates.of(scrape == null ? OptionalLong.empty() : OptionalLong.of(scrape.atMillis())));
-    Json.writeSeconds("lastScrapeDuration", scrape == null ? 0 : scrape.tookNanos(), json);
+    ApiJson.writeSeconds("lastScrapeDuration", scrape == null ? 0 : scrape.tookNanos(), json);
     json.writeStringField("health", scrape == null ? "unknown" : health(scrape.answer()));
   }
 
-  private static String health(ScrapeAnswer.Kind answer) {
-    return answer == ScrapeAnswer.Kind.PAGE ? "up" : "down";
+  private static String health(ScrapeAnswer.Kind result) {
+    return result == ScrapeAnswer.Kind.PAGE ? "up" : "down";
   }
 
-  /** In the words of Go's client, but for the number of the address. */
-  private static String error(ScrapeAnswer.Kind answer, String address, String url) {
-    return switch (answer) {
+  /** The messages of Go's HTTP client, with the host name instead of its IP address. */
+  private static String error(ScrapeAnswer.Kind result, String address, String url) {
+    return switch (result) {
       case PAGE -> "";
       case REFUSAL ->
           "Get \"%s\": dial tcp %s: connect: connection refused".formatted(url, address);

@@ -3,10 +3,10 @@ package dev.skew.serve.prometheus;
 import java.time.Instant;
 import java.util.OptionalLong;
 
-/** Virtual times as dates on the wall, as RFC 3339 has them. */
+/** Formats virtual times as wall-clock timestamps in RFC 3339. */
 record WallDates(ClockMap clock) {
 
-  /** The date of nothing: Go's time of zero. */
+  /** Go's zero time. */
   private static final String NEVER = "0001-01-01T00:00:00Z";
 
   String of(long virtualMillis) {

@@ -1,10 +1,8 @@
 /**
- * The HTTP interface of Prometheus over one sandbox, without HTTP: a request's parts in, an
- * answer's parts out.
+ * The Prometheus HTTP API for one sandbox, independent of the transport.
  *
- * <p>{@link PrometheusApi} answers as Prometheus 3 does, with what Grafana expects beside that;
- * {@link ClockMap} lets people ask by the clock on their wall. Must not import a library of HTTP,
- * nor anything that serves.
+ * <p>{@link PrometheusApi} responds as Prometheus 3 does and as Grafana expects; {@link ClockMap}
+ * supports queries in wall time. This package must not depend on an HTTP library or the server.
  */
 @NullMarked
 package dev.skew.serve.prometheus;

@@ -1,7 +1,7 @@
 package dev.skew.serve.report;
 
 import dev.skew.rehearse.measure.ClientTraffic;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,7 +76,7 @@ record Chart(String title, List<Tick> ticks, List<Line> lines) {
                 Locale.ROOT,
                 "%s at %s: %.2f %s",
                 name,
-                Words.shortClock(i * intervalNanos),
+                DisplayText.shortClock(i * intervalNanos),
                 values[i],
                 unit);
         Point point = new Point(x((i + 0.5) / values.length), y(values[i] / max), label);
@@ -103,7 +103,8 @@ record Chart(String title, List<Tick> ticks, List<Line> lines) {
         .mapToObj(
             i ->
                 new Tick(
-                    x((double) i / DIVISIONS), Words.shortClock(durationNanos / DIVISIONS * i)))
+                    x((double) i / DIVISIONS),
+                    DisplayText.shortClock(durationNanos / DIVISIONS * i)))
         .toList();
   }
 

@@ -2,7 +2,7 @@ package dev.skew.serve.report;
 
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.simulation.AlertHistory;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,6 +90,6 @@ public record Detection(
 
   /** The resolution time, or {@code firing}. */
   public String resolved() {
-    return resolvedNanos.isPresent() ? Words.shortClock(resolvedNanos.getAsLong()) : "firing";
+    return resolvedNanos.isPresent() ? DisplayText.shortClock(resolvedNanos.getAsLong()) : "firing";
   }
 }

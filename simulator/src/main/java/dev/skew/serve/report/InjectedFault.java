@@ -1,6 +1,6 @@
 package dev.skew.serve.report;
 
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.TimeFault;
 import dev.skew.world.fault.grammar.FaultGrammar;
@@ -54,7 +54,8 @@ public final class InjectedFault {
 
   /** For example {@code 1:26-4:26}, or only the start if it was never cleared. */
   public String span() {
-    return Words.shortClock(startNanos) + (active > 0 ? "" : "-" + Words.shortClock(clearedNanos));
+    return DisplayText.shortClock(startNanos)
+        + (active > 0 ? "" : "-" + DisplayText.shortClock(clearedNanos));
   }
 
   /** The command, with the number of repetitions. */
@@ -71,7 +72,7 @@ public final class InjectedFault {
   }
 
   /** Whether it stays in effect until it is cleared. */
-  boolean isLasting() {
+  boolean isPersistent() {
     return isFault()
         && !FaultTypes.isInstantaneous(command)
         && !(command.fault() instanceof TimeFault.Jump);

@@ -6,7 +6,7 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class ReportText {
     return isPartial ? "passed so far" : "passed";
   }
 
-  /** Why a run failed, in half a line; empty when it did not. */
+  /** A short explanation of why a run failed; empty if it passed. */
   public static String reasons(Report report) {
     if (report.verdict() == Report.Verdict.PASSED) {
       return "";
@@ -35,19 +35,19 @@ public final class ReportText {
     long untested = failed.stream().filter(ExpectationResult::untested).count();
     List<String> reasons = new ArrayList<>();
     if (failed.size() > untested) {
-      reasons.add(Words.count(failed.size() - untested, "expectation") + " not met");
+      reasons.add(DisplayText.count(failed.size() - untested, "expectation") + " not met");
     }
     if (untested > 0) {
-      reasons.add(Words.count(untested, "expectation") + " not tested");
+      reasons.add(DisplayText.count(untested, "expectation") + " not tested");
     }
     if (!report.violations().isEmpty()) {
       ViolationReport first = report.violations().get(0);
       reasons.add(
           "%s, first: %s at %s"
               .formatted(
-                  Words.count(report.violationCount(), "violation"),
+                  DisplayText.count(report.violationCount(), "violation"),
                   first.invariant(),
-                  Words.clock(first.atNanos())));
+                  DisplayText.clock(first.atNanos())));
     }
     return reasons.isEmpty() ? "" : ": " + String.join(", ", reasons);
   }

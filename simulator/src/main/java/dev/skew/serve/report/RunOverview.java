@@ -137,7 +137,7 @@ public final class RunOverview implements RunListener {
   }
 
   /** The explanation for an empty list of {@link #detections}. */
-  public String withoutDetections() {
+  public String noDetectionsReason() {
     return monitoring == null ? "not evaluated for a run of this size; add --alerts" : "none fired";
   }
 }

@@ -4,7 +4,7 @@ import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,14 +36,14 @@ public final class RunPage {
     values.put("description", description);
     values.put("passed", report.verdict() == Report.Verdict.PASSED);
     values.put("verdict", ReportText.verdict(report) + ReportText.reasons(report));
-    values.put("duration", Words.shortClock(report.virtualNanos()));
+    values.put("duration", DisplayText.shortClock(report.virtualNanos()));
     values.put("reproduce", reproduce);
     values.put("timeAxis", Chart.timeAxis(overview.durationNanos()));
     values.put("bars", bars);
     values.put("barsHeight", bars.size() * ROW_HEIGHT);
     values.put("charts", charts(overview.traffic()));
     values.put("failedCommands", overview.failedCommands());
-    values.put("withoutDetections", overview.withoutDetections());
+    values.put("withoutDetections", overview.noDetectionsReason());
     String title = report.scenario() + ", seed " + report.seed();
     return HtmlPage.report(title, RunPage.class, "run.mustache", values);
   }
@@ -69,7 +69,7 @@ public final class RunPage {
           "injected",
           "#" + fault.number() + " " + fault.description(),
           start / duration,
-          fault.endNanos().orElse(fault.isLasting() ? endNanos : start) / duration);
+          fault.endNanos().orElse(fault.isPersistent() ? endNanos : start) / duration);
     }
     for (Detection alert : overview.detections()) {
       addBar(
@@ -117,7 +117,8 @@ public final class RunPage {
         report.violations().stream()
             .map(
                 each ->
-                    new Row("fail", Words.clock(each.atNanos()), each.invariant(), each.detail()))
+                    new Row(
+                        "fail", DisplayText.clock(each.atNanos()), each.invariant(), each.detail()))
             .toList());
     tables.put(
         "criteria",
@@ -144,7 +145,7 @@ public final class RunPage {
                         style(
                             each.level() == Report.Level.FAULT
                                 || each.level() == Report.Level.VIOLATION),
-                        Words.clock(each.atNanos()),
+                        DisplayText.clock(each.atNanos()),
                         each.text()))
             .toList());
     return tables;
@@ -159,7 +160,7 @@ public final class RunPage {
         "",
         alert.alert(),
         alert.severity(),
-        Words.shortClock(alert.firedNanos()),
+        DisplayText.shortClock(alert.firedNanos()),
         alert.resolved(),
         alert.timeToDetect());
   }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Alerts and pages for programs. */
+/** Writes alerts and pages as JSON. */
 public final class AlertJson {
 
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -21,7 +21,10 @@ public final class AlertJson {
 
   private AlertJson() {}
 
-  /** Writes the fields {@code alerts} and {@code pages}; times are seconds since the run began. */
+  /**
+   * Writes the fields {@code alerts} and {@code pages}; times are seconds since the start of the
+   * run.
+   */
   public static void write(JsonGenerator json, AlertHistory alerts) throws IOException {
     json.writeArrayFieldStart("alerts");
     for (AlertEpisode each : alerts.episodes()) {
@@ -30,9 +33,9 @@ public final class AlertJson {
       json.writeStringField("alertname", each.alertName());
       JsonText.strings(json, "labels", each.labels().toMap());
       json.writeStringField("state", each.state().label());
-      instant(json, "activeAt", alerts, OptionalLong.of(each.activeAtMillis()));
-      instant(json, "firedAt", alerts, each.firedAtMillis());
-      instant(json, "resolvedAt", alerts, each.endedAtMillis());
+      writeTime(json, "activeAt", alerts, OptionalLong.of(each.activeAtMillis()));
+      writeTime(json, "firedAt", alerts, each.firedAtMillis());
+      writeTime(json, "resolvedAt", alerts, each.endedAtMillis());
       double value = each.value();
       json.writeNumberField("value", Double.isFinite(value) ? JsonNumbers.number(value) : null);
       JsonText.strings(json, "annotations", each.annotations());
@@ -42,7 +45,7 @@ public final class AlertJson {
     json.writeArrayFieldStart("pages");
     for (Page page : alerts.pages()) {
       json.writeStartObject();
-      instant(json, "at", alerts, OptionalLong.of(page.atMillis()));
+      writeTime(json, "at", alerts, OptionalLong.of(page.atMillis()));
       json.writeStringField("receiver", page.receiver());
       json.writeStringField("status", page.isFiring() ? "firing" : "resolved");
       JsonText.strings(
@@ -52,15 +55,15 @@ public final class AlertJson {
     json.writeEndArray();
   }
 
-  /** Seconds since the run began, or null for what has not happened. */
-  private static void instant(
+  /** Writes seconds since the start of the run, or null if there is no time. */
+  private static void writeTime(
       JsonGenerator json, String field, AlertHistory alerts, OptionalLong millis)
       throws IOException {
     json.writeNumberField(
         field, millis.isPresent() ? JsonNumbers.seconds(alerts.nanosAt(millis.getAsLong())) : null);
   }
 
-  /** By which an Alertmanager names an alert: FNV-1a over its labels, 16 hexadecimal digits. */
+  /** The Alertmanager fingerprint: FNV-1a of the labels, as 16 hexadecimal digits. */
   public static String fingerprint(Labels labels) {
     long hash = FNV_OFFSET;
     for (Map.Entry<String, String> label : labels.toMap().entrySet()) {

@@ -26,9 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The rule files of {@code skew check} as one set: what can be exercised, and what is delivered.
- */
+/** Reports the coverage and delivery of the rule files of {@code skew check}, taken as one set. */
 public final class CheckedRules {
 
   private static final int MAX_SHOWN = 15;
@@ -46,10 +44,10 @@ public final class CheckedRules {
     LABEL_MISMATCH("not tested"),
     UNKNOWN_METRIC("not tested");
 
-    private final String word;
+    private final String label;
 
-    Status(String word) {
-      this.word = word;
+    Status(String label) {
+      this.label = label;
     }
 
     static Status of(RuleCoverage coverage) {
@@ -78,7 +76,7 @@ public final class CheckedRules {
     return AlertingConfig.of(file.groups()).alerts();
   }
 
-  /** The name, with the severity that tells the tiers of an alert apart. */
+  /** The name, with the severity that distinguishes the tiers of an alert. */
   private static String title(Rule.Alerting alert) {
     return alert.name() + (severity(alert).isEmpty() ? "" : " (" + severity(alert) + ")");
   }
@@ -96,10 +94,10 @@ public final class CheckedRules {
     out.printf(
         "%n%d of %s can be exercised%s.%n",
         testable,
-        Words.count(alerts.size(), "alert"),
+        DisplayText.count(alerts.size(), "alert"),
         all.skipped().isEmpty()
             ? ""
-            : "; " + Words.count(all.skipped().size(), "rule") + " skipped");
+            : "; " + DisplayText.count(all.skipped().size(), "rule") + " skipped");
     Map<Status, List<String>> lines = new EnumMap<>(Status.class);
     for (Rule.Alerting alert : alerts) {
       RuleCoverage result = coverage.of(alert);
@@ -108,11 +106,11 @@ public final class CheckedRules {
       if (status != Status.TESTABLE || verbose || testable < alerts.size()) {
         lines
             .computeIfAbsent(status, key -> new ArrayList<>())
-            .add("  %-10s  %s%s".formatted(status.word, title(alert), reason));
+            .add("  %-10s  %s%s".formatted(status.label, title(alert), reason));
       }
     }
     lines.values().forEach(group -> printLimited(out, group, verbose));
-    proposal.ifPresent(better -> print(out, better));
+    proposal.ifPresent(proposed -> print(out, proposed));
   }
 
   private static void printLimited(PrintStream out, List<String> lines, boolean verbose) {
@@ -123,38 +121,40 @@ public final class CheckedRules {
     }
   }
 
-  private void print(PrintStream out, ProfileProposal better) {
-    String gain = better.testable() + " of " + alerts.size() + " can be exercised";
-    if (better.builtIn().isPresent()) {
-      out.printf("%nWith --profile %s, %s.%n", better.builtIn().get(), gain);
+  private void print(PrintStream out, ProfileProposal proposed) {
+    String gain = proposed.testable() + " of " + alerts.size() + " can be exercised";
+    if (proposed.builtIn().isPresent()) {
+      out.printf("%nWith --profile %s, %s.%n", proposed.builtIn().get(), gain);
     } else {
       out.printf(
-          "%nWith this profile, %s. Save it and pass it to --profile:%n%n%s", gain, better.yaml());
+          "%nWith this profile, %s. Save it and pass it to --profile:%n%n%s",
+          gain, proposed.yaml());
     }
   }
 
-  /** Prints the alerts that would reach no one in the year from now. */
+  /** Prints the alerts that would not be delivered at any time in the next year. */
   public void printDelivery(
       PrintStream out, Path file, Routing routing, long nowMillis, boolean verbose) {
     if (alerts.isEmpty()) {
       return;
     }
     DeliveryCheck check = new DeliveryCheck(routing, coverage);
-    List<String> lost = new ArrayList<>();
+    List<String> undelivered = new ArrayList<>();
     Map<String, Integer> limits = new LinkedHashMap<>();
     for (Rule.Alerting alert : alerts) {
       check
-          .always(alert, nowMillis)
+          .whyNeverDelivered(alert, nowMillis)
           .ifPresentOrElse(
-              reason -> lost.add("  " + title(alert) + ": " + reason),
+              reason -> undelivered.add("  " + title(alert) + ": " + reason),
               () -> check.timeLimits(alert).forEach(limit -> limits.merge(limit, 1, Integer::sum)));
     }
     out.printf(
         "%n%s: %d of %s would reach no one.%n",
-        file, lost.size(), Words.count(alerts.size(), "alert"));
-    printLimited(out, lost, verbose);
+        file, undelivered.size(), DisplayText.count(alerts.size(), "alert"));
+    printLimited(out, undelivered, verbose);
     limits.forEach(
-        (limit, count) -> out.printf("  note: %s (%s)%n", limit, Words.count(count, "alert")));
+        (limit, count) ->
+            out.printf("  note: %s (%s)%n", limit, DisplayText.count(count, "alert")));
   }
 
   /** Writes the fields for one rule file of the set. */
@@ -200,7 +200,7 @@ public final class CheckedRules {
     DeliveryCheck check = new DeliveryCheck(routing, coverage);
     json.writeArrayFieldStart("undelivered");
     for (Rule.Alerting alert : alerts) {
-      Optional<String> reason = check.always(alert, nowMillis);
+      Optional<String> reason = check.whyNeverDelivered(alert, nowMillis);
       if (reason.isPresent()) {
         startAlert(json, alert, reason.get());
         json.writeEndObject();
@@ -223,7 +223,7 @@ public final class CheckedRules {
       json.writeStartObject();
       json.writeStringField("check", each.check());
       json.writeStringField("problem", each.problem().toString());
-      json.writeStringField("better", each.better());
+      json.writeStringField("better", each.suggestion());
       json.writeEndObject();
     }
     json.writeEndArray();

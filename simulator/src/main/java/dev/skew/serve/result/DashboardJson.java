@@ -10,7 +10,7 @@ import dev.skew.observe.dashboard.Row;
 import java.io.IOException;
 import java.util.Locale;
 
-/** A dashboard for programs that draw it: figures in base units, each with the query behind it. */
+/** Writes a dashboard as JSON, with values in base units and the query of each. */
 public final class DashboardJson {
 
   private DashboardJson() {}
@@ -20,15 +20,15 @@ public final class DashboardJson {
     json.writeStringField("name", view.name());
     json.writeStringField("title", view.title());
     json.writeNumberField("atMillis", view.atMillis());
-    json.writeStringField("severity", word(view.severity()));
+    json.writeStringField("severity", label(view.severity()));
     JsonText.objects(json, "panels", view.panels(), DashboardJson::panel);
   }
 
   private static void panel(JsonGenerator json, Panel panel) throws IOException {
     json.writeStringField("title", panel.title());
-    json.writeStringField("form", word(panel.form()));
+    json.writeStringField("form", label(panel.form()));
     json.writeStringField("target", panel.target());
-    json.writeStringField("severity", word(panel.severity()));
+    json.writeStringField("severity", label(panel.severity()));
     JsonText.strings(json, "columns", panel.columns());
     json.writeArrayFieldStart("rows");
     for (Row row : panel.rows()) {
@@ -41,15 +41,15 @@ public final class DashboardJson {
     json.writeEndArray();
   }
 
-  /** What is not known is null: JSON has no other word for it. */
+  /** Writes a non-finite value as null, because JSON has no NaN. */
   private static void figure(JsonGenerator json, Figure figure) throws IOException {
     if (Double.isFinite(figure.value())) {
       json.writeNumberField("value", figure.value());
     } else {
       json.writeNullField("value");
     }
-    json.writeStringField("unit", word(figure.unit()));
-    json.writeStringField("severity", word(figure.severity()));
+    json.writeStringField("unit", label(figure.unit()));
+    json.writeStringField("severity", label(figure.severity()));
     json.writeStringField("query", figure.query());
     if (figure.limits().areSet()) {
       limits(json, figure.limits());
@@ -58,7 +58,7 @@ public final class DashboardJson {
 
   private static void limits(JsonGenerator json, Limits limits) throws IOException {
     json.writeObjectFieldStart("limits");
-    json.writeStringField("side", word(limits.side()));
+    json.writeStringField("side", label(limits.side()));
     json.writeNumberField("warn", limits.warn());
     if (Double.isFinite(limits.alert())) {
       json.writeNumberField("alert", limits.alert());
@@ -69,8 +69,8 @@ public final class DashboardJson {
     json.writeEndObject();
   }
 
-  /** As the page's types have it: {@code offset-seconds}. */
-  private static String word(Enum<?> value) {
+  /** The spelling that the web UI expects, such as {@code offset-seconds}. */
+  private static String label(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

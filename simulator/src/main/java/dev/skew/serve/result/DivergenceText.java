@@ -12,11 +12,11 @@ public final class DivergenceText {
   public static String of(Checkpoint recorded, Checkpoint replayed) {
     return "replay diverged at %s: expected hash %s after %s, got %s after %s"
         .formatted(
-            Words.clock(Math.min(recorded.atNanos(), replayed.atNanos())),
+            DisplayText.clock(Math.min(recorded.atNanos(), replayed.atNanos())),
             recorded.hash(),
-            Words.count(recorded.events(), "event"),
+            DisplayText.count(recorded.events(), "event"),
             replayed.hash(),
-            Words.count(replayed.events(), "event"));
+            DisplayText.count(replayed.events(), "event"));
   }
 
   /**
@@ -29,6 +29,6 @@ public final class DivergenceText {
         .map(first -> of(recorded, first.replayed()))
         .orElse(
             "replay diverged at %s: the replay ended before this checkpoint"
-                .formatted(Words.clock(recorded.atNanos())));
+                .formatted(DisplayText.clock(recorded.atNanos())));
   }
 }

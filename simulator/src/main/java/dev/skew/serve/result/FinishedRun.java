@@ -3,10 +3,10 @@ package dev.skew.serve.result;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Report;
 
-/** A run that came to its end, how long one waited for it, and the alerts that it raised. */
+/** A finished run with its wall time and alerts. */
 public record FinishedRun(Report report, long wallNanos, AlertHistory alerts) {
 
-  /** A run that no alert rules watched. */
+  /** A run without alert evaluation. */
   public FinishedRun(Report report, long wallNanos) {
     this(report, wallNanos, AlertHistory.NONE);
   }

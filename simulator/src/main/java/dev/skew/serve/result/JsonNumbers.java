@@ -5,7 +5,7 @@ import java.math.RoundingMode;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers as programs read them, equal on every JVM. */
+/** Formats numbers for JSON, identically on every JVM. */
 public final class JsonNumbers {
 
   private JsonNumbers() {}
@@ -25,7 +25,7 @@ public final class JsonNumbers {
     return plain(BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP));
   }
 
-  /** A measured number; six decimals are more than any measurement here is worth. */
+  /** Rounds to six decimals, which exceeds the precision of any measurement. */
   public static BigDecimal number(Number value) {
     if (value instanceof Long || value instanceof Integer) {
       return BigDecimal.valueOf(value.longValue());

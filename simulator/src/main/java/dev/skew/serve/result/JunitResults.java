@@ -14,11 +14,10 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Results for continuous integration, in the XML that JUnit made common: a suite for each seed, a
- * case for each expectation, and one more for the invariants. The totals stand at the front of the
- * document, so nothing is written before the end.
+ * Writes JUnit XML with a suite per seed, and a case per expectation plus one for the invariants.
+ * Output is buffered, because the totals come first.
  */
-public final class JunitResults implements Results {
+public final class JunitResults implements ResultWriter {
 
   private static final String INVARIANTS = "no invariant is violated";
 
@@ -30,29 +29,29 @@ public final class JunitResults implements Results {
   }
 
   @Override
-  public void single(FinishedRun run) {
+  public void writeSingle(FinishedRun run) {
     suites.add(Suite.of(run));
     write();
   }
 
   @Override
-  public void ofSweep(FinishedRun run) {
+  public void writeSweepRun(FinishedRun run) {
     suites.add(Suite.of(run));
   }
 
   @Override
-  public void summary(SweepSummary summary) {
-    if (!summary.metInSome().isEmpty()) {
+  public void writeSummary(SweepSummary summary) {
+    if (!summary.someSeedHits().isEmpty()) {
       suites.add(Suite.ofSomeSeeds(summary));
     }
     write();
   }
 
   /**
-   * Writes checks that are about no single run.
+   * Writes checks that do not belong to a single run.
    *
-   * @param failures why each failed, by its name; empty where it did not
-   * @param skipped why each was skipped, by its name
+   * @param failures the failure message by check name; empty if it passed
+   * @param skipped the reason by name of each skipped check
    * @param systemOut the suite's output; omitted if empty
    */
   public void checks(
@@ -93,7 +92,7 @@ public final class JunitResults implements Results {
   private static void write(XMLStreamWriter xml, Suite suite) throws XMLStreamException {
     xml.writeCharacters("\n  ");
     xml.writeStartElement("testsuite");
-    xml.writeAttribute("name", clean(suite.name));
+    xml.writeAttribute("name", sanitize(suite.name));
     attributes(xml, suite.cases.size(), suite.failures(), suite.wallNanos);
     long skipped = suite.cases.stream().filter(each -> !each.skipped.isEmpty()).count();
     if (skipped > 0) {
@@ -102,23 +101,23 @@ public final class JunitResults implements Results {
     for (Case each : suite.cases) {
       xml.writeCharacters("\n    ");
       xml.writeStartElement("testcase");
-      xml.writeAttribute("classname", clean(suite.scenario));
-      xml.writeAttribute("name", clean(each.name));
+      xml.writeAttribute("classname", sanitize(suite.scenario));
+      xml.writeAttribute("name", sanitize(each.name));
       if (!each.failure.isEmpty()) {
         xml.writeStartElement("failure");
-        xml.writeAttribute("message", clean(each.failure));
-        xml.writeCharacters(clean(suite.note));
+        xml.writeAttribute("message", sanitize(each.failure));
+        xml.writeCharacters(sanitize(suite.note));
         xml.writeEndElement();
       } else if (!each.skipped.isEmpty()) {
         xml.writeEmptyElement("skipped");
-        xml.writeAttribute("message", clean(each.skipped));
+        xml.writeAttribute("message", sanitize(each.skipped));
       }
       xml.writeEndElement();
     }
     if (!suite.output.isEmpty()) {
       xml.writeCharacters("\n    ");
       xml.writeStartElement("system-out");
-      xml.writeCharacters(clean(suite.output));
+      xml.writeCharacters(sanitize(suite.output));
       xml.writeEndElement();
     }
     xml.writeCharacters("\n  ");
@@ -133,8 +132,8 @@ public final class JunitResults implements Results {
     xml.writeAttribute("time", JsonNumbers.roundedSeconds(wallNanos).toPlainString());
   }
 
-  /** XML has no way at all to write most control characters. */
-  private static String clean(String text) {
+  /** Replaces the characters that XML cannot represent. */
+  private static String sanitize(String text) {
     StringBuilder cleaned = new StringBuilder(text.length());
     text.codePoints()
         .map(point -> isAllowed(point) ? point : '?')
@@ -151,9 +150,7 @@ public final class JunitResults implements Results {
   }
 
   /**
-   * One element of cases.
-   *
-   * @param note stands inside every failure
+   * @param note the body of every failure element
    */
   private record Suite(
       String name, String scenario, long wallNanos, String note, List<Case> cases, String output) {
@@ -166,7 +163,7 @@ public final class JunitResults implements Results {
           cases.add(new Case(expectation.what(), failure(expectation)));
         }
       }
-      cases.add(new Case(INVARIANTS, brokenInvariants(report, cases)));
+      cases.add(new Case(INVARIANTS, invariantFailure(report, cases)));
       return new Suite(
           report.scenario() + ", seed " + report.seed(),
           report.scenario(),
@@ -178,8 +175,10 @@ public final class JunitResults implements Results {
 
     static Suite ofSomeSeeds(SweepSummary summary) {
       List<Case> cases = new ArrayList<>();
-      String never = "met in none of " + Words.count(summary.runs(), "run");
-      summary.metInSome().forEach((what, met) -> cases.add(new Case(what, met > 0 ? "" : never)));
+      String never = "met in none of " + DisplayText.count(summary.runs(), "run");
+      summary
+          .someSeedHits()
+          .forEach((description, met) -> cases.add(new Case(description, met > 0 ? "" : never)));
       return new Suite("at least one seed", "sweep", 0, "", cases, "");
     }
 
@@ -194,8 +193,8 @@ public final class JunitResults implements Results {
       return expectation.detail().isEmpty() ? "not met" : expectation.detail();
     }
 
-    /** A violation that a scenario expects does not fail its run, and so fails no case either. */
-    private static String brokenInvariants(Report report, List<Case> others) {
+    /** A violation that the scenario expects fails neither the run nor a case. */
+    private static String invariantFailure(Report report, List<Case> others) {
       boolean othersExplainIt = others.stream().anyMatch(each -> !each.failure.isEmpty());
       if (report.verdict() == Report.Verdict.PASSED) {
         return "";
@@ -206,16 +205,18 @@ public final class JunitResults implements Results {
       return report.violations().stream()
           .map(
               each ->
-                  each.invariant() + " at " + Words.clock(each.atNanos()) + ": " + each.detail())
+                  each.invariant()
+                      + " at "
+                      + DisplayText.clock(each.atNanos())
+                      + ": "
+                      + each.detail())
           .collect(Collectors.joining("; "));
     }
   }
 
   /**
-   * One element.
-   *
-   * @param failure why it failed; empty when it did not
-   * @param skipped why it was skipped; empty when it was not
+   * @param failure empty unless it failed
+   * @param skipped empty unless it was skipped
    */
   private record Case(String name, String failure, String skipped) {
     Case(String name, String failure) {

@@ -8,25 +8,25 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
+import dev.skew.rehearse.whatif.Branch;
 import dev.skew.rehearse.whatif.ComparisonJson;
-import dev.skew.rehearse.whatif.Future;
 import dev.skew.rehearse.whatif.RunComparison;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
 
-/** A run for programs: verdict, expectations, criteria, measures, alerts and pages. */
+/** Writes a run as JSON: verdict, expectations, criteria, measures, alerts and pages. */
 public final class RunJson {
 
   private RunJson() {}
 
-  /** Writes the fields of the object that stands for a run. */
+  /** Writes the fields of a run into the current object. */
   public static void write(JsonGenerator json, FinishedRun run) throws IOException {
     write(json, run.report(), run.alerts());
     json.writeNumberField("wallSeconds", JsonNumbers.roundedSeconds(run.wallNanos()));
   }
 
-  /** The same of a run that nobody timed. */
+  /** Writes the same fields without the wall time. */
   public static void write(JsonGenerator json, Report report, AlertHistory alerts)
       throws IOException {
     json.writeStringField("scenario", report.scenario());
@@ -104,14 +104,15 @@ public final class RunJson {
   /** Writes the differences between a baseline and its branch, and both runs. */
   public static void comparison(JsonGenerator json, RunComparison comparison) throws IOException {
     ComparisonJson.write(json, comparison);
-    future(json, "base", comparison.base());
-    future(json, "forked", comparison.forked());
+    writeBranch(json, "base", comparison.base());
+    writeBranch(json, "forked", comparison.forked());
   }
 
-  private static void future(JsonGenerator json, String field, Future future) throws IOException {
+  private static void writeBranch(JsonGenerator json, String field, Branch branch)
+      throws IOException {
     json.writeObjectFieldStart(field);
-    write(json, future.report(), future.alerts());
-    timeline(json, future.report());
+    write(json, branch.report(), branch.alerts());
+    timeline(json, branch.report());
     json.writeEndObject();
   }
 }

@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The answer of a database for programs. */
+/** Converts SQL results to and from JSON. */
 public final class SqlJson {
 
   private SqlJson() {}
 
   /** Writes the fields of one object. */
-  public static void write(JsonGenerator json, SqlAnswer answer) throws IOException {
+  public static void write(JsonGenerator json, SqlAnswer result) throws IOException {
     json.writeArrayFieldStart("columns");
-    for (Column column : answer.columns()) {
+    for (Column column : result.columns()) {
       json.writeStartObject();
       json.writeStringField("name", column.name());
       json.writeStringField("type", column.type());
@@ -26,7 +26,7 @@ public final class SqlJson {
     }
     json.writeEndArray();
     json.writeArrayFieldStart("rows");
-    for (List<@Nullable Object> row : answer.rows()) {
+    for (List<@Nullable Object> row : result.rows()) {
       json.writeStartArray();
       for (Object value : row) {
         json.writeObject(value);
@@ -34,9 +34,9 @@ public final class SqlJson {
       json.writeEndArray();
     }
     json.writeEndArray();
-    json.writeBooleanField("vertical", answer.isVertical());
-    json.writeBooleanField("cut", answer.isCut());
-    JsonText.strings(json, "hints", answer.hints());
+    json.writeBooleanField("vertical", result.isVertical());
+    json.writeBooleanField("cut", result.isCut());
+    JsonText.strings(json, "hints", result.hints());
   }
 
   /** Reads what {@link #write} writes. */

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** What a sweep has shown so far. Runs are added in the order of their seeds. */
+/** Aggregates the results of a sweep. Runs are added in seed order. */
 public final class SweepSummary {
 
-  private final long asked;
-  private final Map<String, Integer> metInSome = new LinkedHashMap<>();
-  private final Map<String, Judged> criteria = new LinkedHashMap<>();
+  private final long plannedRuns;
+  private final Map<String, Integer> someSeedHits = new LinkedHashMap<>();
+  private final Map<String, CriterionCounts> criteria = new LinkedHashMap<>();
   private List<ExpectationResult> firstFailures = List.of();
   private int untested;
   private int passed;
@@ -22,12 +22,10 @@ public final class SweepSummary {
   private OptionalLong firstFailingSeed = OptionalLong.empty();
 
   /**
-   * Begins with nothing.
-   *
-   * @param asked how many runs there are to be
+   * @param plannedRuns the total number of runs
    */
-  public SweepSummary(long asked) {
-    this.asked = asked;
+  public SweepSummary(long plannedRuns) {
+    this.plannedRuns = plannedRuns;
   }
 
   public void add(FinishedRun run) {
@@ -46,12 +44,12 @@ public final class SweepSummary {
     }
     for (Criterion criterion : run.report().criteria()) {
       criteria
-          .computeIfAbsent(criterion.name(), name -> new Judged(criterion))
+          .computeIfAbsent(criterion.name(), name -> new CriterionCounts(criterion))
           .add(criterion.judgement());
     }
     for (ExpectationResult expectation : run.report().expectations()) {
       if (expectation.scope() == Scope.SOME_SEED) {
-        metInSome.merge(expectation.what(), expectation.met() ? 1 : 0, Integer::sum);
+        someSeedHits.merge(expectation.what(), expectation.met() ? 1 : 0, Integer::sum);
       }
     }
   }
@@ -73,7 +71,7 @@ public final class SweepSummary {
     return untested;
   }
 
-  /** The expectations that failed the first failing seed. */
+  /** The failed expectations of the first failing seed. */
   public List<ExpectationResult> firstFailures() {
     return firstFailures;
   }
@@ -82,33 +80,34 @@ public final class SweepSummary {
     return firstFailingSeed;
   }
 
-  /** In how many runs each expectation was met that need not be met in all. */
-  public Map<String, Integer> metInSome() {
-    return metInSome;
+  /** The number of runs that met each {@code some-seed} expectation. */
+  public Map<String, Integer> someSeedHits() {
+    return someSeedHits;
   }
 
-  /** How often each criterion was judged how. */
-  public List<Judged> criteria() {
+  /** The outcome counts of each criterion. */
+  public List<CriterionCounts> criteria() {
     return List.copyOf(criteria.values());
   }
 
-  public boolean isWhole() {
-    return runs() == asked;
+  public boolean isComplete() {
+    return runs() == plannedRuns;
   }
 
-  public long asked() {
-    return asked;
+  public long plannedRuns() {
+    return plannedRuns;
   }
 
-  /** Whether every run passed and what must happen in some run did. */
+  /** Whether every run passed and each {@code some-seed} expectation was met at least once. */
   public boolean isMet() {
-    return isWhole() && failed == 0 && !metInSome.containsValue(0);
+    return isComplete() && failed == 0 && !someSeedHits.containsValue(0);
   }
 
   /** One criterion over all runs. */
-  public record Judged(String name, String title, Map<Criterion.Judgement, Integer> counts) {
+  public record CriterionCounts(
+      String name, String title, Map<Criterion.Judgement, Integer> counts) {
 
-    private Judged(Criterion criterion) {
+    private CriterionCounts(Criterion criterion) {
       this(criterion.name(), criterion.title(), new EnumMap<>(Criterion.Judgement.class));
     }
 

@@ -2,10 +2,10 @@ package dev.skew.serve.result;
 
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.rehearse.tune.FaultResponse;
-import dev.skew.rehearse.tune.Figures;
 import dev.skew.rehearse.tune.FrontPlot;
-import dev.skew.rehearse.tune.Score.Found;
+import dev.skew.rehearse.tune.Score.Detection;
 import dev.skew.rehearse.tune.Tuning;
+import dev.skew.rehearse.tune.TuningFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +29,8 @@ final class TunePage {
             "sections", content.sections().stream().map(TunePage::section).toList(),
             "plots",
                 report.tuning().rules().stream()
-                    .filter(rule -> rule.choice().tried().size() > 1)
-                    .filter(rule -> rule.score().findsAnything() || rule.advice().isPresent())
+                    .filter(rule -> rule.sweep().tried().size() > 1)
+                    .filter(rule -> rule.score().detectsAnything() || rule.advice().isPresent())
                     .map(rule -> Map.of("name", rule.name(), "svg", FrontPlot.of(rule)))
                     .toList(),
             "scenarios",
@@ -102,11 +102,13 @@ final class TunePage {
   }
 
   private static Map<String, String> cell(FaultResponse.Cell cell, Tuning tuning) {
-    Found found = cell.found();
-    String share =
-        found.times() < found.of() ? " (%d of %d)".formatted(found.times(), found.of()) : "";
+    Detection found = cell.found();
+    String ratio =
+        found.detectedCount() < found.total()
+            ? " (%d of %d)".formatted(found.detectedCount(), found.total())
+            : "";
     String level = FaultResponse.isInhibited(cell, tuning) ? "inhibited" : cell.level().label();
-    return cell(level, level + " " + Figures.delay(cell.seconds()) + share);
+    return cell(level, level + " " + TuningFormat.delay(cell.seconds()) + ratio);
   }
 
   private static Map<String, String> cell(String style, String text) {

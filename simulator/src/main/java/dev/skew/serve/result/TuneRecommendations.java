@@ -4,12 +4,12 @@ import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.rehearse.tune.Figures;
 import dev.skew.rehearse.tune.NamedFault;
 import dev.skew.rehearse.tune.Score;
-import dev.skew.rehearse.tune.Score.Found;
+import dev.skew.rehearse.tune.Score.Detection;
 import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.TuningFormat;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,27 +39,27 @@ final class TuneRecommendations {
     byRule.values().forEach(yaml::addition);
     Tuning.Seeds seeds = tuning.seeds();
     if (!tuning.missed().isEmpty()) {
-      section.say(
+      section.addParagraph(
           "No built-in rule detects these faults without false positives: "
               + String.join(", ", tuning.missed().stream().map(NamedFault::label).toList())
               + ".");
     }
-    section.say(
+    section.addParagraph(
         section.code().isEmpty()
             ? "The evidence supports no other threshold or 'for' duration."
             : "Selected on seeds %d..%d and validated on seeds %d..%d:"
                 .formatted(
-                    seeds.first(), seeds.lastOfChoice(), seeds.lastOfChoice() + 1, seeds.last()));
+                    seeds.first(), seeds.lastSelection(), seeds.lastSelection() + 1, seeds.last()));
     return section;
   }
 
-  private void change(OfRule rule, Tuning.Advice advice) {
+  private void change(RuleTuning rule, Tuning.Advice advice) {
     String name = rule.rule().name();
     lines.add(
         "- alert: "
             + YamlText.blockValue(name)
             + (name.equals(rule.name()) ? "" : "  #" + rule.name().substring(name.length())));
-    for (String change : Figures.changes(rule, advice.version())) {
+    for (String change : TuningFormat.changes(rule, advice.variant())) {
       lines.add(
           "  "
               + change
@@ -70,11 +70,11 @@ final class TuneRecommendations {
     advice.bounds().forEach(bound -> lines.add("  # " + bound.text()));
     advice
         .after()
-        .found()
+        .detections()
         .forEach(
             (fault, found) -> {
-              Found before = advice.before().found().get(fault);
-              if (before != null && found.times() + before.times() > 0) {
+              Detection before = advice.before().detections().get(fault);
+              if (before != null && found.detectedCount() + before.detectedCount() > 0) {
                 lines.add(
                     "  # %s: %s, was %s"
                         .formatted(fault.label(), detection(found), detection(before)));
@@ -105,17 +105,17 @@ final class TuneRecommendations {
     return "  expr: " + YamlText.blockValue(PromqlEngine.format(rule.expression()));
   }
 
-  private static String detection(Found found) {
+  private static String detection(Detection found) {
     double median = found.delay(50);
-    return found.times()
+    return found.detectedCount()
         + " of "
-        + found.of()
-        + (Double.isFinite(median) ? " after " + Figures.delay(median) : "");
+        + found.total()
+        + (Double.isFinite(median) ? " after " + TuningFormat.delay(median) : "");
   }
 
   private static String noise(Score score) {
-    return score.isAlwaysOn()
+    return score.isAlwaysFiring()
         ? "always firing"
-        : Figures.number(score.falseAlarmsPerWeek().value());
+        : TuningFormat.number(score.falseAlarmsPerWeek().value());
   }
 }

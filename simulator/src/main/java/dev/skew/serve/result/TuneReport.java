@@ -26,7 +26,7 @@ import java.util.Optional;
  * The result of tuning a set of rules.
  *
  * @param findings lint findings
- * @param judged the results of the gate
+ * @param gateResults the results of the gate
  * @param isRouted whether the user gave a routing configuration
  * @param plan empty if the user chose the scenarios
  * @param proposal a profile under which more rules can be tested
@@ -35,7 +35,7 @@ public record TuneReport(
     String file,
     List<Finding> findings,
     Tuning tuning,
-    List<Requirement.Judged> judged,
+    List<Requirement.RequirementResult> gateResults,
     boolean isRouted,
     Optional<TuningPlan> plan,
     List<UntestedRule> untested,
@@ -53,7 +53,7 @@ public record TuneReport(
         file.name(),
         RuleLint.findings(file, ReferenceSeries.lintContext(file.groups(), profile)),
         tuning,
-        gate.judge(
+        gate.evaluate(
             tuning,
             untested,
             () -> new DeliveryCheck(routing, ReferenceSeries.coverage(file.groups(), profile))),
@@ -65,7 +65,7 @@ public record TuneReport(
 
   /** Whether the gate passes. */
   public boolean isMet() {
-    return judged.stream().allMatch(Requirement.Judged::isMet);
+    return gateResults.stream().allMatch(Requirement.RequirementResult::isMet);
   }
 
   public String title() {

@@ -21,7 +21,7 @@ final class TuneReportJson {
     json.writeStringField("file", report.file());
     CheckedRules.writeFindings(json, report.findings());
     TuningJson.write(json, report.tuning());
-    objects(json, "required", report.judged(), TuneReportJson::requirement);
+    objects(json, "required", report.gateResults(), TuneReportJson::requirement);
     objects(json, "matrix", report.matrix(), TuneReportJson::row);
     objects(json, "untested", report.untested(), TuneReportJson::untested);
     if (report.plan().isPresent()) {
@@ -37,11 +37,11 @@ final class TuneReportJson {
     }
   }
 
-  private static void requirement(JsonGenerator json, Requirement.Judged result)
+  private static void requirement(JsonGenerator json, Requirement.RequirementResult result)
       throws IOException {
-    json.writeStringField("what", result.what());
+    json.writeStringField("what", result.subject());
     json.writeBooleanField("met", result.isMet());
-    json.writeStringField("found", result.found());
+    json.writeStringField("found", result.measured());
     json.writeStringField("status", result.status().label());
     JsonText.strings(json, "reasons", result.reasons());
   }
@@ -55,8 +55,8 @@ final class TuneReportJson {
   private static void cell(JsonGenerator json, FaultResponse.Cell cell) throws IOException {
     json.writeStringField("rule", cell.rule());
     json.writeStringField("outcome", cell.level().label());
-    json.writeNumberField("found", cell.found().times());
-    json.writeNumberField("of", cell.found().of());
+    json.writeNumberField("found", cell.found().detectedCount());
+    json.writeNumberField("of", cell.found().total());
     json.writeNumberField("seconds", cell.seconds());
   }
 

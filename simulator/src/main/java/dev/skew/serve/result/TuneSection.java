@@ -20,7 +20,7 @@ public record TuneSection(
     rows.add(List.of(cells));
   }
 
-  void say(String paragraph) {
+  void addParagraph(String paragraph) {
     paragraphs.add(paragraph);
   }
 

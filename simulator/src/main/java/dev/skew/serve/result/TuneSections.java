@@ -4,13 +4,13 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.monitor.ProfileProposal;
 import dev.skew.rehearse.tune.FaultResponse;
 import dev.skew.rehearse.tune.FaultResponse.Level;
-import dev.skew.rehearse.tune.Figures;
 import dev.skew.rehearse.tune.Gate;
 import dev.skew.rehearse.tune.Noise;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.Requirement;
 import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.TuningFormat;
 import dev.skew.rehearse.tune.TuningPlan;
 import dev.skew.rehearse.tune.UntestedRule;
 import dev.skew.world.fault.Quantities;
@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The content of a tuning report around its matrix. */
+/** The text and tables of a tuning report, except for its matrix. */
 public final class TuneSections {
 
   /** Longer lists are summarized unless the report is detailed. */
@@ -35,7 +35,7 @@ public final class TuneSections {
   private final TuneReport report;
   private final Tuning tuning;
   private final boolean isDetailed;
-  private final List<OfRule> evaluated;
+  private final List<RuleTuning> evaluated;
 
   public TuneSections(TuneReport report, boolean isDetailed) {
     this.report = report;
@@ -44,7 +44,7 @@ public final class TuneSections {
     this.evaluated = FaultResponse.evaluated(tuning, report.untested());
   }
 
-  /** What was run. */
+  /** A summary of the rules and runs. */
   public List<String> introduction() {
     List<String> lines = new ArrayList<>();
     if (evaluated.isEmpty()) {
@@ -52,20 +52,21 @@ public final class TuneSections {
     } else {
       lines.add(
           "Evaluated %d of %s."
-              .formatted(evaluated.size(), Words.count(tuning.rules().size(), "alerting rule")));
+              .formatted(
+                  evaluated.size(), DisplayText.count(tuning.rules().size(), "alerting rule")));
     }
-    if (tuning.futures() > 0) {
+    if (tuning.runs() > 0) {
       lines.add(
           "Seeds %d..%d: %s, %s of virtual time."
               .formatted(
                   tuning.seeds().first(),
                   tuning.seeds().last(),
-                  Words.count(tuning.futures(), "run"),
-                  Words.waiting(tuning.virtualMillis() / 1000.0)));
+                  DisplayText.count(tuning.runs(), "run"),
+                  DisplayText.roughDuration(tuning.virtualMillis() / 1000.0)));
     }
-    if (tuning.cutShort() > 0) {
+    if (tuning.abortedRuns() > 0) {
       lines.add(
-          Words.count(tuning.cutShort(), "run")
+          DisplayText.count(tuning.abortedRuns(), "run")
               + " stopped early on an invariant violation; results up to that point are included.");
     }
     return lines;
@@ -87,7 +88,7 @@ public final class TuneSections {
       all.add(TuneStatistics.receivers(tuning));
     }
     all.addAll(List.of(noise(), undelivered(), silent(), untested(), findings()));
-    tuning.against().ifPresent(each -> all.add(TuneStatistics.comparison(tuning.whole(), each)));
+    tuning.against().ifPresent(each -> all.add(TuneStatistics.comparison(tuning.overall(), each)));
     if (!evaluated.isEmpty() || !tuning.additions().isEmpty()) {
       all.add(TuneRecommendations.of(tuning));
     }
@@ -100,7 +101,7 @@ public final class TuneSections {
     TuneSection section = TuneSection.of("Plan", "fault", "description");
     for (PlannedScenario each : plan.scenarios()) {
       each.faults().forEach(fault -> section.row(fault.name(), fault.description()));
-      section.say(
+      section.addParagraph(
           "%s: faults start after %s and last %s."
               .formatted(
                   each.name(),
@@ -108,7 +109,8 @@ public final class TuneSections {
                   Durations.format(each.timing().faultMillis())));
     }
     if (plan.scenarios().isEmpty()) {
-      section.say("No rule can be tested; skew check shows which selectors match nothing.");
+      section.addParagraph(
+          "No rule can be tested; skew check shows which selectors match nothing.");
     }
     return section;
   }
@@ -129,11 +131,12 @@ public final class TuneSections {
     }
     if (!report.untested().isEmpty()
         && report.matrix().stream().anyMatch(row -> row.level() == Level.MISSED)) {
-      section.say("Rules that were not tested might catch more.");
+      section.addParagraph("Rules that were not tested might catch more.");
     }
     if (!report.isRouted()
         && report.matrix().stream().anyMatch(row -> row.level() == Level.WARNS)) {
-      section.say("Paging is inferred from the severity label; use --routing for your own routes.");
+      section.addParagraph(
+          "Paging is inferred from the severity label; use --routing for your own routes.");
     }
     return section;
   }
@@ -142,8 +145,8 @@ public final class TuneSections {
     return switch (row.level()) {
       case PAGES ->
           FaultResponse.detection(tuning.paged(), row.fault())
-              .filter(found -> found.times() < found.of())
-              .map(found -> "pages in " + found.times() + " of " + found.of());
+              .filter(found -> found.detectedCount() < found.total())
+              .map(found -> "pages in " + found.detectedCount() + " of " + found.total());
       case WARNS -> Optional.of("only warns");
       case UNDELIVERED -> Optional.of("reaches nobody");
       case MISSED -> Optional.of("nothing fires");
@@ -153,7 +156,7 @@ public final class TuneSections {
 
   private TuneSection noise() {
     TuneSection section = TuneSection.of("False positives", "rule", "per week", "fires on");
-    for (OfRule rule : tuning.rules()) {
+    for (RuleTuning rule : tuning.rules()) {
       List<String> sources =
           rule.score().noise().stream()
               .filter(each -> each.firings() > 0)
@@ -162,21 +165,21 @@ public final class TuneSections {
       if (!rule.isHeartbeat() && !sources.isEmpty()) {
         section.row(
             rule.name(),
-            Figures.inVain(rule.score()),
-            rule.score().isAlwaysOn() ? "a healthy cluster" : String.join(", ", sources));
+            TuningFormat.falsePositives(rule.score()),
+            rule.score().isAlwaysFiring() ? "a healthy cluster" : String.join(", ", sources));
       }
     }
     if (!evaluated.isEmpty()) {
-      section.say(
+      section.addParagraph(
           section.rows().isEmpty()
               ? "No rule fired without a fault."
-              : "False pages per week: " + Figures.inVain(tuning.paged()) + ".");
+              : "False pages per week: " + TuningFormat.falsePositives(tuning.paged()) + ".");
       List<String> events =
           tuning.baseline().stream()
               .map(each -> each.event() + " " + Quantities.number(each.perWeek()))
               .distinct()
               .toList();
-      section.say(
+      section.addParagraph(
           events.isEmpty()
               ? "No routine events were simulated."
               : "Routine events per week: " + String.join(", ", events) + ".");
@@ -186,29 +189,31 @@ public final class TuneSections {
 
   private String source(Noise noise) {
     if (noise.event().equals(Noise.HISTORY)) {
-      return "history (" + Words.count(noise.firings(), "time") + ")";
+      return "history (" + DisplayText.count(noise.firings(), "time") + ")";
     }
     String scenario = noise.scenario().equals(tuning.scenario()) ? "" : noise.scenario() + " ";
     return "%s%s (%d in %s)"
-        .formatted(scenario, noise.event(), noise.firings(), Words.count(noise.runs(), "run"));
+        .formatted(
+            scenario, noise.event(), noise.firings(), DisplayText.count(noise.runs(), "run"));
   }
 
   private TuneSection undelivered() {
     TuneSection section = TuneSection.of("Notifications that were not sent");
     evaluated.forEach(
         rule ->
-            Figures.undelivered(rule).forEach(reason -> section.say(rule.name() + ": " + reason)));
+            TuningFormat.undelivered(rule)
+                .forEach(reason -> section.addParagraph(rule.name() + ": " + reason)));
     return section;
   }
 
   private TuneSection silent() {
     TuneSection section = TuneSection.of("Rules that never fired");
-    for (OfRule rule : evaluated) {
+    for (RuleTuning rule : evaluated) {
       rule.silence()
           .ifPresent(
               each ->
-                  section.say(
-                      rule.name() + ": " + (each.isTested() ? each.reason() : each.words())));
+                  section.addParagraph(
+                      rule.name() + ": " + (each.isTested() ? each.reason() : each.describe())));
     }
     return section;
   }
@@ -227,28 +232,30 @@ public final class TuneSections {
       }
     }
     byReason.forEach(
-        (reason, rules) -> section.say(String.join(", ", abridged(rules)) + ": " + reason));
+        (reason, rules) ->
+            section.addParagraph(String.join(", ", abridged(rules)) + ": " + reason));
     byPrefix.forEach(
         (prefix, rules) ->
-            section.say(
+            section.addParagraph(
                 "Missing %s metrics: %s".formatted(prefix, String.join(", ", abridged(rules)))));
     if (!byPrefix.isEmpty()) {
-      section.say("Use --details to list each rule with its selectors.");
+      section.addParagraph("Use --details to list each rule with its selectors.");
     }
     report.proposal().ifPresent(each -> propose(each, section));
     if (report.proposal().isEmpty() && evaluated.isEmpty() && section.hasContent()) {
-      section.say(
+      section.addParagraph(
           "Use --profile to give simulated metrics your names, or skew backtest to evaluate the rules on your own history.");
     }
     return section;
   }
 
   private static void propose(ProfileProposal proposal, TuneSection section) {
-    String gain = "the selectors of " + Words.count(proposal.testable(), "rule") + " would match";
+    String gain =
+        "the selectors of " + DisplayText.count(proposal.testable(), "rule") + " would match";
     if (proposal.builtIn().isPresent()) {
-      section.say("With --profile " + proposal.builtIn().get() + ", " + gain + ".");
+      section.addParagraph("With --profile " + proposal.builtIn().get() + ", " + gain + ".");
     } else {
-      section.say("With this file as --profile, " + gain + ":");
+      section.addParagraph("With this file as --profile, " + gain + ":");
       section.code().addAll(proposal.yaml().lines().toList());
     }
   }
@@ -264,7 +271,7 @@ public final class TuneSections {
 
   private TuneSection findings() {
     TuneSection section = TuneSection.of("Lint findings");
-    report.findings().forEach(each -> section.say(each.problem().toString()));
+    report.findings().forEach(each -> section.addParagraph(each.problem().toString()));
     return section;
   }
 
@@ -272,7 +279,7 @@ public final class TuneSections {
   private TuneSection notes() {
     TuneSection section = TuneSection.of("Notes");
     Map<String, List<String>> rulesByNote = new LinkedHashMap<>();
-    for (OfRule rule : tuning.rules()) {
+    for (RuleTuning rule : tuning.rules()) {
       List<String> notes = new ArrayList<>(rule.notes());
       if (isDetailed && rule.advice().isEmpty()) {
         rule.bounds().forEach(bound -> notes.add(bound.text()));
@@ -281,10 +288,10 @@ public final class TuneSections {
           note -> rulesByNote.computeIfAbsent(note, key -> new ArrayList<>()).add(rule.name()));
     }
     rulesByNote.forEach(
-        (note, rules) -> section.say(String.join(", ", abridged(rules)) + ": " + note));
-    tuning.notes().forEach(section::say);
+        (note, rules) -> section.addParagraph(String.join(", ", abridged(rules)) + ": " + note));
+    tuning.notes().forEach(section::addParagraph);
     if (report.plan().isPresent() && !evaluated.isEmpty()) {
-      section.say(
+      section.addParagraph(
           "Planned clusters are small and serve 2 to 4 requests/s. To test thresholds that depend on size or traffic, edit the files from --save-plan.");
     }
     return section;
@@ -292,13 +299,13 @@ public final class TuneSections {
 
   private TuneSection requirements() {
     TuneSection section = TuneSection.of("Requirements");
-    for (Requirement.Judged each : report.judged()) {
-      section.say(each.what() + ": " + each.verdict());
-      abridged(each.reasons()).forEach(reason -> section.say("  " + reason));
-      if (each.what().equals(Gate.ALL_TESTED) && !evaluated.isEmpty()) {
-        section.say("  Use --allow-untested to check the tested rules only.");
-      } else if (each.what().equals(Gate.ALL_DELIVERED)) {
-        section.say("  Fix the routing, or use --allow-undelivered if it is intended.");
+    for (Requirement.RequirementResult each : report.gateResults()) {
+      section.addParagraph(each.subject() + ": " + each.verdict());
+      abridged(each.reasons()).forEach(reason -> section.addParagraph("  " + reason));
+      if (each.subject().equals(Gate.ALL_TESTED) && !evaluated.isEmpty()) {
+        section.addParagraph("  Use --allow-untested to check the tested rules only.");
+      } else if (each.subject().equals(Gate.ALL_DELIVERED)) {
+        section.addParagraph("  Fix the routing, or use --allow-undelivered if it is intended.");
       }
     }
     return section;

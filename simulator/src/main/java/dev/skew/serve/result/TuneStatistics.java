@@ -3,11 +3,11 @@ package dev.skew.serve.result;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.ledger.Estimate;
 import dev.skew.rehearse.tune.FaultResponse;
-import dev.skew.rehearse.tune.Figures;
 import dev.skew.rehearse.tune.Score;
-import dev.skew.rehearse.tune.Score.Found;
+import dev.skew.rehearse.tune.Score.Detection;
 import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.TuningFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,32 +34,32 @@ final class TuneStatistics {
       return section;
     }
     tuning
-        .whole()
-        .found()
+        .overall()
+        .detections()
         .forEach(
             (fault, found) ->
                 section.row(
                     fault.label(),
-                    found.times() + " of " + found.of(),
-                    Figures.share(found.recall()),
-                    Figures.delay(found.delay(50)),
-                    Figures.delay(found.delay(95)),
-                    Figures.delay(found.delay(99)),
+                    found.detectedCount() + " of " + found.total(),
+                    TuningFormat.percentage(found.recall()),
+                    TuningFormat.delay(found.delay(50)),
+                    TuningFormat.delay(found.delay(95)),
+                    TuningFormat.delay(found.delay(99)),
                     medal(found, report),
-                    tuning.firstBy().getOrDefault(fault, "-")));
+                    tuning.fastestRules().getOrDefault(fault, "-")));
     return section;
   }
 
   /** An untested rule might have detected the fault in time. */
-  private static String medal(Found found, TuneReport report) {
+  private static String medal(Detection found, TuneReport report) {
     Medal medal = Medal.forDetection(found.delay(50));
-    if (found.of() > 0 && (medal != Medal.FAIL || report.untested().isEmpty())) {
+    if (found.total() > 0 && (medal != Medal.FAIL || report.untested().isEmpty())) {
       return medal.label();
     }
-    return found.times() == 0 ? "not tested" : "-";
+    return found.detectedCount() == 0 ? "not tested" : "-";
   }
 
-  static TuneSection rules(List<OfRule> rules) {
+  static TuneSection rules(List<RuleTuning> rules) {
     TuneSection section =
         TuneSection.of(
             "Rules that fired",
@@ -71,23 +71,25 @@ final class TuneStatistics {
             "precision",
             "flaps",
             "reset");
-    for (OfRule rule : rules) {
+    for (RuleTuning rule : rules) {
       Score score = rule.score();
       String reset =
-          Double.isInfinite(score.reset(50)) ? "after the run" : Figures.delay(score.reset(50));
+          Double.isInfinite(score.reset(50))
+              ? "after the run"
+              : TuningFormat.delay(score.reset(50));
       score
-          .found()
+          .detections()
           .forEach(
               (fault, found) -> {
-                if (found.times() > 0) {
+                if (found.detectedCount() > 0) {
                   section.row(
                       rule.name(),
                       fault.label(),
-                      Figures.share(found.recall()),
-                      Figures.delay(found.delay(50)),
-                      Figures.delay(found.delay(95)),
-                      Figures.share(score.precision()),
-                      Figures.number(found.flaps()),
+                      TuningFormat.percentage(found.recall()),
+                      TuningFormat.delay(found.delay(50)),
+                      TuningFormat.delay(found.delay(95)),
+                      TuningFormat.percentage(score.precision()),
+                      TuningFormat.number(found.flaps()),
                       reset);
                 }
               });
@@ -103,21 +105,21 @@ final class TuneStatistics {
         .receivers()
         .forEach(
             (name, score) -> {
-              String noise = Figures.inVain(score);
-              if (!score.findsAnything()) {
+              String noise = TuningFormat.falsePositives(score);
+              if (!score.detectsAnything()) {
                 section.row(name, "none", "", "", "", noise);
               }
               score
-                  .found()
+                  .detections()
                   .forEach(
                       (fault, found) -> {
-                        if (found.times() > 0) {
+                        if (found.detectedCount() > 0) {
                           section.row(
                               name,
                               fault.label(),
-                              Figures.share(found.recall()),
-                              Figures.delay(found.delay(50)),
-                              Figures.delay(found.delay(95)),
+                              TuningFormat.percentage(found.recall()),
+                              TuningFormat.delay(found.delay(50)),
+                              TuningFormat.delay(found.delay(95)),
                               noise);
                         }
                       });
@@ -125,31 +127,34 @@ final class TuneStatistics {
     return section;
   }
 
-  static TuneSection comparison(Score present, Tuning.Comparison comparison) {
+  static TuneSection comparison(Score current, Tuning.Comparison comparison) {
     TuneSection section =
         TuneSection.of(
             "Comparison with the baseline rules", "fault", "detected", "p50", "time undetected");
-    present
-        .found()
+    current
+        .detections()
         .forEach(
             (fault, found) -> {
-              Found before = comparison.old().found().get(fault);
+              Detection before = comparison.old().detections().get(fault);
               if (before != null) {
                 section.row(
                     fault.label(),
-                    "%d of %d, was %d".formatted(found.times(), found.of(), before.times()),
-                    Figures.delay(found.delay(50)) + ", was " + Figures.delay(before.delay(50)),
-                    Optional.ofNullable(comparison.blindSeconds().get(fault))
+                    "%d of %d, was %d"
+                        .formatted(found.detectedCount(), found.total(), before.detectedCount()),
+                    TuningFormat.delay(found.delay(50))
+                        + ", was "
+                        + TuningFormat.delay(before.delay(50)),
+                    Optional.ofNullable(comparison.undetectedSeconds().get(fault))
                         .map(TuneStatistics::change)
                         .orElse("-"));
               }
             });
     if (section.hasContent()) {
-      section.say(
+      section.addParagraph(
           "false positives/week: "
-              + Figures.inVain(present)
+              + TuningFormat.falsePositives(current)
               + ", was "
-              + Figures.inVain(comparison.old()));
+              + TuningFormat.falsePositives(comparison.old()));
     }
     return section;
   }

@@ -1,6 +1,6 @@
 /**
- * How runs, dashboards and tables are written for programs, on the command line and over HTTP
- * alike. Knows neither of the two.
+ * Output formats for runs, dashboards and tables, shared by the command line and the HTTP API and
+ * independent of both.
  */
 @NullMarked
 package dev.skew.serve.result;

@@ -4,8 +4,10 @@ package dev.skew.serve.sandbox;
 @FunctionalInterface
 public interface AlertSink {
 
-  /** Called about once a second while a sandbox advances. Holds until the next call. */
-  void accept(Firing firing);
+  /**
+   * Called about once a second while a sandbox advances. The alerts are valid until the next call.
+   */
+  void accept(FiringAlerts firing);
 
   /** The run has ended or failed, or the sandbox has moved to another server. */
   default void onReleased(String sandbox) {}

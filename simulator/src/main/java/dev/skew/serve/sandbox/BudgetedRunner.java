@@ -28,18 +28,19 @@ public record BudgetedRunner(MemoryBudget budget) implements SimulationRunner {
       reserve(lease, MemoryEstimate.initialBytes(request.scenario()));
       long fixedBytes = MemoryEstimate.fixedBytes(request.scenario());
       try (Run run = Run.begin(request, listener)) {
-        while (!run.isOver() && condition.getAsBoolean()) {
+        while (!run.isFinished() && condition.getAsBoolean()) {
           advance(run);
           reserve(lease, fixedBytes + run.estimatedBytes());
         }
-        return run.isOver() ? Optional.of(run.report()) : Optional.empty();
+        return run.isFinished() ? Optional.of(run.report()) : Optional.empty();
       }
     }
   }
 
   private static void advance(Run run) {
-    long began = System.nanoTime();
-    while (!run.isOver() && System.nanoTime() - began < MemoryBudget.CHECK_INTERVAL_NANOS) {
+    long startNanos = System.nanoTime();
+    while (!run.isFinished()
+        && System.nanoTime() - startNanos < MemoryBudget.CHECK_INTERVAL_NANOS) {
       run.advanceTo(run.nowNanos() + MemoryBudget.MAX_STEP_NANOS);
     }
   }

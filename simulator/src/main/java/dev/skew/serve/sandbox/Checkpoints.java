@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the list of checkpoints that a sandbox stores short. */
+/** Limits the number of checkpoints that a sandbox stores. */
 final class Checkpoints {
 
   static final int LIMIT = 512;
@@ -14,11 +14,11 @@ final class Checkpoints {
   private Checkpoints() {}
 
   /** Drops every other checkpoint until the rest fit. The first and the last always remain. */
-  static List<Checkpoint> thinned(List<Checkpoint> all) {
+  static List<Checkpoint> downsample(List<Checkpoint> all) {
     if (all.size() <= LIMIT) {
       return List.copyOf(all);
     }
-    return thinned(
+    return downsample(
         IntStream.range(0, all.size())
             .filter(i -> i % 2 == 0 || i == all.size() - 1)
             .mapToObj(all::get)
@@ -32,7 +32,7 @@ final class Checkpoints {
     }
     List<Checkpoint> longer = new ArrayList<>(all);
     longer.add(next);
-    return thinned(longer);
+    return downsample(longer);
   }
 
   /** The checkpoints that a command at this time leaves valid. */

@@ -17,32 +17,31 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
-/** The list of all sandboxes, journaled as they are. */
+/** The event-sourced list of all sandboxes. */
 public final class Directory
     extends EventSourcedBehavior<Directory.Command, Directory.Event, Directory.Listing> {
 
   private static final int EVENTS_PER_SNAPSHOT = 200;
 
-  /** What the directory can be asked. */
-  public sealed interface Command extends Sent {}
-
-  /** Put a sandbox on the list, unless there are as many as there may be. */
-  public record Enter(Entry entry, int most, ActorRef<StatusReply<Entry>> replyTo)
-      implements Command {}
-
-  /** Take one off the list. */
-  public record Remove(String id, ActorRef<StatusReply<String>> replyTo) implements Command {}
-
-  /** Say what there is. */
-  public record Show(ActorRef<StatusReply<Listing>> replyTo) implements Command {}
+  public sealed interface Command extends PeerMessage {}
 
   /**
-   * One sandbox.
+   * Adds a sandbox.
    *
-   * @param scenario the name of its file
+   * @param most the sandbox limit
+   */
+  public record Add(Entry entry, int most, ActorRef<StatusReply<Entry>> replyTo)
+      implements Command {}
+
+  public record Remove(String id, ActorRef<StatusReply<String>> replyTo) implements Command {}
+
+  public record GetListing(ActorRef<StatusReply<Listing>> replyTo) implements Command {}
+
+  /**
+   * @param scenario the name of the scenario file
    */
   public record Entry(String id, String scenario, boolean isDrill, Instant created)
-      implements Sent {}
+      implements PeerMessage {}
 
   sealed interface Event extends Stored {}
 
@@ -50,7 +49,7 @@ public final class Directory
 
   record Removed(String id) implements Event {}
 
-  /** In the order in which they were created. */
+  /** The entries in order of creation. */
   public record Listing(List<Entry> entries) implements Stored {
 
     Listing with(Event event) {
@@ -95,7 +94,7 @@ public final class Directory
   public CommandHandler<Command, Event, Listing> commandHandler() {
     return newCommandHandlerBuilder()
         .forAnyState()
-        .onCommand(Enter.class, this::onEnter)
+        .onCommand(Add.class, this::onAdd)
         .onCommand(
             Remove.class,
             remove ->
@@ -103,24 +102,24 @@ public final class Directory
                     .persist(new Removed(remove.id()))
                     .thenReply(remove.replyTo(), listing -> StatusReply.success(remove.id())))
         .onCommand(
-            Show.class,
-            (listing, show) -> Effect().reply(show.replyTo(), StatusReply.success(listing)))
+            GetListing.class,
+            (listing, request) -> Effect().reply(request.replyTo(), StatusReply.success(listing)))
         .build();
   }
 
-  private Effect<Event, Listing> onEnter(Listing listing, Enter enter) {
-    if (listing.entries().size() >= enter.most()) {
+  private Effect<Event, Listing> onAdd(Listing listing, Add add) {
+    if (listing.entries().size() >= add.most()) {
       String reason =
           "the sandbox limit of "
-              + enter.most()
+              + add.most()
               + " has been reached; delete a sandbox or raise skew.limits.sandboxes";
       return Effect()
           .reply(
-              enter.replyTo(),
+              add.replyTo(),
               StatusReply.error(new SandboxException(SandboxException.Kind.CONFLICT, reason)));
     }
     return Effect()
-        .persist(new Entered(enter.entry()))
-        .thenReply(enter.replyTo(), entered -> StatusReply.success(enter.entry()));
+        .persist(new Entered(add.entry()))
+        .thenReply(add.replyTo(), entered -> StatusReply.success(add.entry()));
   }
 }

@@ -14,78 +14,77 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest events of a sandbox, numbered so that a reader can go on where it stopped.
+ * A ring buffer of a sandbox's latest events, numbered so that a reader can resume.
  *
- * <p>What only a trainer may know has numbers of its own, below those of the log line before it:
- * whoever is on call sees no gap. The numbers follow from the history alone, and are the same after
- * it was lived through again.
+ * <p>Trainer-only events are numbered within the preceding log line, so the on-call role sees no
+ * gaps. The numbers depend only on the history, and so are the same after a replay.
  */
 public final class EventFeed {
 
   static final int CAPACITY = 1 << 16;
 
   /**
-   * Where a reader stands: it has seen everything up to here.
+   * The position of the last event that a reader has seen.
    *
-   * @param log lines of the log, counted from 1
-   * @param truth events between that line and the next that only a trainer sees, from 1
+   * @param logLine the number of the log line, from 1
+   * @param faultEvent the number of the trainer-only event after that line, from 1
    */
-  public record Place(long log, int truth) implements Comparable<Place> {
+  public record Position(long logLine, int faultEvent) implements Comparable<Position> {
 
-    public static final Place START = new Place(0, 0);
+    public static final Position START = new Position(0, 0);
 
     /**
-     * Reads what {@link #toString} writes.
+     * Parses the format of {@link #toString}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException for any other text
      */
-    public static Place parse(String text) {
+    public static Position parse(String text) {
       String[] parts = text.split("\\.", -1);
       try {
         if (parts.length <= 2) {
-          return new Place(
+          return new Position(
               Long.parseUnsignedLong(parts[0]), parts.length == 1 ? 0 : Integer.parseInt(parts[1]));
         }
       } catch (NumberFormatException e) {
-        // said below
+        // Reported below.
       }
       throw new IllegalArgumentException("event id must be a number such as 17, got " + text);
     }
 
     @Override
-    public int compareTo(Place other) {
-      int byLog = Long.compare(log, other.log);
-      return byLog == 0 ? Integer.compare(truth, other.truth) : byLog;
+    public int compareTo(Position other) {
+      int byLog = Long.compare(logLine, other.logLine);
+      return byLog == 0 ? Integer.compare(faultEvent, other.faultEvent) : byLog;
     }
 
     @Override
     public String toString() {
-      return truth == 0 ? Long.toString(log) : log + "." + truth;
+      return faultEvent == 0 ? Long.toString(logLine) : logLine + "." + faultEvent;
     }
   }
 
   /**
-   * Something that happened.
+   * A log line or a fault event.
    *
    * @param atNanos virtual time
-   * @param line of the log; null for a fault, of which only a trainer knows
+   * @param line null for a fault event, which only the trainer sees
    */
   public record Entry(
-      Place place, long atNanos, @Nullable LogRecord line, @Nullable FaultEvent fault) {}
+      Position position, long atNanos, @Nullable LogRecord line, @Nullable FaultEvent fault) {}
 
   /**
-   * What comes after a place.
+   * The entries after a position.
    *
-   * @param reached everything up to here has been seen then
-   * @param isWhole false when older events had to make room before they were read
-   * @param isLast whether nothing comes after these
-   * @param more completes when something is published after these, or the feed ends; on the world's
-   *     thread, which is not to be kept
+   * @param reached the position from which to continue
+   * @param isContiguous false if unread events were overwritten
+   * @param isLast whether the feed ends with this batch
+   * @param more completes on the simulation's thread, which must not be blocked, when more events
+   *     are published or the feed ends
    */
   public record Batch(
       List<Entry> entries,
-      Place reached,
-      boolean isWhole,
+      Position reached,
+      boolean isContiguous,
       boolean isLast,
       CompletionStage<Void> more) {}
 
@@ -94,15 +93,15 @@ public final class EventFeed {
   private long count;
   private long published;
   private boolean isEnded;
-  private Place newest = Place.START;
+  private Position newest = Position.START;
   private CompletableFuture<Void> more = new CompletableFuture<>();
 
   synchronized void add(long atNanos, LogRecord line) {
-    put(new Entry(new Place(newest.log() + 1, 0), atNanos, line, null));
+    put(new Entry(new Position(newest.logLine() + 1, 0), atNanos, line, null));
   }
 
   synchronized void add(long atNanos, FaultEvent fault) {
-    put(new Entry(new Place(newest.log(), newest.truth() + 1), atNanos, null, fault));
+    put(new Entry(new Position(newest.logLine(), newest.faultEvent() + 1), atNanos, null, fault));
   }
 
   private void put(Entry entry) {
@@ -113,13 +112,13 @@ public final class EventFeed {
     }
     bytes += bytesOf(entry);
     count++;
-    newest = entry.place();
+    newest = entry.position();
   }
 
   /**
-   * Shows what was added since the last time, and wakes who waits for it.
+   * Makes the added events visible and notifies waiting readers.
    *
-   * @param isLast whether there will be no more
+   * @param isLast whether the feed has ended
    */
   void publish(boolean isLast) {
     CompletableFuture<Void> awaited;
@@ -136,62 +135,61 @@ public final class EventFeed {
   }
 
   /**
-   * Reads on.
+   * Reads the entries after a position.
    *
-   * @param withTruth whether the reader may know of faults
-   * @param most entries at a time
+   * @param includesFaults whether the reader may see faults
+   * @param limit the maximum number of entries
    */
-  public synchronized Batch after(Place place, boolean withTruth, int most) {
+  public synchronized Batch after(Position position, boolean includesFaults, int limit) {
     long oldest = Math.max(0, count - CAPACITY);
-    long next = firstAfter(entry -> entry.place().compareTo(place) > 0, oldest);
-    boolean isWhole = next > oldest || oldest == 0 || isNextOf(place, entry(oldest));
+    long next = firstAfter(entry -> entry.position().compareTo(position) > 0, oldest);
+    boolean isContiguous = next > oldest || oldest == 0 || directlyFollows(position, entry(oldest));
     List<Entry> entries = new ArrayList<>();
-    Place reached = place;
-    for (; next < published && entries.size() < most; next++) {
+    Position reached = position;
+    for (; next < published && entries.size() < limit; next++) {
       Entry entry = entry(next);
-      if (withTruth || entry.fault() == null) {
+      if (includesFaults || entry.fault() == null) {
         entries.add(entry);
-        reached = entry.place();
+        reached = entry.position();
       }
     }
-    return new Batch(entries, reached, isWhole, isEnded && next >= published, more);
+    return new Batch(entries, reached, isContiguous, isEnded && next >= published, more);
   }
 
   /**
-   * The lines of the log that were written nearest to an instant, in the order of time.
+   * The log lines nearest to a time, in time order.
    *
-   * @param least no line of a lower level
-   * @param mostBefore lines up to the instant
-   * @param mostAfter lines after it
+   * @param minLevel the minimum level
+   * @param maxBefore the maximum number of lines up to that time
+   * @param maxAfter the maximum number of lines after it
    */
-  public synchronized List<Entry> around(long atNanos, Level least, int mostBefore, int mostAfter) {
+  public synchronized List<Entry> around(
+      long atNanos, Level minLevel, int maxBefore, int maxAfter) {
     long middle = firstAfter(entry -> entry.atNanos() > atNanos, Math.max(0, count - CAPACITY));
     Deque<Entry> found = new ArrayDeque<>();
-    for (long i = middle - 1;
-        i >= Math.max(0, count - CAPACITY) && found.size() < mostBefore;
-        i--) {
-      if (isWorth(entry(i), least)) {
+    for (long i = middle - 1; i >= Math.max(0, count - CAPACITY) && found.size() < maxBefore; i--) {
+      if (isLineAtLevel(entry(i), minLevel)) {
         found.addFirst(entry(i));
       }
     }
-    int most = found.size() + mostAfter;
-    for (long i = middle; i < count && found.size() < most; i++) {
-      if (isWorth(entry(i), least)) {
+    int limit = found.size() + maxAfter;
+    for (long i = middle; i < count && found.size() < limit; i++) {
+      if (isLineAtLevel(entry(i), minLevel)) {
         found.addLast(entry(i));
       }
     }
     return List.copyOf(found);
   }
 
-  private static boolean isWorth(Entry entry, Level least) {
-    return entry.line() != null && entry.line().line().level().compareTo(least) >= 0;
+  private static boolean isLineAtLevel(Entry entry, Level minLevel) {
+    return entry.line() != null && entry.line().line().level().compareTo(minLevel) >= 0;
   }
 
-  private static boolean isNextOf(Place place, Entry oldest) {
-    return oldest.place().log() <= place.log() + 1;
+  private static boolean directlyFollows(Position position, Entry oldest) {
+    return oldest.position().logLine() <= position.logLine() + 1;
   }
 
-  /** The first entry that comes later, which all after it do as well. */
+  /** Binary search for the first entry that satisfies a monotonic predicate. */
   private long firstAfter(Predicate<Entry> isLater, long oldest) {
     long low = oldest;
     long high = count;

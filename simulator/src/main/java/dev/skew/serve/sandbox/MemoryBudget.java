@@ -16,7 +16,7 @@ public final class MemoryBudget {
   /** How often a running simulation reports its size, in wall time. */
   static final long CHECK_INTERVAL_NANOS = 20_000_000;
 
-  /** The most virtual time that a simulation may advance without a chance to be checked. */
+  /** The maximum virtual time that a simulation may advance between opportunities for a check. */
   static final long MAX_STEP_NANOS = 100_000_000;
 
   /** A sandbox pauses just past its limit, and a replay must be able to get there again. */
@@ -46,10 +46,8 @@ public final class MemoryBudget {
     return sandboxBytes;
   }
 
-  /** Why a scenario is too large to start; empty if it fits. */
-
-  /** The same with these rules. */
-  public Optional<String> refusal(Scenario scenario, List<RuleGroup> rules) {
+  /** Why a scenario with these rules is too large to start; empty if it fits. */
+  public Optional<String> rejectionReason(Scenario scenario, List<RuleGroup> rules) {
     long bytes = MemoryEstimate.initialBytes(scenario, rules);
     return bytes > sandboxBytes ? Optional.of(tooLarge(bytes)) : Optional.empty();
   }
@@ -80,7 +78,7 @@ public final class MemoryBudget {
       return Optional.of(new SandboxException(Kind.CONFLICT, tooLarge(bytes)));
     }
     long used = unloadIdle();
-    // Only simulations of at least average size give way, so that small ones keep running.
+    // Only simulations of at least average size are stopped, so that small ones keep running.
     if (used > totalBytes && bytes >= used / leases.size()) {
       return Optional.of(
           new SandboxException(
@@ -106,7 +104,7 @@ public final class MemoryBudget {
     return used;
   }
 
-  /** The share of one simulation. */
+  /** The memory reservation of one simulation. */
   final class Lease implements AutoCloseable {
 
     private final Runnable unload;

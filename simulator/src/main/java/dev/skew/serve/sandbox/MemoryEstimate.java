@@ -78,7 +78,7 @@ public final class MemoryEstimate {
         .orElse(0);
   }
 
-  /** What does not change during a run: the actor system, nodes, sessions and key tables. */
+  /** The size of the parts that do not grow: the actor system, nodes, sessions and key tables. */
   static long fixedBytes(Scenario scenario) {
     long bytes =
         BASE_BYTES

@@ -1,7 +1,7 @@
 package dev.skew.serve.sandbox;
 
 import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.tune.Trial;
+import dev.skew.rehearse.tune.TuningTrial;
 import java.util.List;
 import java.util.Objects;
 
@@ -23,6 +23,6 @@ public record MissedScrape(double at, List<String> nodes) {
   }
 
   void applyTo(Monitoring monitoring) {
-    new Trial.Event("missed-scrape", 0, Math.round(at * 1000), nodes).applyTo(monitoring);
+    new TuningTrial.Event("missed-scrape", 0, Math.round(at * 1000), nodes).applyTo(monitoring);
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignoredAlerts alerts that do not count as pages, from an uploaded recording
  */
 public record MonitoringFiles(
-    List<Plan.RuleText> rules,
+    List<SandboxDefinition.RuleText> rules,
     String routing,
     String profile,
     @Nullable MissedScrape missedScrape,
@@ -39,7 +39,7 @@ public record MonitoringFiles(
     ignoredAlerts = List.copyOf(ignoredAlerts);
   }
 
-  public MonitoringFiles withRules(List<Plan.RuleText> other) {
+  public MonitoringFiles withRules(List<SandboxDefinition.RuleText> other) {
     return new MonitoringFiles(other, routing, profile, missedScrape, ignoredAlerts);
   }
 
@@ -71,7 +71,7 @@ public record MonitoringFiles(
   private RuleFile readRules(MonitoringProfile effective) throws BadFileException {
     List<RuleFile> files = new ArrayList<>();
     List<BadFileException> errors = new ArrayList<>();
-    for (Plan.RuleText each : rules) {
+    for (SandboxDefinition.RuleText each : rules) {
       try {
         files.add(RuleFile.read(each.file(), each.text(), effective.dialect()));
       } catch (BadFileException e) {

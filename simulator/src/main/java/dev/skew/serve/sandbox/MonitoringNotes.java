@@ -5,7 +5,7 @@ import dev.skew.observe.alert.SkippedRule;
 import java.io.IOException;
 import java.util.List;
 
-/** What was ignored, approximated or skipped in the files of a request. */
+/** Messages about the ignored, approximated or skipped parts of a request's files. */
 public record MonitoringNotes(List<String> notes, List<SkippedRule> skippedRules) {
 
   public static final MonitoringNotes NONE = new MonitoringNotes(List.of(), List.of());

@@ -1,22 +1,21 @@
 package dev.skew.serve.sandbox;
 
 /**
- * How a sandbox's time passes.
+ * The clock setting of a sandbox.
  *
- * @param speed virtual seconds a second while it is running, up to {@link #MAX_SPEED}
- * @param untilNanos the virtual instant to which it rushes, to wait there for somebody
- * @param skipToNanos while running, it goes as fast as possible up to this virtual time
+ * @param speed virtual seconds per second while running, up to {@link #MAX_SPEED}
+ * @param untilNanos the virtual time at which a fast-forward pauses
+ * @param skipToNanos while running, the virtual time up to which it runs at full speed
  */
 public record Pace(State state, double speed, long untilNanos, long skipToNanos) {
 
-  /** More than any run can do. */
+  /** Faster than any run can go. */
   public static final double MAX_SPEED = 1e6;
 
-  /** What time does. */
   public enum State {
     PAUSED,
     RUNNING,
-    /** As fast as possible to an instant, and no further. */
+    /** Fast-forwarding to a time, at which it pauses. */
     RUSHING
   }
 
@@ -35,21 +34,21 @@ public record Pace(State state, double speed, long untilNanos, long skipToNanos)
     return new Pace(State.PAUSED, speed, Long.MAX_VALUE, 0);
   }
 
-  public Pace rushingTo(long nanos) {
+  public Pace fastForwardTo(long nanos) {
     return new Pace(State.RUSHING, speed, nanos, 0);
   }
 
-  /** As fast as possible to a virtual time, and from there at the same speed as before. */
+  /** Runs at full speed to a virtual time, and then at the current speed. */
   public Pace skippingTo(long nanos) {
     return new Pace(State.RUNNING, speed, Long.MAX_VALUE, Math.max(nanos, skipToNanos));
   }
 
-  /** Where a rush ends; 0 in any other state. */
-  public long rushTargetNanos() {
+  /** The target of a fast-forward; 0 in any other state. */
+  public long fastForwardTargetNanos() {
     return state == State.RUSHING ? untilNanos : 0;
   }
 
-  /** What time does at an instant: who rushed has arrived there and waits. */
+  /** The state at a virtual time; a finished fast-forward counts as paused. */
   public State stateAt(long nowNanos) {
     return state == State.RUSHING && nowNanos >= untilNanos ? State.PAUSED : state;
   }

@@ -1,10 +1,13 @@
 package dev.skew.serve.sandbox;
 
-/** Says where a run should be by now: a line through the instant at which its pace was set. */
+/**
+ * Computes the virtual time that a run should have reached, from the time at which its pace was
+ * set.
+ */
 final class Pacer {
 
-  /** Who is later than this, in real time, does not try to catch up. */
-  private static final double PATIENCE_NANOS = 1e9;
+  /** A run that lags by more wall time than this does not catch up. */
+  private static final double MAX_LAG_NANOS = 1e9;
 
   private Pace pace;
   private long virtualNanos;
@@ -37,14 +40,14 @@ final class Pacer {
   }
 
   /**
-   * Where a run could not follow, it is measured from here on by where it is.
+   * Restarts the schedule from the run's current time if it lags too far.
    *
-   * @return whether that was so
+   * @return whether the schedule was restarted
    */
-  boolean forgive(long nowVirtualNanos, long nowWallNanos) {
+  boolean resetIfLagging(long nowVirtualNanos, long nowWallNanos) {
     double lateNanos = dueNanos(nowWallNanos) - (double) nowVirtualNanos;
     boolean isTooLate =
-        pace.state() == Pace.State.RUNNING && lateNanos / pace.speed() > PATIENCE_NANOS;
+        pace.state() == Pace.State.RUNNING && lateNanos / pace.speed() > MAX_LAG_NANOS;
     if (isTooLate) {
       set(pace, nowVirtualNanos, nowWallNanos);
     }

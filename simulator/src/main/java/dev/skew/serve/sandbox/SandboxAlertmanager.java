@@ -14,12 +14,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
- * A sandbox's silences for amtool. A change leaves the shell as a {@link Turn.Request}, because it
- * has to be journaled.
+ * Exposes a sandbox's silences to amtool. A change leaves the shell as a {@link Turn.Request},
+ * because it has to be journaled.
  *
- * @param startMillis the date at which the run began
+ * @param startMillis the Unix time at which the run started
  */
-public record SandboxAlertmanager(Routing routing, Handling handling, long startMillis)
+public record SandboxAlertmanager(Routing routing, ResponderActivity activity, long startMillis)
     implements Alertmanager {
 
   private static final String TOOL = "amtool";
@@ -30,8 +30,8 @@ public record SandboxAlertmanager(Routing routing, Handling handling, long start
 
   @Override
   public List<Entry> silences() {
-    return handling.silences().stream()
-        .map(each -> new Entry(each.id(), each.at(startMillis), each.by(), each.why()))
+    return activity.silences().stream()
+        .map(each -> new Entry(each.id(), each.toSilence(startMillis), each.by(), each.why()))
         .toList();
   }
 
@@ -65,7 +65,7 @@ public record SandboxAlertmanager(Routing routing, Handling handling, long start
   private static Turn request(List<String> words, String success) {
     return new Turn.Request(
         new Call(TOOL, words, "", null, 0),
-        answer -> answer.exitCode() == 0 ? Turn.print(success) : Turn.done(answer));
+        result -> result.exitCode() == 0 ? Turn.print(success) : Turn.done(result));
   }
 
   /** Whether a request comes from this class. */
@@ -75,23 +75,24 @@ public record SandboxAlertmanager(Routing routing, Handling handling, long start
 
   /** The command that stores a change. */
   public static SandboxProtocol.Command command(
-      Turn.Request request, ActorRef<StatusReply<Handling>> replyTo) {
+      Turn.Request request, ActorRef<StatusReply<ResponderActivity>> replyTo) {
     List<String> words = request.call().words();
     String id = words.get(1);
     long atNanos = Long.parseLong(words.get(2));
     if (words.get(0).equals(EXPIRE)) {
-      return new SandboxProtocol.Unsilence(id, atNanos, replyTo);
+      return new SandboxProtocol.ExpireSilence(id, atNanos, replyTo);
     }
-    List<Handling.Matcher> matchers = new ArrayList<>();
+    List<ResponderActivity.Matcher> matchers = new ArrayList<>();
     for (int i = FIRST_MATCHER; i < words.size(); i += 3) {
       String operator = words.get(i + 1);
       matchers.add(
-          new Handling.Matcher(
+          new ResponderActivity.Matcher(
               words.get(i), words.get(i + 2), operator.endsWith("~"), operator.startsWith("=")));
     }
     long untilNanos = Long.parseLong(words.get(3));
     return new SandboxProtocol.Silence(
-        new Handling.Silencing(id, matchers, atNanos, untilNanos, words.get(4), words.get(5)),
+        new ResponderActivity.StoredSilence(
+            id, matchers, atNanos, untilNanos, words.get(4), words.get(5)),
         replyTo);
   }
 }

@@ -4,29 +4,29 @@ import static dev.skew.serve.sandbox.SandboxProtocol.eventOf;
 
 import dev.skew.serve.sandbox.SandboxException.Kind;
 import dev.skew.serve.sandbox.SandboxProtocol.Acknowledge;
-import dev.skew.serve.sandbox.SandboxProtocol.Act;
+import dev.skew.serve.sandbox.SandboxProtocol.AddClaimOrHint;
 import dev.skew.serve.sandbox.SandboxProtocol.Command;
 import dev.skew.serve.sandbox.SandboxProtocol.Create;
 import dev.skew.serve.sandbox.SandboxProtocol.Delete;
 import dev.skew.serve.sandbox.SandboxProtocol.Describe;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
+import dev.skew.serve.sandbox.SandboxProtocol.Execute;
+import dev.skew.serve.sandbox.SandboxProtocol.ExpireSilence;
 import dev.skew.serve.sandbox.SandboxProtocol.Failed;
 import dev.skew.serve.sandbox.SandboxProtocol.Finish;
 import dev.skew.serve.sandbox.SandboxProtocol.Held;
 import dev.skew.serve.sandbox.SandboxProtocol.Idle;
 import dev.skew.serve.sandbox.SandboxProtocol.Inspect;
-import dev.skew.serve.sandbox.SandboxProtocol.KeepLine;
-import dev.skew.serve.sandbox.SandboxProtocol.Limited;
-import dev.skew.serve.sandbox.SandboxProtocol.Look;
-import dev.skew.serve.sandbox.SandboxProtocol.Marked;
+import dev.skew.serve.sandbox.SandboxProtocol.LimitReached;
+import dev.skew.serve.sandbox.SandboxProtocol.Locate;
+import dev.skew.serve.sandbox.SandboxProtocol.Misrouted;
 import dev.skew.serve.sandbox.SandboxProtocol.Move;
-import dev.skew.serve.sandbox.SandboxProtocol.Say;
+import dev.skew.serve.sandbox.SandboxProtocol.Progress;
+import dev.skew.serve.sandbox.SandboxProtocol.Query;
+import dev.skew.serve.sandbox.SandboxProtocol.RecordLine;
 import dev.skew.serve.sandbox.SandboxProtocol.SetPace;
 import dev.skew.serve.sandbox.SandboxProtocol.Silence;
-import dev.skew.serve.sandbox.SandboxProtocol.Strayed;
 import dev.skew.serve.sandbox.SandboxProtocol.TickStep;
-import dev.skew.serve.sandbox.SandboxProtocol.Unsilence;
-import dev.skew.serve.sandbox.SandboxProtocol.Where;
 import java.time.Duration;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -54,57 +54,57 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One sandbox. Its journal holds the scenario, the seed and every command with its virtual instant;
- * the rest is had again by living through them.
+ * The event-sourced entity of one sandbox. Its journal holds the scenario, the seed and each
+ * command with its virtual time; all other state is recovered by replay.
  *
- * <p>A command is carried out at the instant at which the run stands when it arrives, after it was
- * stored: the run waits for that. Whoever gets no answer does not know whether it happened, and may
- * send it again under the same id.
+ * <p>The run pauses when a command arrives, and executes it once it is stored. A caller that gets
+ * no reply can retry with the same ID.
  */
 public final class SandboxEntity
     extends EventSourcedBehavior<SandboxProtocol.Command, SandboxEvent, SandboxState> {
 
   private static final int EVENTS_PER_SNAPSHOT = 200;
 
-  /** A run that stands still is put away after so long; whoever asks next has it again. */
-  private static final Duration REST = Duration.ofMinutes(10);
+  /** A paused or finished run is unloaded after this long, and replayed on the next request. */
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
-  /** Sandboxes that are spread over a cluster. */
+  /** The entity type for cluster sharding. */
   public static final EntityTypeKey<Command> KEY = EntityTypeKey.create(Command.class, "sandbox");
 
   private final ActorContext<Command> context;
   private final String id;
-  private final Worlds worlds;
+  private final SandboxRunFactory runFactory;
   private final String server;
-  private @Nullable ActorRef<WorldActor.Command> world;
+  private @Nullable ActorRef<SandboxRunActor.Command> runActor;
   private final SandboxStatus status = new SandboxStatus();
   private @Nullable SandboxException failure;
-  private ActorRef<? extends StatusReply<?>> storingFor;
+  private ActorRef<? extends StatusReply<?>> pendingReplyTo;
 
-  /** The behavior of the sandbox with this id, on a server that is alone. */
-  public static Behavior<Command> create(String id, Worlds worlds) {
-    return create(id, worlds, "");
+  /** Creates the behavior for a standalone server. */
+  public static Behavior<Command> create(String id, SandboxRunFactory runFactory) {
+    return create(id, runFactory, "");
   }
 
   /**
-   * The same in a cluster.
+   * Creates the behavior for a cluster member.
    *
-   * @param server the URL by which others reach this one
+   * @param server the base URL of this server
    */
-  public static Behavior<Command> create(String id, Worlds worlds, String server) {
-    return Behaviors.setup(context -> new SandboxEntity(context, id, worlds, server));
+  public static Behavior<Command> create(String id, SandboxRunFactory runFactory, String server) {
+    return Behaviors.setup(context -> new SandboxEntity(context, id, runFactory, server));
   }
 
-  private SandboxEntity(ActorContext<Command> context, String id, Worlds worlds, String server) {
+  private SandboxEntity(
+      ActorContext<Command> context, String id, SandboxRunFactory runFactory, String server) {
     super(
         PersistenceId.of("sandbox", id),
         SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.1));
     this.context = context;
     this.id = id;
-    this.worlds = worlds;
+    this.runFactory = runFactory;
     this.server = server;
-    this.storingFor = context.getSystem().ignoreRef();
-    context.setReceiveTimeout(REST, Idle.IDLE);
+    this.pendingReplyTo = context.getSystem().ignoreRef();
+    context.setReceiveTimeout(IDLE_TIMEOUT, Idle.IDLE);
   }
 
   @Override
@@ -136,15 +136,15 @@ public final class SandboxEntity
   public SignalHandler<SandboxState> signalHandler() {
     return newSignalHandlerBuilder()
         .onSignal(RecoveryCompleted.instance(), this::onRecovered)
-        .onSignal(PostStop.instance(), state -> worlds.alerts().onReleased(id))
-        .onSignal(JournalPersistFailed.class, (state, failed) -> onNotStored())
+        .onSignal(PostStop.instance(), state -> runFactory.alerts().onReleased(id))
+        .onSignal(JournalPersistFailed.class, (state, failed) -> onPersistFailed())
         .build();
   }
 
   /** A paused or finished sandbox is loaded on first use. */
   private void onRecovered(SandboxState state) {
-    world = null; // a restart after a journal failure has stopped it
-    failure = worlds.problem(state).orElse(null);
+    runActor = null; // a restart after a journal failure has stopped it
+    failure = runFactory.problem(state).orElse(null);
     loadIfAdvancing(state);
   }
 
@@ -154,23 +154,23 @@ public final class SandboxEntity
     }
   }
 
-  /** The world, started if necessary; null if there can be none. */
-  private @Nullable ActorRef<WorldActor.Command> load(SandboxState state) {
-    if (world == null && failure == null && state.plan() != null) {
-      context.setReceiveTimeout(REST, Idle.IDLE);
-      world =
+  /** The run's actor, started if necessary; null if the sandbox does not exist or has failed. */
+  private @Nullable ActorRef<SandboxRunActor.Command> load(SandboxState state) {
+    if (runActor == null && failure == null && state.plan() != null) {
+      context.setReceiveTimeout(IDLE_TIMEOUT, Idle.IDLE);
+      runActor =
           context.spawnAnonymous(
-              worlds.behavior(id, state, context.getSelf(), status),
-              DispatcherSelector.fromConfig(Worlds.DISPATCHER));
+              runFactory.behavior(id, state, context.getSelf(), status),
+              DispatcherSelector.fromConfig(SandboxRunFactory.DISPATCHER));
     }
-    return world;
+    return runActor;
   }
 
-  /** The world first replies to the requests in its mailbox. */
+  /** The actor first replies to the requests in its mailbox. */
   private void unload() {
-    if (world != null) {
-      world.tell(WorldActor.Stop.STOP);
-      world = null;
+    if (runActor != null) {
+      runActor.tell(SandboxRunActor.Stop.STOP);
+      runActor = null;
     }
   }
 
@@ -179,33 +179,35 @@ public final class SandboxEntity
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Create.class, this::onCreate)
-        .onCommand(Where.class, this::onWhere)
-        .onCommand(Strayed.class, this::onStrayed)
+        .onCommand(Locate.class, this::onLocate)
+        .onCommand(Misrouted.class, this::onMisrouted)
         .onCommand(Move.class, this::onMove)
-        .onCommand(Act.class, this::onAct)
+        .onCommand(Execute.class, this::onExecute)
         .onCommand(Held.class, this::onHeld)
         .onCommand(SetPace.class, this::onSetPace)
-        .onCommand(Look.class, this::onLook)
+        .onCommand(Query.class, this::onQuery)
         .onCommand(Describe.class, this::onDescribe)
-        .onCommand(Silence.class, (state, it) -> handle(state, eventOf(it), it.replyTo()))
-        .onCommand(Unsilence.class, (state, it) -> handle(state, eventOf(it), it.replyTo()))
-        .onCommand(Acknowledge.class, (state, it) -> handle(state, eventOf(it), it.replyTo()))
-        .onCommand(KeepLine.class, (state, it) -> handle(state, eventOf(it), it.replyTo()))
-        .onCommand(Say.class, this::onSay)
+        .onCommand(Silence.class, (state, it) -> storeActivity(state, eventOf(it), it.replyTo()))
+        .onCommand(
+            ExpireSilence.class, (state, it) -> storeActivity(state, eventOf(it), it.replyTo()))
+        .onCommand(
+            Acknowledge.class, (state, it) -> storeActivity(state, eventOf(it), it.replyTo()))
+        .onCommand(RecordLine.class, (state, it) -> storeActivity(state, eventOf(it), it.replyTo()))
+        .onCommand(AddClaimOrHint.class, this::onAddClaimOrHint)
         .onCommand(Finish.class, this::onFinish)
         .onCommand(Inspect.class, this::onInspect)
-        .onCommand(Limited.class, this::onLimited)
+        .onCommand(LimitReached.class, this::onLimitReached)
         .onCommand(Failed.class, this::onFailed)
         .onCommand(TickStep.class, this::onTickStep)
         .onCommand(Delete.class, this::onDelete)
-        .onCommand(Marked.class, this::onMarked)
+        .onCommand(Progress.class, this::onProgress)
         .onCommand(Idle.class, this::onIdle)
         .build();
   }
 
   private Effect<SandboxEvent, SandboxState> onCreate(SandboxState state, Create command) {
     if (state.exists()) {
-      return refuse(command.replyTo(), Kind.CONFLICT, "sandbox " + id + " already exists");
+      return reject(command.replyTo(), Kind.CONFLICT, "sandbox " + id + " already exists");
     }
     return store(
             new SandboxEvent.Created(command.plan(), command.pace(), command.past()),
@@ -217,7 +219,7 @@ public final class SandboxEntity
             });
   }
 
-  private Effect<SandboxEvent, SandboxState> onWhere(SandboxState state, Where command) {
+  private Effect<SandboxEvent, SandboxState> onLocate(SandboxState state, Locate command) {
     return replyIfExists(state, command.replyTo(), server);
   }
 
@@ -229,19 +231,19 @@ public final class SandboxEntity
   private Effect<SandboxEvent, SandboxState> replyIfExists(
       SandboxState state, ActorRef<StatusReply<String>> replyTo, String reply) {
     if (!state.exists()) {
-      return refuse(replyTo);
+      return reject(replyTo);
     }
     replyTo.tell(StatusReply.success(reply));
     return Effect().none();
   }
 
-  private Effect<SandboxEvent, SandboxState> onStrayed(SandboxState state, Strayed question) {
-    return refuse(question.replyTo(), Kind.MOVED, "the sandbox has moved to another server; retry");
+  private Effect<SandboxEvent, SandboxState> onMisrouted(SandboxState state, Misrouted command) {
+    return reject(command.replyTo(), Kind.MOVED, "the sandbox has moved to another server; retry");
   }
 
   /**
-   * Whoever asks for it next has it started at its new place, and so it does that itself; but not
-   * when the server stops, since it would wait for the question to be delivered.
+   * Sends itself a message so that sharding restarts it on the new server. This is skipped at
+   * shutdown, which would wait for the delivery.
    */
   private Effect<SandboxEvent, SandboxState> onMove(SandboxState state, Move move) {
     boolean isServerStopping =
@@ -249,89 +251,94 @@ public final class SandboxEntity
     if (state.plan() != null && !isServerStopping) {
       ClusterSharding.get(context.getSystem())
           .entityRefFor(KEY, id)
-          .tell(new Where(context.getSystem().ignoreRef()));
+          .tell(new Locate(context.getSystem().ignoreRef()));
     }
     return Effect().stop();
   }
 
-  private Effect<SandboxEvent, SandboxState> onAct(SandboxState state, Act command) {
-    ActorRef<WorldActor.Command> running = load(state);
+  private Effect<SandboxEvent, SandboxState> onExecute(SandboxState state, Execute command) {
+    ActorRef<SandboxRunActor.Command> running = load(state);
     if (running == null) {
-      return refuse(command.replyTo());
+      return reject(command.replyTo());
     }
-    int known = state.numberOf(command.id());
-    if (known >= 0) {
-      return answerAgain(state, known, command, running);
+    int existing = state.indexOf(command.id());
+    if (existing >= 0) {
+      return replyToDuplicate(state, existing, command, running);
     }
-    running.tell(new WorldActor.Hold(command));
+    running.tell(new SandboxRunActor.Hold(command));
     return Effect().none();
   }
 
-  private Effect<SandboxEvent, SandboxState> answerAgain(
-      SandboxState state, int number, Act command, ActorRef<WorldActor.Command> running) {
-    String line = state.commands().get(number).command().line();
+  private Effect<SandboxEvent, SandboxState> replyToDuplicate(
+      SandboxState state, int index, Execute command, ActorRef<SandboxRunActor.Command> running) {
+    String line = state.commands().get(index).command().line();
     if (!line.equals(command.line())) {
-      return refuse(
+      return reject(
           command.replyTo(),
           Kind.CONFLICT,
-          "a different command already has the id " + command.id()); // not which: it may be a fault
+          "a different command already has the id "
+              + command.id()); // Omits the command, which may reveal a fault.
     }
-    running.tell(new WorldActor.Look<>(there -> there.outcomeOf(number), command.replyTo()));
+    running.tell(new SandboxRunActor.Query<>(run -> run.resultOf(index), command.replyTo()));
     return Effect().none();
   }
 
   private Effect<SandboxEvent, SandboxState> onHeld(SandboxState state, Held held) {
-    ActorRef<WorldActor.Command> running = held.world();
-    Act act = held.act();
-    if (!running.equals(world)) { // it was unloaded in the meantime
-      return onAct(state, act);
+    ActorRef<SandboxRunActor.Command> running = held.runActor();
+    Execute command = held.command();
+    if (!running.equals(runActor)) { // it was unloaded in the meantime
+      return onExecute(state, command);
     }
-    int known = state.numberOf(act.id());
-    if (known >= 0) { // it was sent twice at once
-      running.tell(WorldActor.Release.RELEASE);
-      return answerAgain(state, known, act, running);
+    int existing = state.indexOf(command.id());
+    if (existing >= 0) { // A concurrent duplicate was stored first.
+      running.tell(SandboxRunActor.Release.RELEASE);
+      return replyToDuplicate(state, existing, command, running);
     }
     return store(
-            new SandboxEvent.CommandGiven(act.id(), held.atNanos(), act.line(), act.byTrainer()),
-            act.replyTo())
+            new SandboxEvent.CommandGiven(
+                command.id(), held.atNanos(), command.line(), command.byTrainer()),
+            command.replyTo())
         .thenRun(
-            () -> running.tell(new WorldActor.Perform(act.line(), act.byTrainer(), act.replyTo())));
+            () ->
+                running.tell(
+                    new SandboxRunActor.Execute(
+                        command.line(), command.byTrainer(), command.replyTo())));
   }
 
   private Effect<SandboxEvent, SandboxState> onSetPace(SandboxState state, SetPace command) {
-    ActorRef<WorldActor.Command> running = load(state);
+    ActorRef<SandboxRunActor.Command> running = load(state);
     if (running == null) {
-      return refuse(command.replyTo());
+      return reject(command.replyTo());
     }
     Pace pace = command.change().apply(state.pace());
     return store(new SandboxEvent.PaceSet(pace), command.replyTo())
         .thenRun(
             () -> {
-              running.tell(new WorldActor.SetPace(pace));
+              running.tell(new SandboxRunActor.SetPace(pace));
               command.replyTo().tell(StatusReply.success(pace));
             });
   }
 
-  private Effect<SandboxEvent, SandboxState> onLook(SandboxState state, Look<?> command) {
-    ActorRef<WorldActor.Command> running = load(state);
+  private Effect<SandboxEvent, SandboxState> onQuery(SandboxState state, Query<?> command) {
+    ActorRef<SandboxRunActor.Command> running = load(state);
     if (running == null) {
-      return refuse(command.replyTo());
+      return reject(command.replyTo());
     }
-    running.tell(command.forWorld());
+    running.tell(command.forRunActor());
     return Effect().none();
   }
 
   private Effect<SandboxEvent, SandboxState> onDescribe(SandboxState state, Describe command) {
-    Plan plan = state.plan();
+    SandboxDefinition plan = state.plan();
     if (plan == null) {
-      return refuse(command.replyTo());
+      return reject(command.replyTo());
     }
     Description description =
         new Description(
             plan,
             state.pace(),
             state.handling(),
-            state.acts(),
+            state.responderCommands(),
             state.checkpoints(),
             state.score(),
             status);
@@ -339,28 +346,29 @@ public final class SandboxEntity
     return Effect().none();
   }
 
-  private Effect<SandboxEvent, SandboxState> handle(
-      SandboxState state, SandboxEvent event, ActorRef<StatusReply<Handling>> replyTo) {
+  private Effect<SandboxEvent, SandboxState> storeActivity(
+      SandboxState state, SandboxEvent event, ActorRef<StatusReply<ResponderActivity>> replyTo) {
     if (state.plan() == null || failure != null) {
-      return refuse(replyTo);
+      return reject(replyTo);
     }
     return store(event, replyTo)
-        .thenRun((SandboxState now) -> replyTo.tell(StatusReply.success(now.handling())));
+        .thenRun((SandboxState updated) -> replyTo.tell(StatusReply.success(updated.handling())));
   }
 
-  private Effect<SandboxEvent, SandboxState> onSay(SandboxState state, Say command) {
+  private Effect<SandboxEvent, SandboxState> onAddClaimOrHint(
+      SandboxState state, AddClaimOrHint command) {
     if (state.score() != null) {
-      return refuse(command.replyTo(), Kind.CONFLICT, "the drill has ended and its score is final");
+      return reject(command.replyTo(), Kind.CONFLICT, "the drill has ended and its score is final");
     }
     // Concurrent callers read the clock in one order and can arrive here in another.
-    Saying said = command.saying();
+    ClaimOrHint entry = command.entry();
     long atNanos =
         state.handling().sayings().stream()
-            .mapToLong(Saying::atNanos)
-            .reduce(said.atNanos(), Math::max);
-    return handle(
+            .mapToLong(ClaimOrHint::atNanos)
+            .reduce(entry.atNanos(), Math::max);
+    return storeActivity(
         state,
-        new SandboxEvent.Said(new Saying(said.who(), atNanos, said.claim())),
+        new SandboxEvent.Said(new ClaimOrHint(entry.who(), atNanos, entry.claim())),
         command.replyTo());
   }
 
@@ -370,94 +378,95 @@ public final class SandboxEntity
       return replyIfExists(state, command.replyTo(), stored);
     }
     if (state.plan() == null) {
-      return refuse(command.replyTo());
+      return reject(command.replyTo());
     }
-    if (command.sayings() != state.handling().sayings().size()) {
-      return refuse(command.replyTo(), Kind.CONFLICT, "a diagnosis was submitted during scoring");
+    if (command.entryCount() != state.handling().sayings().size()) {
+      return reject(command.replyTo(), Kind.CONFLICT, "a diagnosis was submitted during scoring");
     }
     return store(new SandboxEvent.Finished(command.score()), command.replyTo())
         .thenRun(() -> command.replyTo().tell(StatusReply.success(command.score())));
   }
 
-  /** The answer comes when the shells know of it too. */
+  /** Replies once the run's checklists have been updated. */
   private Effect<SandboxEvent, SandboxState> onTickStep(SandboxState state, TickStep command) {
-    ActorRef<WorldActor.Command> running = load(state);
+    ActorRef<SandboxRunActor.Command> running = load(state);
     if (running == null) {
-      return refuse(command.replyTo());
+      return reject(command.replyTo());
     }
     return store(new SandboxEvent.Ticked(command.tick()), command.replyTo())
         .thenRun(
-            (SandboxState now) ->
+            (SandboxState updated) ->
                 running.tell(
-                    new WorldActor.Look<>(
-                        there -> {
-                          there.checklists().tick(command.tick());
-                          return now.handling();
+                    new SandboxRunActor.Query<>(
+                        run -> {
+                          run.checklists().tick(command.tick());
+                          return updated.handling();
                         },
                         command.replyTo())));
   }
 
   private Effect<SandboxEvent, SandboxState> onDelete(SandboxState state, Delete command) {
     if (!state.exists()) {
-      return refuse(command.replyTo());
+      return reject(command.replyTo());
     }
     return store(new SandboxEvent.Deleted(), command.replyTo())
         .thenRun(
             () -> {
               unload();
-              worlds.alerts().onDeleted(id);
+              runFactory.alerts().onDeleted(id);
               failure = null;
               command.replyTo().tell(StatusReply.success(id));
-              leaveSoon();
+              passivateSoon();
             });
   }
 
-  /** Nobody keeps actors by asking for what there is not; who asks just now gets an answer yet. */
-  private void leaveSoon() {
+  /** Passivates an entity without a sandbox, after a delay for the requests in flight. */
+  private void passivateSoon() {
     context.setReceiveTimeout(Duration.ofSeconds(1), Idle.IDLE);
   }
 
-  private Effect<SandboxEvent, SandboxState> onMarked(SandboxState state, Marked marked) {
+  private Effect<SandboxEvent, SandboxState> onProgress(SandboxState state, Progress progress) {
     SandboxEvent reached =
         new SandboxEvent.Reached(
-            Math.max(marked.atNanos(), state.reachedNanos()), marked.checkpoint());
-    return marked.world().equals(world) && !state.with(reached).equals(state)
+            Math.max(progress.atNanos(), state.reachedNanos()), progress.checkpoint());
+    return progress.runActor().equals(runActor) && !state.with(reached).equals(state)
         ? store(reached, context.getSystem().ignoreRef())
         : Effect().none();
   }
 
   /** The pause is stored, so that a restart does not run into the limit again. */
-  private Effect<SandboxEvent, SandboxState> onLimited(SandboxState state, Limited limited) {
-    return limited.world().equals(world) && state.pace().state() != Pace.State.PAUSED
+  private Effect<SandboxEvent, SandboxState> onLimitReached(
+      SandboxState state, LimitReached limited) {
+    return limited.runActor().equals(runActor) && state.pace().state() != Pace.State.PAUSED
         ? onSetPace(state, new SetPace(Pace::paused, context.getSystem().ignoreRef()))
         : Effect().none();
   }
 
   private Effect<SandboxEvent, SandboxState> onFailed(SandboxState state, Failed failed) {
-    if (failed.world().equals(world)) {
+    if (failed.runActor().equals(runActor)) {
       unload();
       failure = failed.reason().kind() == Kind.UNAVAILABLE ? null : failed.reason();
-      worlds.alerts().onReleased(id);
+      runFactory.alerts().onReleased(id);
     }
     return Effect().none();
   }
 
-  /** Whoever waits for it hears when that fails. */
+  /** Persists an event, and remembers the caller to notify if that fails. */
   private EffectBuilder<SandboxEvent, SandboxState> store(
       SandboxEvent event, ActorRef<? extends StatusReply<?>> replyTo) {
-    storingFor = replyTo;
+    pendingReplyTo = replyTo;
     return Effect().persist(event);
   }
 
-  private void onNotStored() {
-    refuse(
-        storingFor,
+  private void onPersistFailed() {
+    reject(
+        pendingReplyTo,
         Kind.UNSTORED,
         "the journal is not writable and the outcome is unknown; retry, using the same id for a"
             + " command");
   }
 
-  /** Only the world is unloaded: stopping the entity would lose the requests in its mailbox. */
+  /** Only the run is unloaded: stopping the entity would lose the requests in its mailbox. */
   private Effect<SandboxEvent, SandboxState> onIdle(SandboxState state, Idle idle) {
     if (!state.exists()) {
       return Effect().stop();
@@ -468,20 +477,20 @@ public final class SandboxEntity
     return Effect().none();
   }
 
-  private Effect<SandboxEvent, SandboxState> refuse(ActorRef<? extends StatusReply<?>> replyTo) {
+  private Effect<SandboxEvent, SandboxState> reject(ActorRef<? extends StatusReply<?>> replyTo) {
     if (failure != null) {
-      return refuse(replyTo, failure);
+      return reject(replyTo, failure);
     }
-    leaveSoon();
-    return refuse(replyTo, Kind.UNKNOWN, "unknown sandbox " + id);
+    passivateSoon();
+    return reject(replyTo, Kind.UNKNOWN, "unknown sandbox " + id);
   }
 
-  private Effect<SandboxEvent, SandboxState> refuse(
+  private Effect<SandboxEvent, SandboxState> reject(
       ActorRef<? extends StatusReply<?>> replyTo, Kind kind, String reason) {
-    return refuse(replyTo, new SandboxException(kind, reason));
+    return reject(replyTo, new SandboxException(kind, reason));
   }
 
-  private Effect<SandboxEvent, SandboxState> refuse(
+  private Effect<SandboxEvent, SandboxState> reject(
       ActorRef<? extends StatusReply<?>> replyTo, SandboxException reason) {
     reason.sendTo(replyTo);
     return Effect().none();

@@ -6,21 +6,18 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.journal.Stored;
 import org.jspecify.annotations.Nullable;
 
-/** What the journal of a sandbox holds: everything that decides its history, and how it is run. */
+/** The journal events of a sandbox, which determine its history and its pace. */
 sealed interface SandboxEvent extends Stored {
 
   /**
-   * It began.
-   *
-   * @param past what was done before, and what is to be done, where it goes on from another run
+   * @param past the history inherited from another run
    */
-  record Created(Plan plan, Pace pace, Past past) implements SandboxEvent {}
+  record Created(SandboxDefinition plan, Pace pace, InheritedHistory past)
+      implements SandboxEvent {}
 
   /**
-   * A command was given.
-   *
-   * @param id by which whoever gave it knows it again; unique in the sandbox
-   * @param byTrainer whether it was the trainer, and not somebody on call
+   * @param id the idempotency key, unique in the sandbox
+   * @param byTrainer whether the trainer issued it, as opposed to a responder
    */
   record CommandGiven(String id, long atNanos, String line, boolean byTrainer)
       implements SandboxEvent {
@@ -32,30 +29,30 @@ sealed interface SandboxEvent extends Stored {
 
   record PaceSet(Pace pace) implements SandboxEvent {}
 
-  /** The run had come so far. */
+  /** The run reached this virtual time. */
   record Reached(long atNanos, @Nullable Checkpoint checkpoint) implements SandboxEvent {}
 
   /** The run ended with this score, in the JSON of the HTTP API. */
   record Finished(String score) implements SandboxEvent {}
 
-  /** Stands for an entry that could not be decoded. It is never stored. */
+  /** Replaces an entry that could not be decoded. It is never stored. */
   record Unreadable(String reason) implements SandboxEvent {}
 
-  record Silenced(Handling.Silencing silence) implements SandboxEvent {}
+  record Silenced(ResponderActivity.StoredSilence silence) implements SandboxEvent {}
 
   record SilenceEnded(String id, long atNanos) implements SandboxEvent {}
 
-  record Acknowledged(String fingerprint, Handling.Acknowledgement acknowledgement)
+  record Acknowledged(String fingerprint, ResponderActivity.Acknowledgement acknowledgement)
       implements SandboxEvent {}
 
-  /** Somebody on call said something in a drill. */
-  record Said(Saying saying) implements SandboxEvent {}
+  /** A responder submitted a claim or requested a hint. */
+  record Said(ClaimOrHint saying) implements SandboxEvent {}
 
-  /** Somebody ticked a step of a runbook by hand. */
+  /** A responder completed a runbook step manually. */
   record Ticked(Tick tick) implements SandboxEvent {}
 
   /** A responder typed a command line in a drill. */
-  record Typed(Handling.Line line) implements SandboxEvent {}
+  record LineEntered(ResponderActivity.Line line) implements SandboxEvent {}
 
   record Deleted() implements SandboxEvent {}
 }

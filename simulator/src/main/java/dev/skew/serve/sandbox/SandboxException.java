@@ -7,29 +7,28 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 
-/** Why a sandbox does not do what it was asked to, in words for whoever asked. */
+/** A failed request to a sandbox, with a message for the caller. */
 @JsonIncludeProperties({"kind", "message"})
-public final class SandboxException extends RuntimeException implements Sent {
+public final class SandboxException extends RuntimeException implements PeerMessage {
 
   private static final long serialVersionUID = 1;
 
-  /** What sort of reason it is. */
   public enum Kind {
-    /** There is no such sandbox. */
+    /** The sandbox does not exist. */
     UNKNOWN,
-    /** Nobody could understand what was asked. */
+    /** The request is invalid. */
     MALFORMED,
-    /** It cannot be done as things stand. */
+    /** The request conflicts with the sandbox's current state. */
     CONFLICT,
-    /** It runs on another server now. */
+    /** The sandbox has moved to another server. */
     MOVED,
-    /** The journal does not answer, or has no room; later it may. */
+    /** The journal is temporarily unreachable or full. */
     UNSTORED,
-    /** It is still recovering, or the server has no memory for it now. */
+    /** The sandbox is still recovering, or the server is short of memory. */
     UNAVAILABLE,
-    /** This server cannot open what is stored. */
+    /** This server cannot open the stored data. */
     UNREADABLE,
-    /** The sandbox broke, by a mistake in the program. */
+    /** The simulation failed with an internal error. */
     BROKEN
   }
 
@@ -41,8 +40,8 @@ public final class SandboxException extends RuntimeException implements Sent {
     this.kind = kind;
   }
 
-  /** The first one among the causes of a failure. */
-  public static Optional<SandboxException> in(Throwable failure) {
+  /** The first exception of this type in a failure's cause chain. */
+  public static Optional<SandboxException> findIn(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SandboxException found) {
         return Optional.of(found);
@@ -52,8 +51,8 @@ public final class SandboxException extends RuntimeException implements Sent {
   }
 
   /** Whether a failure was caused by one of this kind. */
-  public static boolean caused(Throwable failure, Kind kind) {
-    return in(failure).filter(found -> found.kind == kind).isPresent();
+  public static boolean isCauseOf(Throwable failure, Kind kind) {
+    return findIn(failure).filter(found -> found.kind == kind).isPresent();
   }
 
   /** An error is a valid reply to any request. */

@@ -16,125 +16,136 @@ public final class SandboxProtocol {
 
   private SandboxProtocol() {}
 
-  /** What a sandbox can be asked. */
   public sealed interface Command {
 
-    /** Who waits for an answer; null where the sandbox tells itself something. */
+    /** Null for internal messages. */
     default @Nullable ActorRef<? extends StatusReply<?>> replyTo() {
       return null;
     }
   }
 
-  /** What can be asked from any server; everything else only where the sandbox runs. */
-  public sealed interface FromAfar extends Command, Sent {}
+  /** A command that any server may send; all others must come from the hosting server. */
+  public sealed interface RemoteCommand extends Command, PeerMessage {}
 
-  /** Begin; refused where there is one already. */
-  public record Create(Plan plan, Pace pace, Past past, ActorRef<StatusReply<Plan>> replyTo)
-      implements FromAfar {}
+  /** Creates the sandbox; rejected if it exists. */
+  public record Create(
+      SandboxDefinition plan,
+      Pace pace,
+      InheritedHistory past,
+      ActorRef<StatusReply<SandboxDefinition>> replyTo)
+      implements RemoteCommand {}
 
-  /** Say by which URL the server is reached that runs the sandbox; empty where it is alone. */
-  public record Where(ActorRef<StatusReply<String>> replyTo) implements FromAfar {}
+  /** Requests the URL of the hosting server, which is empty for a standalone server. */
+  public record Locate(ActorRef<StatusReply<String>> replyTo) implements RemoteCommand {}
 
-  /** Something that was asked where the sandbox does not run any more. */
-  record Strayed(ActorRef<StatusReply<Object>> replyTo) implements Command {}
+  /** A local command that was sent after the sandbox had moved. */
+  record Misrouted(ActorRef<StatusReply<Object>> replyTo) implements Command {}
 
-  /** Stop here, and go on at another server. */
+  /** Stops the entity so that it can restart on another server. */
   public enum Move implements Command {
     MOVE
   }
 
   /**
-   * Do what an operator or a trainer typed.
+   * Executes a fault command or operator action.
    *
-   * @param id unique in the sandbox: the second time nothing is done, and the answer is the same
-   * @param byTrainer whether what it breaks is for people on call to find
+   * @param id the idempotency key, unique in the sandbox
+   * @param byTrainer whether its faults count as hidden faults of the drill
    */
-  public record Act(String id, String line, boolean byTrainer, ActorRef<StatusReply<Done>> replyTo)
+  public record Execute(
+      String id, String line, boolean byTrainer, ActorRef<StatusReply<CommandResult>> replyTo)
       implements Command {}
 
-  /** Go at another pace from now on. */
   public record SetPace(UnaryOperator<Pace> change, ActorRef<StatusReply<Pace>> replyTo)
       implements Command {}
 
-  /** Look at the world between two of its moments, without a change to it. */
-  public record Look<T>(Function<World, T> question, ActorRef<StatusReply<T>> replyTo)
+  /** Applies a read-only function to the run between two steps. */
+  public record Query<T>(Function<SandboxRun, T> function, ActorRef<StatusReply<T>> replyTo)
       implements Command {
 
-    WorldActor.Command forWorld() {
-      return new WorldActor.Look<>(question, replyTo);
+    SandboxRunActor.Command forRunActor() {
+      return new SandboxRunActor.Query<>(function, replyTo);
     }
   }
 
-  /** Say what the sandbox is made from. */
   public record Describe(ActorRef<StatusReply<Description>> replyTo) implements Command {}
 
   /**
-   * What is known of a sandbox without a look at its world.
+   * The state of a sandbox that is available without loading its run.
    *
-   * @param acts what people on call did, in the order of time
+   * @param actions the responders' commands, in time order
    * @param score the final score as JSON; null until it is stored
    */
   public record Description(
-      Plan plan,
+      SandboxDefinition plan,
       Pace pace,
-      Handling handling,
-      List<TimedCommand> acts,
+      ResponderActivity activity,
+      List<TimedCommand> actions,
       List<Checkpoint> checkpoints,
       @Nullable String score,
       SandboxStatus status) {}
 
-  /** Let nobody hear of some alerts for a while. */
-  public record Silence(Handling.Silencing silence, ActorRef<StatusReply<Handling>> replyTo)
+  public record Silence(
+      ResponderActivity.StoredSilence silence, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
-  /** End a silence before its time. */
-  public record Unsilence(String id, long atNanos, ActorRef<StatusReply<Handling>> replyTo)
+  /** Ends a silence early. */
+  public record ExpireSilence(
+      String id, long atNanos, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
-  /** Say who works on an alert; the first to say so does. */
+  /** Acknowledges an alert; the first acknowledgment wins. */
   public record Acknowledge(
       String fingerprint,
-      Handling.Acknowledgement acknowledgement,
-      ActorRef<StatusReply<Handling>> replyTo)
+      ResponderActivity.Acknowledgement acknowledgement,
+      ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
-  /** Keep what somebody on call says in a drill. */
-  public record Say(Saying saying, ActorRef<StatusReply<Handling>> replyTo) implements Command {}
-
-  /** Keep a command line for the debrief. */
-  public record KeepLine(Handling.Line line, ActorRef<StatusReply<Handling>> replyTo)
+  public record AddClaimOrHint(ClaimOrHint entry, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
-  /** Tick a step of a runbook by hand. */
-  public record TickStep(Tick tick, ActorRef<StatusReply<Handling>> replyTo) implements Command {}
+  /** Stores a command line for the debrief. */
+  public record RecordLine(
+      ResponderActivity.Line line, ActorRef<StatusReply<ResponderActivity>> replyTo)
+      implements Command {}
 
-  /** End it, and forget all of it. */
+  /** Completes a runbook step manually. */
+  public record TickStep(Tick tick, ActorRef<StatusReply<ResponderActivity>> replyTo)
+      implements Command {}
+
   public record Delete(ActorRef<StatusReply<String>> replyTo) implements Command {}
 
-  /** Asks why the sandbox cannot be opened, without loading it. The reply is empty if it can. */
+  /**
+   * Requests the reason why the sandbox cannot be opened, without loading it. The reply is empty if
+   * it can.
+   */
   public record Inspect(ActorRef<StatusReply<String>> replyTo)
-      implements FromAfar, NotInfluenceReceiveTimeout {}
+      implements RemoteCommand, NotInfluenceReceiveTimeout {}
 
   /**
    * Stores the final score, unless there is one. The reply is the stored score.
    *
-   * @param sayings how many claims and hints the score covers; it is refused if there are more
+   * @param entryCount the number of claims and hints that the score covers; it is rejected if there
+   *     are more
    */
-  public record Finish(String score, int sayings, ActorRef<StatusReply<String>> replyTo)
+  public record Finish(String score, int entryCount, ActorRef<StatusReply<String>> replyTo)
       implements Command {}
 
-  /** A world is waiting at this time for a command to be stored. */
-  record Held(ActorRef<WorldActor.Command> world, Act act, long atNanos) implements Command {}
-
-  /** A world has advanced. */
-  record Marked(ActorRef<WorldActor.Command> world, long atNanos, @Nullable Checkpoint checkpoint)
+  /** The run is paused at this time until a command is stored. */
+  record Held(ActorRef<SandboxRunActor.Command> runActor, Execute command, long atNanos)
       implements Command {}
 
-  /** A world has stopped at a memory limit. */
-  record Limited(ActorRef<WorldActor.Command> world) implements Command {}
+  /** The run has advanced. */
+  record Progress(
+      ActorRef<SandboxRunActor.Command> runActor, long atNanos, @Nullable Checkpoint checkpoint)
+      implements Command {}
 
-  /** A world cannot continue, and refuses requests until it is stopped. */
-  record Failed(ActorRef<WorldActor.Command> world, SandboxException reason) implements Command {}
+  /** The run has stopped at a memory limit. */
+  record LimitReached(ActorRef<SandboxRunActor.Command> runActor) implements Command {}
+
+  /** The run cannot continue, and rejects requests until it is stopped. */
+  record Failed(ActorRef<SandboxRunActor.Command> runActor, SandboxException reason)
+      implements Command {}
 
   /** The sandbox has not been used for a while, or its memory is needed. */
   enum Idle implements Command {
@@ -145,7 +156,7 @@ public final class SandboxProtocol {
     return new SandboxEvent.Silenced(command.silence());
   }
 
-  static SandboxEvent eventOf(Unsilence command) {
+  static SandboxEvent eventOf(ExpireSilence command) {
     return new SandboxEvent.SilenceEnded(command.id(), command.atNanos());
   }
 
@@ -153,7 +164,7 @@ public final class SandboxProtocol {
     return new SandboxEvent.Acknowledged(command.fingerprint(), command.acknowledgement());
   }
 
-  static SandboxEvent eventOf(KeepLine command) {
-    return new SandboxEvent.Typed(command.line());
+  static SandboxEvent eventOf(RecordLine command) {
+    return new SandboxEvent.LineEntered(command.line());
   }
 }

@@ -9,33 +9,34 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is stored of a sandbox.
+ * The stored state of a sandbox.
  *
- * @param plan null before it is created and after it was deleted
- * @param commands in the order of time; those of a recording may be still to come
- * @param reachedNanos how far the run had come
- * @param checkpoints with which a recovery is compared
+ * @param plan null before creation and after deletion
+ * @param commands in time order; those of a recording may lie in the future
+ * @param reachedNanos the latest stored virtual time
+ * @param checkpoints used to verify a recovery
  * @param score the final score as JSON; null until the run has ended
  * @param damage why the journal could not be read; null if it could
  */
 record SandboxState(
-    @Nullable Plan plan,
+    @Nullable SandboxDefinition plan,
     Pace pace,
-    List<Given> commands,
+    List<StoredCommand> commands,
     long reachedNanos,
-    Handling handling,
+    ResponderActivity handling,
     List<Checkpoint> checkpoints,
     @Nullable String score,
     @Nullable String damage)
     implements Stored {
 
   static final SandboxState NONE =
-      new SandboxState(null, Pace.running(1), List.of(), 0, Handling.NONE, List.of(), null, null);
+      new SandboxState(
+          null, Pace.running(1), List.of(), 0, ResponderActivity.NONE, List.of(), null, null);
 
-  private static final String PAST = "past-";
+  private static final String INHERITED_ID_PREFIX = "past-";
 
-  /** A command, the name by which whoever gave it knows it again, and who that was. */
-  record Given(String id, TimedCommand command, boolean byTrainer) {}
+  /** A command with its idempotency key and origin. */
+  record StoredCommand(String id, TimedCommand command, boolean byTrainer) {}
 
   /** Snapshots of the first release have no checkpoints. */
   SandboxState {
@@ -58,10 +59,11 @@ record SandboxState(
           created.plan(),
           created.pace(),
           IntStream.range(0, past.size())
-              .mapToObj(number -> new Given(PAST + number, past.get(number), false))
+              .mapToObj(
+                  index -> new StoredCommand(INHERITED_ID_PREFIX + index, past.get(index), false))
               .toList(),
           created.past().reachedNanos(),
-          Handling.NONE,
+          ResponderActivity.NONE,
           created.past().checkpoints(),
           null,
           null);
@@ -70,7 +72,7 @@ record SandboxState(
       return new SandboxState(
           plan,
           pace,
-          and(given),
+          withCommand(given),
           Math.max(reachedNanos, given.atNanos()),
           handling,
           Checkpoints.until(checkpoints, given.atNanos()),
@@ -100,18 +102,18 @@ record SandboxState(
       return new SandboxState(
           plan, pace, commands, reachedNanos, handling, checkpoints, score, entry.reason());
     }
-    return event instanceof SandboxEvent.Deleted ? NONE : withHandling(event);
+    return event instanceof SandboxEvent.Deleted ? NONE : withActivity(event);
   }
 
-  private SandboxState withHandling(SandboxEvent event) {
+  private SandboxState withActivity(SandboxEvent event) {
     if (event instanceof SandboxEvent.Silenced silenced) {
       return with(handling.with(silenced.silence()));
     }
     if (event instanceof SandboxEvent.SilenceEnded ended) {
-      return with(handling.without(ended.id(), ended.atNanos()));
+      return with(handling.withSilenceEnded(ended.id(), ended.atNanos()));
     }
-    if (event instanceof SandboxEvent.Acknowledged taken) {
-      return with(handling.with(taken.fingerprint(), taken.acknowledgement()));
+    if (event instanceof SandboxEvent.Acknowledged acknowledged) {
+      return with(handling.with(acknowledged.fingerprint(), acknowledged.acknowledgement()));
     }
     if (event instanceof SandboxEvent.Said said) {
       return with(handling.with(said.saying()));
@@ -119,50 +121,50 @@ record SandboxState(
     if (event instanceof SandboxEvent.Ticked ticked) {
       return with(handling.with(ticked.tick()));
     }
-    if (event instanceof SandboxEvent.Typed typed) {
+    if (event instanceof SandboxEvent.LineEntered typed) {
       return with(handling.with(typed.line()));
     }
     throw new IllegalArgumentException("unhandled event " + event);
   }
 
-  /** The place of a command among all; -1 for one that was never given. */
-  int numberOf(String id) {
-    return commands.stream().map(Given::id).toList().indexOf(id);
+  /** The index of a command, or -1 if the ID is unknown. */
+  int indexOf(String id) {
+    return commands.stream().map(StoredCommand::id).toList().indexOf(id);
   }
 
-  /** The places of what the trainer gave. */
+  /** The indexes of the trainer's commands. */
   List<Integer> injections() {
     return IntStream.range(0, commands.size())
-        .filter(number -> commands.get(number).byTrainer())
+        .filter(index -> commands.get(index).byTrainer())
         .boxed()
         .toList();
   }
 
   /**
-   * What people on call did here. Whose doing the past of a fork was is not known any more, and may
-   * be the trainer's.
+   * The responders' commands. Inherited commands are excluded, because they may be the trainer's.
    */
-  List<TimedCommand> acts() {
+  List<TimedCommand> responderCommands() {
     return commands.stream()
-        .filter(given -> !given.byTrainer() && !given.id().startsWith(PAST))
-        .map(Given::command)
+        .filter(given -> !given.byTrainer() && !given.id().startsWith(INHERITED_ID_PREFIX))
+        .map(StoredCommand::command)
         .toList();
   }
 
-  private SandboxState with(Handling newHandling) {
+  private SandboxState with(ResponderActivity activity) {
     return new SandboxState(
-        plan, pace, commands, reachedNanos, newHandling, checkpoints, score, damage);
+        plan, pace, commands, reachedNanos, activity, checkpoints, score, damage);
   }
 
-  /** It comes after all that were given until then, and before those that are still to come. */
-  private List<Given> and(SandboxEvent.CommandGiven given) {
-    List<Given> all = new ArrayList<>(commands);
+  /** Inserts a command after all commands up to its time, and before future ones. */
+  private List<StoredCommand> withCommand(SandboxEvent.CommandGiven given) {
+    List<StoredCommand> all = new ArrayList<>(commands);
     all.add(
-        givenUntil(given.atNanos()), new Given(given.id(), given.toCommand(), given.byTrainer()));
+        countUntil(given.atNanos()),
+        new StoredCommand(given.id(), given.toCommand(), given.byTrainer()));
     return List.copyOf(all);
   }
 
-  private int givenUntil(long nanos) {
+  private int countUntil(long nanos) {
     return (int) commands.stream().filter(each -> each.command().atNanos() <= nanos).count();
   }
 }

@@ -3,7 +3,7 @@ package dev.skew.serve.sandbox;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a sandbox's users must be warned of. Its world writes it, and any thread can read it. */
+/** Warnings for the users of a sandbox. Written by its run and readable from any thread. */
 public final class SandboxStatus {
 
   private volatile @Nullable String divergence;

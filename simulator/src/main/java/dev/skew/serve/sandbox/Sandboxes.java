@@ -18,19 +18,16 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.pattern.StatusReply;
 
-/** Every sandbox by its id, wherever it runs. */
+/** A client for all sandboxes by ID, on whichever server they run. */
 public final class Sandboxes {
 
-  /** Longer than a database is given to come back. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  /** Longer than the journal takes to reconnect after an outage. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /**
-   * A server that has just died answers nothing; a question is put so often, and each waits so
-   * long.
-   */
-  private static final int ATTEMPTS = 18;
+  /** Requests to a failed server get no reply, so they are retried with a short timeout. */
+  private static final int MAX_ATTEMPTS = 18;
 
-  private static final Duration ATTEMPT = Duration.ofSeconds(1);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Predicate<String> IS_ID = Pattern.compile("[a-z0-9]{10}").asMatchPredicate();
   private static final String ALPHABET = "abcdefghijkmnpqrstuvwxyz23456789";
@@ -50,102 +47,104 @@ public final class Sandboxes {
     this.scheduler = scheduler;
   }
 
-  /** Begins a sandbox, and gives its id. */
-  public CompletionStage<String> create(Plan plan, Pace pace, Past past, int most) {
+  /** Creates a sandbox and returns its ID. */
+  public CompletionStage<String> create(
+      SandboxDefinition plan, Pace pace, InheritedHistory past, int maxSandboxes) {
     StringBuilder id = new StringBuilder();
     while (id.length() < ID_LENGTH) {
       id.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
     }
     Directory.Entry entry =
         new Directory.Entry(id.toString(), plan.scenarioFile(), plan.isDrill(), plan.created());
-    return this.<Directory.Entry>askDirectory(replyTo -> new Directory.Enter(entry, most, replyTo))
+    return this.<Directory.Entry>askDirectory(
+            replyTo -> new Directory.Add(entry, maxSandboxes, replyTo))
         .thenCompose(
-            entered ->
-                this.<Plan>ask(
-                    entered.id(), replyTo -> new SandboxProtocol.Create(plan, pace, past, replyTo)))
+            added ->
+                this.<SandboxDefinition>ask(
+                    added.id(), replyTo -> new SandboxProtocol.Create(plan, pace, past, replyTo)))
         .thenApply(created -> entry.id());
   }
 
-  /** Has every sandbox go on that was going when its server ended, however it ended. */
-  public void wake() {
-    list().thenAccept(entries -> entries.forEach(this::wake));
+  /**
+   * Starts every sandbox's entity, so that those that were running resume after a restart or
+   * failover.
+   */
+  public void resume() {
+    list().thenAccept(entries -> entries.forEach(this::resume));
   }
 
   /** A crash between the two writes of a creation or deletion leaves an entry without a sandbox. */
-  private void wake(Directory.Entry entry) {
-    boolean isSettled = entry.created().isBefore(Instant.now().minus(PATIENCE.multipliedBy(3)));
-    where(entry.id())
+  private void resume(Directory.Entry entry) {
+    boolean isSettled = entry.created().isBefore(Instant.now().minus(TIMEOUT.multipliedBy(3)));
+    locate(entry.id())
         .exceptionallyCompose(
             failure ->
-                isSettled && SandboxException.caused(failure, SandboxException.Kind.UNKNOWN)
+                isSettled && SandboxException.isCauseOf(failure, SandboxException.Kind.UNKNOWN)
                     ? askDirectory(replyTo -> new Directory.Remove(entry.id(), replyTo))
                     : CompletableFuture.failedFuture(failure));
   }
 
   /** Why a sandbox cannot be opened; empty if it can, or if it does not reply in time. */
   public CompletionStage<String> problem(String id) {
-    return this.<String>ask(id, SandboxProtocol.Inspect::new, ATTEMPT.multipliedBy(3))
+    return this.<String>ask(id, SandboxProtocol.Inspect::new, ATTEMPT_TIMEOUT.multipliedBy(3))
         .exceptionally(failure -> "");
   }
 
-  /** The URL of the server that runs a sandbox; empty where there is but one server. */
-  public CompletionStage<String> where(String id) {
-    return insist(() -> ask(id, SandboxProtocol.Where::new, ATTEMPT), ATTEMPTS);
+  /** The URL of the server that hosts a sandbox; empty for a standalone server. */
+  public CompletionStage<String> locate(String id) {
+    return retry(() -> ask(id, SandboxProtocol.Locate::new, ATTEMPT_TIMEOUT), MAX_ATTEMPTS);
   }
 
-  /** Ends a sandbox for good. */
   public CompletionStage<String> delete(String id) {
     return this.<String>ask(id, SandboxProtocol.Delete::new)
         .thenCompose(deleted -> askDirectory(replyTo -> new Directory.Remove(id, replyTo)));
   }
 
   public CompletionStage<List<Directory.Entry>> list() {
-    return insist(
-            () -> AskPattern.askWithStatus(directory, Directory.Show::new, ATTEMPT, scheduler),
-            ATTEMPTS)
+    return retry(
+            () ->
+                AskPattern.askWithStatus(
+                    directory, Directory.GetListing::new, ATTEMPT_TIMEOUT, scheduler),
+            MAX_ATTEMPTS)
         .thenApply(Directory.Listing::entries);
   }
 
-  private static <T> CompletionStage<T> insist(
-      Supplier<CompletionStage<T>> question, int attempts) {
-    return question
+  private static <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> request, int attempts) {
+    return request
         .get()
         .exceptionallyCompose(
             failure ->
                 failure instanceof TimeoutException && attempts > 1
-                    ? insist(question, attempts - 1)
+                    ? retry(request, attempts - 1)
                     : CompletableFuture.failedFuture(failure));
   }
 
   /**
-   * Asks a sandbox. What it refuses comes as a {@link SandboxException}; no answer in time means
-   * that nobody knows.
+   * Sends a request. A rejection is a {@link SandboxException}; after a timeout, the outcome is
+   * unknown.
    */
   public <T> CompletionStage<T> ask(
-      String id, Function<ActorRef<StatusReply<T>>, Command> question) {
-    return ask(id, question, PATIENCE);
+      String id, Function<ActorRef<StatusReply<T>>, Command> request) {
+    return ask(id, request, TIMEOUT);
   }
 
   private <T> CompletionStage<T> ask(
-      String id, Function<ActorRef<StatusReply<T>>, Command> question, Duration patience) {
+      String id, Function<ActorRef<StatusReply<T>>, Command> request, Duration timeout) {
     if (!IS_ID.test(id)) {
       return CompletableFuture.failedFuture(
           new SandboxException(SandboxException.Kind.UNKNOWN, "unknown sandbox " + id));
     }
     return AskPattern.askWithStatus(
-        region,
-        replyTo -> new ShardingEnvelope<>(id, question.apply(replyTo)),
-        patience,
-        scheduler);
+        region, replyTo -> new ShardingEnvelope<>(id, request.apply(replyTo)), timeout, scheduler);
   }
 
-  /** Looks at what runs in a sandbox. */
-  public <T> CompletionStage<T> look(String id, Function<World, T> question) {
-    return ask(id, replyTo -> new SandboxProtocol.Look<>(question, replyTo));
+  /** Applies a function to a sandbox's run, on the run's thread. */
+  public <T> CompletionStage<T> query(String id, Function<SandboxRun, T> function) {
+    return ask(id, replyTo -> new SandboxProtocol.Query<>(function, replyTo));
   }
 
   private <T> CompletionStage<T> askDirectory(
-      Function<ActorRef<StatusReply<T>>, Directory.Command> question) {
-    return AskPattern.askWithStatus(directory, question::apply, PATIENCE, scheduler);
+      Function<ActorRef<StatusReply<T>>, Directory.Command> request) {
+    return AskPattern.askWithStatus(directory, request::apply, TIMEOUT, scheduler);
   }
 }

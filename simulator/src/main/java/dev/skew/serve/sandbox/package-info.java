@@ -1,10 +1,9 @@
 /**
- * Sandboxes that people share: a run each, which goes at the pace that somebody sets, takes
- * commands while it runs, and comes back after a crash with the same history. Knows nothing of
- * HTTP.
+ * Shared live runs with an adjustable speed, which accept commands and recover the same history
+ * after a crash. This package does not handle HTTP.
  *
- * <p>{@link dev.skew.serve.sandbox.SandboxEntity} keeps the journal of one, {@link
- * dev.skew.serve.sandbox.World} is what runs.
+ * <p>{@link dev.skew.serve.sandbox.SandboxEntity} journals a sandbox, and {@link
+ * dev.skew.serve.sandbox.SandboxRun} is its run.
  */
 @NullMarked
 package dev.skew.serve.sandbox;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * Runs jobs and stores their results. A running job answers from its actor, a finished one only
+ * Runs jobs and stores their results. A running job is read from its actor, a finished one only
  * from the database, so a client never sees a final result that a crash could lose.
  */
 public final class DurableJobs {
@@ -38,18 +38,18 @@ public final class DurableJobs {
   private static final Duration READ_RETRY = Duration.ofMillis(50);
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
-  /** How long an actor outlives the storing of its result, to answer requests in flight. */
+  /** How long an actor outlives the storing of its result, to serve requests in flight. */
   private static final Duration LINGER = Duration.ofSeconds(10);
 
   private final ActorSystem<?> system;
-  private final Jobs actors;
+  private final JobActors actors;
   private final JobStore store;
   private final JobOwners owners;
   private final ExecutionContextExecutor blocking;
 
   public DurableJobs(ActorSystem<?> system, JournalSettings journal) {
     this.system = system;
-    this.actors = new Jobs(system);
+    this.actors = new JobActors(system);
     this.store = new JobStore(journal, Clock.systemUTC());
     this.owners = new JobOwners(system);
     // Not skew.blocking-dispatcher: tunings can occupy all of its threads.
@@ -59,14 +59,14 @@ public final class DurableJobs {
   /**
    * Records a job and starts it.
    *
-   * @param behavior is given the callback for the final result; only its first call counts
+   * @param behavior receives the callback for the final result; only its first call counts
    */
-  <T> CompletionStage<ActorRef<T>> begin(
+  <T> CompletionStage<ActorRef<T>> start(
       ServiceKey<T> key, Function<Consumer<List<Row>>, Behavior<T>> behavior) {
     CompletableFuture<List<Row>> result = new CompletableFuture<>();
     CompletionStage<ActorRef<T>> started =
         CompletableFuture.runAsync(() -> create(key.id()), blocking)
-            .thenCompose(created -> actors.begin(key, behavior.apply(result::complete)));
+            .thenCompose(created -> actors.start(key, behavior.apply(result::complete)));
     started.thenAcceptBothAsync(result, (actor, rows) -> finish(key.id(), actor, rows), blocking);
     return started;
   }
@@ -99,7 +99,7 @@ public final class DurableJobs {
    * Reads a resource of a job, wherever the job runs or ran.
    *
    * @param query selects the resource of a finished job
-   * @param request asks a running job for it; may be sent more than once
+   * @param request requests it from a running job; may be sent more than once
    */
   <T> CompletionStage<String> read(
       ServiceKey<T> key, Query query, Function<ActorRef<JobReply>, T> request) {
@@ -151,7 +151,7 @@ public final class DurableJobs {
       return new SandboxException(Kind.UNKNOWN, "unknown " + key.id());
     }
 
-    /** Returns nothing if the job has finished or does not answer. */
+    /** Empty if the job has finished or does not reply. */
     private CompletionStage<Optional<String>> askRunning() {
       return actors
           .ask(key, request)

@@ -1,10 +1,10 @@
 package dev.skew.serve.sweep;
 
-import dev.skew.serve.sandbox.Sent;
+import dev.skew.serve.sandbox.PeerMessage;
 
 /**
- * A resource of a job, as its actor currently has it.
+ * The current value of a job's resource, from its actor.
  *
  * @param finished if true, the caller must read the stored result instead
  */
-record JobReply(boolean finished, String body) implements Sent {}
+record JobReply(boolean finished, String body) implements PeerMessage {}

@@ -2,8 +2,8 @@ package dev.skew.serve.sweep;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.tune.Trial;
 import dev.skew.rehearse.tune.Tuning;
+import dev.skew.rehearse.tune.TuningTrial;
 import dev.skew.serve.sandbox.MissedScrape;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a sandbox request that repeat runs of a tuning.
+ * The fields of a sandbox request that reproduce runs of a tuning.
  *
- * @param mistakes indexes of the report's mistakes, which give the seeds
+ * @param mistakes indexes into the report's false positives and missed faults, which give the seeds
  * @param scenario the text of a scenario file
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -25,10 +25,10 @@ record Reproduction(List<Integer> mistakes, String scenario, @Nullable MissedScr
   private record Key(Scenario scenario, Optional<MissedScrape> missedScrape) {}
 
   /** One for each distinct run that a scenario file can express. */
-  static List<Reproduction> of(TuningOrder order, Tuning tuning) {
+  static List<Reproduction> of(TuningOrder spec, Tuning tuning) {
     Map<Key, List<Integer>> mistakes = new LinkedHashMap<>();
-    for (int i = 0; i < tuning.mistakes().size(); i++) {
-      Trial trial = tuning.mistakes().get(i).trial();
+    for (int i = 0; i < tuning.detectionErrors().size(); i++) {
+      TuningTrial trial = tuning.detectionErrors().get(i).trial();
       Optional<MissedScrape> missed =
           trial
               .event()
@@ -39,7 +39,7 @@ record Reproduction(List<Integer> mistakes, String scenario, @Nullable MissedScr
     List<Reproduction> all = new ArrayList<>();
     mistakes.forEach(
         (key, indexes) -> {
-          String base = Objects.requireNonNull(order.scenarioTexts().get(key.scenario().name()));
+          String base = Objects.requireNonNull(spec.scenarioTexts().get(key.scenario().name()));
           TrialScenario.text(base, key.scenario())
               .ifPresent(
                   text ->

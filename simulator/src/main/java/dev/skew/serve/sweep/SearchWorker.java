@@ -3,7 +3,7 @@ package dev.skew.serve.sweep;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.search.Crew;
+import dev.skew.rehearse.search.BatchExecutor;
 import dev.skew.rehearse.search.NothingToSearchException;
 import dev.skew.rehearse.search.Search;
 import dev.skew.rehearse.search.SearchJson;
@@ -18,24 +18,28 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
-/** Does one search after the other, on a thread that nobody else needs. */
+/** Runs searches one at a time on a dedicated thread. */
 final class SearchWorker {
 
   private SearchWorker() {}
 
   /**
-   * A search as it was requested.
+   * A requested search.
    *
-   * @param order as it was given, as JSON
+   * @param requestJson the request body as JSON
    */
   record Job(
-      String id, String order, SearchRequest request, Scenario scenario, MonitoringNotes notes) {
+      String id,
+      String requestJson,
+      SearchRequest request,
+      Scenario scenario,
+      MonitoringNotes notes) {
 
     /**
      * The status document.
      *
-     * @param problem why nothing can be found; null where something can
-     * @param result null before the search begins
+     * @param problem why the search cannot run; null if it can
+     * @param result null before the search starts
      */
     JobReply status(boolean isOver, @Nullable String problem, @Nullable SearchResult result) {
       JsonText.Content fields =
@@ -43,7 +47,7 @@ final class SearchWorker {
             json.writeStringField("id", id);
             json.writeNumberField("model", scenario.model().number());
             json.writeFieldName("order");
-            json.writeRawValue(order);
+            json.writeRawValue(requestJson);
             json.writeNumberField("runs", request.runs());
             notes.writeTo(json);
             json.writeBooleanField("over", isOver);
@@ -57,15 +61,13 @@ final class SearchWorker {
   }
 
   /**
-   * A search to do.
-   *
-   * @param isWanted until somebody says no
-   * @param desk that is told what is known
+   * @param isActive false once the search is canceled
+   * @param tracker receives progress reports
    */
-  record Work(Job job, AtomicBoolean isWanted, ActorRef<SearchDesk.Command> desk) {
+  record Work(Job job, AtomicBoolean isActive, ActorRef<SearchTracker.Command> tracker) {
 
-    private void tell(boolean isOver, @Nullable String problem, @Nullable SearchResult result) {
-      desk.tell(new SearchDesk.Known(job.status(isOver, problem, result)));
+    private void report(boolean isOver, @Nullable String problem, @Nullable SearchResult result) {
+      tracker.tell(new SearchTracker.Update(job.status(isOver, problem, result)));
     }
   }
 
@@ -80,8 +82,8 @@ final class SearchWorker {
   }
 
   private static void search(Work work) {
-    if (!work.isWanted().get()) {
-      work.tell(true, null, null);
+    if (!work.isActive().get()) {
+      work.report(true, null, null);
       return;
     }
     try {
@@ -90,16 +92,16 @@ final class SearchWorker {
               work.job().request(),
               work.job().scenario(),
               new Simulation(),
-              Crew.ALONE,
-              soFar -> {
-                work.tell(false, null, soFar);
-                return work.isWanted().get();
+              BatchExecutor.SEQUENTIAL,
+              partial -> {
+                work.report(false, null, partial);
+                return work.isActive().get();
               });
-      work.tell(true, null, result);
+      work.report(true, null, result);
     } catch (NothingToSearchException | BadFileException e) {
-      work.tell(true, e.getMessage(), null);
+      work.report(true, e.getMessage(), null);
     } catch (RuntimeException e) {
-      work.tell(true, "the search failed with an internal error; see the server log", null);
+      work.report(true, "the search failed with an internal error; see the server log", null);
       throw e;
     }
   }

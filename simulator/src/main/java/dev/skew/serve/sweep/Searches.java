@@ -11,7 +11,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
-/** The searches for faults that a server was asked for. It does one at a time; the others wait. */
+/** The fault searches of a server, which run one at a time. */
 public final class Searches {
 
   private final DurableJobs jobs;
@@ -27,28 +27,32 @@ public final class Searches {
   }
 
   /**
-   * Begins, as soon as those before it are over. Done when it can be asked for.
+   * Queues a search, and completes once its status can be read.
    *
-   * @param id under which it is found
-   * @param order as it was given, as JSON
-   * @param scenario that the request's text says
+   * @param requestJson the request body as JSON
+   * @param scenario the parsed scenario of the request
    */
-  public CompletionStage<?> begin(
-      String id, String order, SearchRequest request, Scenario scenario, MonitoringNotes notes) {
-    AtomicBoolean isWanted = new AtomicBoolean(true);
-    SearchWorker.Job job = new SearchWorker.Job(id, order, request, scenario, notes);
-    return jobs.begin(
-            SearchDesk.keyOf(id),
-            onFinished -> SearchDesk.create(job.status(false, null, null), isWanted, onFinished))
-        .thenAccept(desk -> worker.tell(new SearchWorker.Work(job, isWanted, desk)));
+  public CompletionStage<?> start(
+      String id,
+      String requestJson,
+      SearchRequest request,
+      Scenario scenario,
+      MonitoringNotes notes) {
+    AtomicBoolean isActive = new AtomicBoolean(true);
+    SearchWorker.Job job = new SearchWorker.Job(id, requestJson, request, scenario, notes);
+    return jobs.start(
+            SearchTracker.keyOf(id),
+            onFinished -> SearchTracker.create(job.status(false, null, null), isActive, onFinished))
+        .thenAccept(tracker -> worker.tell(new SearchWorker.Work(job, isActive, tracker)));
   }
 
   public CompletionStage<String> progress(String id) {
-    return jobs.read(SearchDesk.keyOf(id), Query.of(Resource.STATUS), SearchDesk.Ask::new);
+    return jobs.read(
+        SearchTracker.keyOf(id), Query.of(Resource.STATUS), SearchTracker.GetStatus::new);
   }
 
-  /** Lets no more runs begin; what was found stays. */
+  /** Starts no more runs, and keeps the findings so far. */
   public CompletionStage<String> cancel(String id) {
-    return jobs.read(SearchDesk.keyOf(id), Query.of(Resource.STATUS), SearchDesk.Cancel::new);
+    return jobs.read(SearchTracker.keyOf(id), Query.of(Resource.STATUS), SearchTracker.Cancel::new);
   }
 }

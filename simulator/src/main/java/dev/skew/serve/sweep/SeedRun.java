@@ -1,14 +1,14 @@
 package dev.skew.serve.sweep;
 
-import dev.skew.rehearse.ledger.Toll;
-import dev.skew.serve.sandbox.Sent;
+import dev.skew.rehearse.ledger.ConflictCounts;
+import dev.skew.serve.sandbox.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of one seed.
+ * The result of one seed.
  *
- * @param json the run as {@code skew run --format json} has it, with its line break
- * @param toll what became of writes that clashed; null where a broken promise has stopped the run
+ * @param json the output of {@code skew run --format json}, with its line break
+ * @param toll the outcomes of conflicting writes; null if an invariant violation stopped the run
  */
-public record SeedRun(long seed, boolean passed, String json, @Nullable Toll toll)
-    implements Sent {}
+public record SeedRun(long seed, boolean passed, String json, @Nullable ConflictCounts toll)
+    implements PeerMessage {}

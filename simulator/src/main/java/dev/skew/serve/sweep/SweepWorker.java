@@ -3,7 +3,7 @@ package dev.skew.serve.sweep;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.ledger.Tally;
+import dev.skew.rehearse.ledger.ConflictCounter;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
@@ -16,7 +16,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.RunJson;
 import dev.skew.serve.sandbox.MonitoringFiles;
-import dev.skew.serve.sandbox.Sent;
+import dev.skew.serve.sandbox.PeerMessage;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -31,8 +31,8 @@ import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lives through seeds that sweeps hand out, one at a time and in slices, so that the sandboxes
- * beside it have their time as well.
+ * Runs the seeds that sweeps assign, one at a time and in slices, so that sandboxes on the same
+ * dispatcher are not starved.
  */
 final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
@@ -41,22 +41,22 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
   sealed interface Command {}
 
-  /** A seed to live through. */
-  record Work(Workload workload, long seed, ActorRef<Sweep.Command> replyTo)
-      implements Command, Sent {}
+  /** A seed to run. */
+  record Work(Workload workload, long seed, ActorRef<SweepCoordinator.Command> replyTo)
+      implements Command, PeerMessage {}
 
-  private record Sweeps(Receptionist.Listing listing) implements Command {}
+  private record SweepListing(Receptionist.Listing listing) implements Command {}
 
   private enum Slice implements Command {
-    GO_ON
+    NEXT
   }
 
-  /** One of each sweep at most; the first is being lived through. */
-  private final Deque<Work> works = new ArrayDeque<>();
+  /** At most one per sweep; the first is running. */
+  private final Deque<Work> queue = new ArrayDeque<>();
 
   private @Nullable Run run;
-  private Tally tally = new Tally();
-  private long beganNanos;
+  private ConflictCounter tally = new ConflictCounter();
+  private long startNanos;
 
   static Behavior<Command> create() {
     return Behaviors.setup(SweepWorker::new);
@@ -69,61 +69,64 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
         .receptionist()
         .tell(
             Receptionist.subscribe(
-                Sweep.KEY, context.messageAdapter(Receptionist.Listing.class, Sweeps::new)));
+                SweepCoordinator.KEY,
+                context.messageAdapter(Receptionist.Listing.class, SweepListing::new)));
   }
 
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Sweeps.class, this::onSweeps)
+        .onMessage(SweepListing.class, this::onSweeps)
         .onMessage(Work.class, this::onWork)
-        .onMessageEquals(Slice.GO_ON, this::onSlice)
+        .onMessageEquals(Slice.NEXT, this::onSlice)
         .onSignal(PostStop.class, signal -> onStop())
         .build();
   }
 
-  private Behavior<Command> onSweeps(Sweeps sweeps) {
-    for (ActorRef<Sweep.Command> sweep : sweeps.listing().getServiceInstances(Sweep.KEY)) {
-      if (works.stream().noneMatch(work -> work.replyTo().equals(sweep))) {
-        sweep.tell(new Sweep.Idle(getContext().getSelf()));
+  private Behavior<Command> onSweeps(SweepListing sweeps) {
+    for (ActorRef<SweepCoordinator.Command> sweep :
+        sweeps.listing().getServiceInstances(SweepCoordinator.KEY)) {
+      if (queue.stream().noneMatch(work -> work.replyTo().equals(sweep))) {
+        sweep.tell(new SweepCoordinator.Idle(getContext().getSelf()));
       }
     }
     return this;
   }
 
   private Behavior<Command> onWork(Work work) {
-    works.add(work);
-    if (works.size() == 1) {
-      getContext().getSelf().tell(Slice.GO_ON);
+    queue.add(work);
+    if (queue.size() == 1) {
+      getContext().getSelf().tell(Slice.NEXT);
     }
     return this;
   }
 
   private Behavior<Command> onSlice() {
-    Work work = works.element();
-    Run current = run == null ? begin(work) : run;
+    Work work = queue.element();
+    Run current = run == null ? startRun(work) : run;
     run = current;
     for (long until = System.nanoTime() + SLICE_NANOS;
-        !current.isOver() && System.nanoTime() < until; ) {
+        !current.isFinished() && System.nanoTime() < until; ) {
       current.advanceTo(current.nowNanos() + STEP_NANOS);
     }
-    if (current.isOver()) {
+    if (current.isFinished()) {
       Report report = current.report();
-      boolean isWhole = report.virtualNanos() >= current.endNanos();
+      boolean isComplete = report.virtualNanos() >= current.endNanos();
       current.close();
       run = null;
-      works.remove();
-      work.replyTo().tell(new Sweep.Done(getContext().getSelf(), result(report, isWhole)));
+      queue.remove();
+      work.replyTo()
+          .tell(new SweepCoordinator.Done(getContext().getSelf(), result(report, isComplete)));
     }
-    if (!works.isEmpty()) {
-      getContext().getSelf().tell(Slice.GO_ON);
+    if (!queue.isEmpty()) {
+      getContext().getSelf().tell(Slice.NEXT);
     }
     return this;
   }
 
-  private Run begin(Work work) {
-    beganNanos = System.nanoTime();
-    tally = new Tally();
+  private Run startRun(Work work) {
+    startNanos = System.nanoTime();
+    tally = new ConflictCounter();
     try {
       Workload workload = work.workload();
       MonitoringFiles files = workload.monitoring();
@@ -136,16 +139,16 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
               ? tally
               : new Listeners(List.of(tally, files.read(scenario).alerting())));
     } catch (ScenarioException | BadFileException e) {
-      throw new IllegalStateException("a sweep was begun of a scenario that cannot be read", e);
+      throw new IllegalStateException("the sweep's scenario is invalid", e);
     }
   }
 
-  private SeedRun result(Report report, boolean isWhole) {
+  private SeedRun result(Report report, boolean isComplete) {
     FinishedRun finished =
-        new FinishedRun(report, System.nanoTime() - beganNanos, AlertHistory.NONE);
+        new FinishedRun(report, System.nanoTime() - startNanos, AlertHistory.NONE);
     String text = JsonText.object(json -> RunJson.write(json, finished));
     return new SeedRun(
-        report.seed(), finished.passed(), text + "\n", isWhole ? tally.of(report) : null);
+        report.seed(), finished.passed(), text + "\n", isComplete ? tally.counts(report) : null);
   }
 
   private Behavior<Command> onStop() {

@@ -16,9 +16,9 @@ public final class Sweeps {
   private final DurableJobs jobs;
 
   /**
-   * Takes part in all sweeps.
+   * Starts workers that take part in all sweeps.
    *
-   * @param workers how many seeds this server lives through at a time
+   * @param workers the number of seeds that this server runs at a time
    */
   public Sweeps(ActorSystem<?> system, DurableJobs jobs, int workers) {
     this.system = system;
@@ -32,30 +32,30 @@ public final class Sweeps {
   }
 
   /**
-   * Begins. Done when it can be asked for.
+   * Starts a sweep, and completes once its status can be read.
    *
-   * @param id under which it is found
-   * @param lastSeed included
+   * @param lastSeed inclusive
    */
-  public CompletionStage<?> begin(
+  public CompletionStage<?> start(
       String id, Workload workload, long firstSeed, long lastSeed, MonitoringNotes notes) {
-    return begin(new SweepOrder(id, List.of(workload), firstSeed, lastSeed, null, notes));
+    return start(new SweepSpec(id, List.of(workload), firstSeed, lastSeed, null, notes));
   }
 
-  /** Begins to price a decision: a sweep over both of its workloads. */
-  public CompletionStage<?> begin(String id, Trade trade, long firstSeed, long lastSeed) {
-    return begin(
-        new SweepOrder(
+  /** Starts to price a decision with a sweep over both of its workloads. */
+  public CompletionStage<?> start(String id, TradeOff tradeOff, long firstSeed, long lastSeed) {
+    return start(
+        new SweepSpec(
             id,
-            List.of(trade.without(), trade.with()),
+            List.of(tradeOff.without(), tradeOff.with()),
             firstSeed,
             lastSeed,
-            trade,
+            tradeOff,
             MonitoringNotes.NONE));
   }
 
-  private CompletionStage<?> begin(SweepOrder order) {
-    return jobs.begin(Sweep.keyOf(order.id()), onFinished -> Sweep.create(order, onFinished));
+  private CompletionStage<?> start(SweepSpec spec) {
+    return jobs.start(
+        SweepCoordinator.keyOf(spec.id()), onFinished -> SweepCoordinator.create(spec, onFinished));
   }
 
   public CompletionStage<String> progress(String id) {
@@ -68,42 +68,45 @@ public final class Sweeps {
   }
 
   private CompletionStage<String> read(String id, Query query) {
-    return jobs.read(Sweep.keyOf(id), query, replyTo -> new Sweep.Read(query, replyTo));
+    return jobs.read(
+        SweepCoordinator.keyOf(id), query, replyTo -> new SweepCoordinator.Read(query, replyTo));
   }
 
   /**
-   * What came of some seeds that are done, in their order, one line each.
+   * A page of finished runs in seed order, one per line.
    *
-   * @param failedOnly whether those that passed are left aside
+   * @param failedOnly whether to omit the runs that passed
    */
-  public CompletionStage<String> runs(String id, boolean failedOnly, int from, int most) {
-    return read(id, new Query(Resource.RUNS, failedOnly, from, most));
+  public CompletionStage<String> runs(String id, boolean failedOnly, int from, int limit) {
+    return read(id, new Query(Resource.RUNS, failedOnly, from, limit));
   }
 
-  /** What a decision costs, as far as that is known. */
+  /** The cost of a decision, from the runs so far. */
   public CompletionStage<String> price(String id) {
     return read(id, Query.of(Resource.LEDGER));
   }
 
-  /** Lets no more seeds begin. */
+  /** Starts no more seeds. */
   public CompletionStage<String> cancel(String id) {
-    return jobs.read(Sweep.keyOf(id), Query.of(Resource.STATUS), Sweep.Cancel::new);
+    return jobs.read(
+        SweepCoordinator.keyOf(id), Query.of(Resource.STATUS), SweepCoordinator.Cancel::new);
   }
 
-  /** Begins to judge rules, one run after the other on this server. */
-  public CompletionStage<?> begin(String id, TuningRun run) {
+  /** Starts a tuning, whose runs execute sequentially on this server. */
+  public CompletionStage<?> start(String id, TuningRun run) {
     Executor blocking =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
-    return jobs.begin(Tuner.keyOf(id), onFinished -> Tuner.create(id, run, blocking, onFinished));
+    return jobs.start(
+        TuningJob.keyOf(id), onFinished -> TuningJob.create(id, run, blocking, onFinished));
   }
 
-  /** How far a tuning is, and what came of it. */
+  /** The progress and result of a tuning. */
   public CompletionStage<String> tuning(String id) {
-    return jobs.read(Tuner.keyOf(id), Query.of(Resource.STATUS), Tuner.Ask::new);
+    return jobs.read(TuningJob.keyOf(id), Query.of(Resource.STATUS), TuningJob.GetStatus::new);
   }
 
-  /** Lets no more seeds of a tuning begin. */
+  /** Starts no more seeds of a tuning. */
   public CompletionStage<String> cancelTuning(String id) {
-    return jobs.read(Tuner.keyOf(id), Query.of(Resource.STATUS), Tuner.Cancel::new);
+    return jobs.read(TuningJob.keyOf(id), Query.of(Resource.STATUS), TuningJob.Cancel::new);
   }
 }

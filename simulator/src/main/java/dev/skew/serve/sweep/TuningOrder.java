@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 /**
  * The inputs of a tuning job.
  *
- * @param asked the request without credentials, as JSON
+ * @param requestJson the request without credentials, as JSON
  * @param plan empty if the request named a scenario
  * @param scenarioTexts the file of each scenario, by name
  */
 public record TuningOrder(
-    String asked,
+    String requestJson,
     Model model,
     MonitoringProfile profile,
     MonitoringSetup monitoring,

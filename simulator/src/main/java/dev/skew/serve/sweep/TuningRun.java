@@ -4,7 +4,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.BetterFile;
+import dev.skew.rehearse.tune.RuleFileUpdater;
 import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.Tuning;
 import dev.skew.serve.result.TuneReport;
@@ -12,7 +12,7 @@ import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.List;
 import java.util.Optional;
 
-/** Executes the runs of a tuning, one after the other. For one thread at a time. */
+/** Executes the runs of a tuning job in sequence; not thread-safe. */
 public final class TuningRun {
 
   private final TuningOrder order;
@@ -56,24 +56,27 @@ public final class TuningRun {
             order.monitoring().routing().orElseGet(order.model()::routing));
     return Optional.of(
         new Outcome(
-            JsonText.object(report::writeTo), better(tuning), Reproduction.of(order, tuning)));
+            JsonText.object(report::writeTo),
+            improvedRules(tuning),
+            Reproduction.of(order, tuning)));
   }
 
-  private List<RuleSource> better(Tuning tuning) {
+  private List<RuleSource> improvedRules(Tuning tuning) {
     List<RuleSource> sources = order.monitoring().files().sources();
     try {
-      List<RuleSource> better = BetterFile.of(sources, tuning);
-      return better.equals(sources) ? List.of() : better;
+      List<RuleSource> improvedRules = RuleFileUpdater.of(sources, tuning);
+      return improvedRules.equals(sources) ? List.of() : improvedRules;
     } catch (BadFileException e) {
       return List.of(); // the report still lists the recommendations
     }
   }
 
   /**
-   * The result.
+   * The result of a tuning job.
    *
-   * @param report as {@code skew tune --format json} has it
-   * @param better the rule files with the recommendations; empty if none could be applied
+   * @param report in the format of {@code skew tune --format json}
+   * @param improvedRules the rule files with the recommendations applied; empty if none could be
+   *     applied
    */
-  record Outcome(String report, List<RuleSource> better, List<Reproduction> reproductions) {}
+  record Outcome(String report, List<RuleSource> improvedRules, List<Reproduction> reproductions) {}
 }

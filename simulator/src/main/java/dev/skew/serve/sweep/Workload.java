@@ -3,10 +3,10 @@ package dev.skew.serve.sweep;
 import dev.skew.serve.sandbox.MonitoringFiles;
 
 /**
- * A scenario as it is run.
+ * The scenario that a job runs.
  *
- * @param file its name, for people
- * @param model the number of the model version
+ * @param file the file name, for display
+ * @param model the model version number
  */
 public record Workload(String file, String text, int model, MonitoringFiles monitoring) {
 

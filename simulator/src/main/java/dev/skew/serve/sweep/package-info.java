@@ -1,7 +1,7 @@
 /**
- * The same scenario over many seeds, by all servers of a cluster: each takes a seed when it has
- * time, and whoever dies has its seed taken by another. Searches for faults as well, each by the
- * server that was asked. Knows nothing of HTTP.
+ * Seed sweeps distributed over the servers of a cluster, independent of HTTP. Idle workers take
+ * seeds, including those of failed workers; a fault search runs on the server that received the
+ * request.
  */
 @NullMarked
 package dev.skew.serve.sweep;

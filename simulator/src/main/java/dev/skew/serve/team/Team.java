@@ -14,11 +14,11 @@ import org.apache.pekko.actor.typed.Scheduler;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.pattern.StatusReply;
 
-/** The team of a server, or of a whole cluster. */
+/** Asynchronous access to the team history and trainee progress of a server or cluster. */
 public final class Team {
 
-  /** As long as for sandboxes. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  /** The same timeout as for sandbox requests. */
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
 
   private final ActorRef<TeamLog.Command> log;
   private final ActorRef<TrainingLog.Command> training;
@@ -31,23 +31,23 @@ public final class Team {
     this.scheduler = scheduler;
   }
 
-  /** Remembers a run, once, and gives its id. */
-  public CompletionStage<String> keep(PastRun run) {
-    return ask(replyTo -> new TeamLog.Keep(run, replyTo));
+  /** Stores a run unless it is already stored, and returns its ID. */
+  public CompletionStage<String> addRun(PastRun run) {
+    return ask(replyTo -> new TeamLog.AddRun(run, replyTo));
   }
 
-  /** Takes these answers for all that there were. */
-  public CompletionStage<Standing> answer(Answers answers) {
-    return ask(replyTo -> new TeamLog.Answer(answers, replyTo));
+  /** Replaces the team's answers. */
+  public CompletionStage<TeamAssessment> setAnswers(Answers answers) {
+    return ask(replyTo -> new TeamLog.SetAnswers(answers, replyTo));
   }
 
-  public CompletionStage<Standing> standing() {
-    return ask(TeamLog.Judge::new);
+  public CompletionStage<TeamAssessment> assessment() {
+    return ask(TeamLog.Assess::new);
   }
 
-  /** The last runs of a scenario, the latest last. */
-  public CompletionStage<List<PastRun>> runs(String scenario, int most) {
-    return this.<TeamLog.Runs>ask(replyTo -> new TeamLog.Read(scenario, most, replyTo))
+  /** The most recent runs of a scenario, oldest first. */
+  public CompletionStage<List<PastRun>> runs(String scenario, int limit) {
+    return this.<TeamLog.Runs>ask(replyTo -> new TeamLog.Read(scenario, limit, replyTo))
         .thenApply(TeamLog.Runs::runs);
   }
 
@@ -77,11 +77,11 @@ public final class Team {
   }
 
   private <T> CompletionStage<T> askTraining(
-      Function<ActorRef<StatusReply<T>>, TrainingLog.Command> question) {
-    return AskPattern.askWithStatus(training, question::apply, PATIENCE, scheduler);
+      Function<ActorRef<StatusReply<T>>, TrainingLog.Command> request) {
+    return AskPattern.askWithStatus(training, request::apply, ASK_TIMEOUT, scheduler);
   }
 
-  private <T> CompletionStage<T> ask(Function<ActorRef<StatusReply<T>>, TeamLog.Command> question) {
-    return AskPattern.askWithStatus(log, question::apply, PATIENCE, scheduler);
+  private <T> CompletionStage<T> ask(Function<ActorRef<StatusReply<T>>, TeamLog.Command> request) {
+    return AskPattern.askWithStatus(log, request::apply, ASK_TIMEOUT, scheduler);
   }
 }

@@ -4,8 +4,8 @@ import dev.skew.rehearse.maturity.Answers;
 import dev.skew.rehearse.maturity.Maturity;
 import dev.skew.rehearse.maturity.PastRun;
 import dev.skew.serve.journal.Stored;
-import dev.skew.serve.sandbox.Sent;
-import dev.skew.serve.team.Standing.Point;
+import dev.skew.serve.sandbox.PeerMessage;
+import dev.skew.serve.team.TeamAssessment.Point;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -24,28 +24,28 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
-/** The one log of all servers that share a journal. */
+/** The event-sourced team history, shared by all servers that use the same journal. */
 public final class TeamLog extends EventSourcedBehavior<TeamLog.Command, TeamLog.Event, Memory> {
 
   private static final int EVENTS_PER_SNAPSHOT = 50;
 
-  /** What the log can be asked. */
-  public sealed interface Command extends Sent {}
+  public sealed interface Command extends PeerMessage {}
 
-  /** Remember a run; the second time nothing is done. */
-  record Keep(PastRun run, ActorRef<StatusReply<String>> replyTo) implements Command {}
+  /** Stores a run, unless its ID is known. */
+  record AddRun(PastRun run, ActorRef<StatusReply<String>> replyTo) implements Command {}
 
-  /** Take these answers for those that there were. */
-  record Answer(Answers answers, ActorRef<StatusReply<Standing>> replyTo) implements Command {}
+  /** Replaces the team's answers. */
+  record SetAnswers(Answers answers, ActorRef<StatusReply<TeamAssessment>> replyTo)
+      implements Command {}
 
-  /** Say how the team stands. */
-  record Judge(ActorRef<StatusReply<Standing>> replyTo) implements Command {}
+  /** Requests the team's current assessment. */
+  record Assess(ActorRef<StatusReply<TeamAssessment>> replyTo) implements Command {}
 
-  /** Say what the last runs of a scenario have left behind. */
+  /** Requests the most recent runs of a scenario. */
   record Read(String scenario, int most, ActorRef<StatusReply<Runs>> replyTo) implements Command {}
 
-  /** In the order in which they ended. */
-  record Runs(List<PastRun> runs) implements Sent {}
+  /** Runs ordered by end time. */
+  record Runs(List<PastRun> runs) implements PeerMessage {}
 
   sealed interface Event extends Stored {}
 
@@ -58,9 +58,9 @@ public final class TeamLog extends EventSourcedBehavior<TeamLog.Command, TeamLog
   private final Clock clock;
 
   /**
-   * Remembers what was remembered before.
+   * Creates the actor, which recovers its state from the journal.
    *
-   * @param clock the machine's
+   * @param clock the wall clock
    */
   public static Behavior<Command> create(Clock clock) {
     return Behaviors.setup(context -> new TeamLog(clock));
@@ -92,56 +92,57 @@ public final class TeamLog extends EventSourcedBehavior<TeamLog.Command, TeamLog
   public CommandHandler<Command, Event, Memory> commandHandler() {
     return newCommandHandlerBuilder()
         .forAnyState()
-        .onCommand(Keep.class, this::onKeep)
+        .onCommand(AddRun.class, this::onAddRun)
         .onCommand(
-            Answer.class,
-            (memory, answer) ->
-                judge(memory, List.of(new Answered(answer.answers())), answer.replyTo()))
-        .onCommand(Judge.class, (memory, judge) -> judge(memory, List.of(), judge.replyTo()))
+            SetAnswers.class,
+            (state, answer) ->
+                assess(state, List.of(new Answered(answer.answers())), answer.replyTo()))
+        .onCommand(Assess.class, (state, assess) -> assess(state, List.of(), assess.replyTo()))
         .onCommand(Read.class, this::onRead)
         .build();
   }
 
-  private Effect<Event, Memory> onKeep(Memory memory, Keep keep) {
-    List<Event> news = memory.knows(keep.run()) ? List.of() : List.of(new Kept(keep.run()));
+  private Effect<Event, Memory> onAddRun(Memory state, AddRun add) {
+    List<Event> events = state.contains(add.run()) ? List.of() : List.of(new Kept(add.run()));
     return Effect()
-        .persist(withScore(memory, news))
-        .thenRun(() -> keep.replyTo().tell(StatusReply.success(keep.run().id())));
+        .persist(withScore(state, events))
+        .thenRun(() -> add.replyTo().tell(StatusReply.success(add.run().id())));
   }
 
-  private Effect<Event, Memory> judge(
-      Memory memory, List<Event> news, ActorRef<StatusReply<Standing>> replyTo) {
+  private Effect<Event, Memory> assess(
+      Memory state, List<Event> events, ActorRef<StatusReply<TeamAssessment>> replyTo) {
     return Effect()
-        .persist(withScore(memory, news))
+        .persist(withScore(state, events))
         .thenRun(
-            (Memory now) ->
-                replyTo.tell(StatusReply.success(new Standing(maturity(now), now.history()))));
+            (Memory updated) ->
+                replyTo.tell(
+                    StatusReply.success(new TeamAssessment(maturity(updated), updated.history()))));
   }
 
-  /** The score changes with what is new, and with what is too old by now. */
-  private List<Event> withScore(Memory memory, List<Event> news) {
-    Memory now = memory;
-    for (Event each : news) {
-      now = now.with(each);
+  /** Appends a score event if new events or expired evidence have changed the score. */
+  private List<Event> withScore(Memory state, List<Event> events) {
+    Memory updated = state;
+    for (Event each : events) {
+      updated = updated.with(each);
     }
-    int points = maturity(now).points();
-    List<Point> history = now.history();
+    int points = maturity(updated).points();
+    List<Point> history = updated.history();
     int before = history.isEmpty() ? 0 : history.get(history.size() - 1).points();
     if (points == before) {
-      return news;
+      return events;
     }
-    List<Event> all = new ArrayList<>(news);
+    List<Event> all = new ArrayList<>(events);
     all.add(new Scored(new Point(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC), points)));
     return all;
   }
 
-  private Maturity maturity(Memory memory) {
-    return Maturity.of(memory.runs(), memory.answers(), clock.instant());
+  private Maturity maturity(Memory state) {
+    return Maturity.of(state.runs(), state.answers(), clock.instant());
   }
 
-  private Effect<Event, Memory> onRead(Memory memory, Read read) {
+  private Effect<Event, Memory> onRead(Memory state, Read read) {
     List<PastRun> all =
-        memory.runs().stream().filter(run -> run.scenario().equals(read.scenario())).toList();
+        state.runs().stream().filter(run -> run.scenario().equals(read.scenario())).toList();
     List<PastRun> latest = all.subList(Math.max(0, all.size() - read.most()), all.size());
     return Effect().reply(read.replyTo(), StatusReply.success(new Runs(List.copyOf(latest))));
   }

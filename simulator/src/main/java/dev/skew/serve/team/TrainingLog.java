@@ -1,7 +1,7 @@
 package dev.skew.serve.team;
 
 import dev.skew.serve.journal.Stored;
-import dev.skew.serve.sandbox.Sent;
+import dev.skew.serve.sandbox.PeerMessage;
 import dev.skew.serve.training.Attempt;
 import dev.skew.serve.training.Progress;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 public final class TrainingLog
     extends EventSourcedBehavior<TrainingLog.Command, Object, TrainingLog.State> {
 
-  public sealed interface Command extends Sent {}
+  public sealed interface Command extends PeerMessage {}
 
   /** Stores an attempt, unless its ID is known. */
   record Add(Attempt attempt, ActorRef<StatusReply<String>> replyTo) implements Command {}
@@ -38,9 +38,9 @@ public final class TrainingLog
   /** Reads one trainee, so that the reply fits in a cluster message. */
   record Read(String trainee, ActorRef<StatusReply<Found>> replyTo) implements Command {}
 
-  record Trainees(List<String> names) implements Sent {}
+  record Trainees(List<String> names) implements PeerMessage {}
 
-  record Found(Progress progress) implements Sent {}
+  record Found(Progress progress) implements PeerMessage {}
 
   record Added(Attempt attempt) implements Stored {}
 

@@ -1,8 +1,7 @@
 /**
- * What a server remembers of its team when sandboxes are gone: {@link dev.skew.serve.team.TeamLog}
- * keeps in the journal what finished runs left behind, what the team said of itself, and how its
- * score went. {@link dev.skew.serve.team.Team} asks it. Knows nothing of HTTP, nor of what is in a
- * sandbox.
+ * Team history that outlives sandboxes: {@link dev.skew.serve.team.TeamLog} journals finished runs,
+ * self-assessment answers and scores, and {@link dev.skew.serve.team.Team} is its client.
+ * Independent of HTTP and of sandbox internals.
  */
 @NullMarked
 package dev.skew.serve.team;

@@ -6,10 +6,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a trainee is told before a course drill.
+ * The introduction that a trainee reads before a course drill.
  *
- * @param text one paragraph on each line
- * @param drill null for a surprise drill, which nothing may identify
+ * @param text one paragraph per line
+ * @param drill null for a surprise drill, whose identity must stay hidden
  */
 public record Briefing(String title, String text, @Nullable CourseDrill drill) {
 
@@ -26,7 +26,7 @@ public record Briefing(String title, String text, @Nullable CourseDrill drill) {
     return isSurprise ? SURPRISE : new Briefing(drill.title(), drill.briefing(), drill);
   }
 
-  /** For a terminal. */
+  /** Formats the briefing for a terminal. */
   public String plainText() {
     String level =
         drill == null

@@ -15,31 +15,31 @@ public enum DrillTool implements Keyword {
   BRIEFING("show the briefing again"),
   FINISH("stop responding, skip to the end of the drill and get the score");
 
-  /** One {@code wait} too many must not cost the whole drill. */
-  public static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
+  /** Limits {@code wait}, so that an extra call does not skip the whole drill. */
+  public static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
-  /** How far {@code wait} can pass the notice that ends it. */
+  /** The maximum time by which {@code wait} overshoots the notice that ends it. */
   public static final Duration WAIT_STEP = Duration.ofSeconds(2);
 
-  private final String about;
+  private final String description;
 
-  DrillTool(String about) {
-    this.about = about;
+  DrillTool(String description) {
+    this.description = description;
   }
 
   public static Optional<DrillTool> named(String name) {
     return Stream.of(values()).filter(each -> each.label().equals(name)).findFirst();
   }
 
-  public String about() {
-    return about;
+  public String description() {
+    return description;
   }
 
   public String usage() {
     return this == CLAIM ? ClaimReader.usage() : label();
   }
 
-  /** Whether it is missing from a drill whose clock belongs to a trainer. */
+  /** Whether the command is unavailable when a trainer controls the clock. */
   public boolean isSelfPacedOnly() {
     return this != CLAIM && this != HINT;
   }
@@ -49,14 +49,15 @@ public enum DrillTool implements Keyword {
   }
 
   public ShellAnswer unexpectedArguments() {
-    return ShellAnswer.failure(2, "%s: takes no arguments; use it to %s".formatted(label(), about));
+    return ShellAnswer.failure(
+        2, "%s: takes no arguments; use it to %s".formatted(label(), description));
   }
 
   /** The result of {@code wait}. */
-  public static ShellAnswer waited(boolean hasNews) {
-    return hasNews
+  public static ShellAnswer waited(boolean hasNotices) {
+    return hasNotices
         ? ShellAnswer.NOTHING
         : ShellAnswer.failure(
-            1, "wait: nothing new after %d minutes".formatted(LONGEST_WAIT.toMinutes()));
+            1, "wait: nothing new after %d minutes".formatted(MAX_WAIT.toMinutes()));
   }
 }

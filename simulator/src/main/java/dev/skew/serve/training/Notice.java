@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.observe.pager.Page;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.JsonNumbers;
-import dev.skew.serve.result.Words;
 import dev.skew.world.host.Tickets;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Something that the on-call engineer is told without asking. */
+/** An unsolicited notification to the on-call engineer. */
 public record Notice(long atNanos, Kind kind, String text) {
 
   private static final Set<String> PAGING_SEVERITIES = Set.of("page", "critical");
@@ -35,19 +35,20 @@ public record Notice(long atNanos, Kind kind, String text) {
 
   /** The notices of a run so far, oldest first. Later calls only add to the end of the list. */
   public static List<Notice> all(
-      AlertHistory alerts, List<Tickets.Reply> replies, long nowNanos, boolean isOver) {
+      AlertHistory alerts, List<Tickets.Reply> replies, long nowNanos, boolean hasEnded) {
     List<Notice> all = new ArrayList<>();
     Set<Page.Alert> announced = new HashSet<>();
     for (Page page : alerts.pages()) {
-      Map<List<Object>, List<Page.Alert>> news = new LinkedHashMap<>();
+      Map<List<Object>, List<Page.Alert>> newAlerts = new LinkedHashMap<>();
       for (Page.Alert alert : page.alerts()) {
         if (PAGING_SEVERITIES.contains(label(alert, "severity")) && announced.add(key(alert))) {
-          news.computeIfAbsent(
+          newAlerts
+              .computeIfAbsent(
                   List.of(label(alert, "alertname"), alert.isFiring()), name -> new ArrayList<>())
               .add(alert);
         }
       }
-      news.values().forEach(each -> all.add(of(alerts.nanosAt(page.atMillis()), each)));
+      newAlerts.values().forEach(each -> all.add(of(alerts.nanosAt(page.atMillis()), each)));
     }
     for (Tickets.Reply reply : replies) {
       String text =
@@ -55,7 +56,7 @@ public record Notice(long atNanos, Kind kind, String text) {
       all.add(new Notice(reply.atNanos(), Kind.REPLY, text));
     }
     all.sort(Comparator.comparingLong(Notice::atNanos));
-    if (isOver) {
+    if (hasEnded) {
       all.add(new Notice(nowNanos, Kind.END, "The run has ended."));
     }
     return all;
@@ -96,6 +97,6 @@ public record Notice(long atNanos, Kind kind, String text) {
 
   /** As shown in a terminal. */
   public String line() {
-    return "[%s] %s %s".formatted(Words.shortClock(atNanos), kind, text);
+    return "[%s] %s %s".formatted(DisplayText.shortClock(atNanos), kind, text);
   }
 }

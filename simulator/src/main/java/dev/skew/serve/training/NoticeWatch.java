@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a run in this process to collect its notices. */
+/** Collects the notices of a run in this process. */
 public final class NoticeWatch implements RunListener {
 
   private @Nullable Cluster cluster;
@@ -24,16 +24,16 @@ public final class NoticeWatch implements RunListener {
     return Objects.requireNonNull(cluster).queue().nowNanos();
   }
 
-  public List<Notice> all(AlertHistory alerts, boolean isOver) {
+  public List<Notice> all(AlertHistory alerts, boolean hasEnded) {
     return Notice.all(
-        alerts, Objects.requireNonNull(cluster).tickets().replies(), nowNanos(), isOver);
+        alerts, Objects.requireNonNull(cluster).tickets().replies(), nowNanos(), hasEnded);
   }
 
   /** The notices since the previous call. */
-  public List<Notice> take(AlertHistory alerts, boolean isOver) {
-    List<Notice> all = all(alerts, isOver);
-    List<Notice> news = List.copyOf(all.subList(Math.min(taken, all.size()), all.size()));
+  public List<Notice> take(AlertHistory alerts, boolean hasEnded) {
+    List<Notice> all = all(alerts, hasEnded);
+    List<Notice> newNotices = List.copyOf(all.subList(Math.min(taken, all.size()), all.size()));
     taken = all.size();
-    return news;
+    return newNotices;
   }
 }

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How far a trainee is in the course.
+ * A trainee's progress in the course.
  *
- * @param results one for each drill that was attempted, in the order of the latest attempt
+ * @param results one for each attempted drill, ordered by latest attempt
  */
 public record Progress(String trainee, List<Result> results) {
 

@@ -1,7 +1,7 @@
 /**
- * What the terminal and the server share about trainees: the {@link dev.skew.serve.training.Notice
- * notices} of a running drill, finished {@link dev.skew.serve.training.Attempt attempts}, and the
- * {@link dev.skew.serve.training.Progress progress} that they add up to.
+ * Trainee data shared by the terminal and the server: the {@link dev.skew.serve.training.Notice
+ * notices} of a running drill, finished {@link dev.skew.serve.training.Attempt attempts} and the
+ * resulting {@link dev.skew.serve.training.Progress progress}.
  */
 @NullMarked
 package dev.skew.serve.training;

@@ -125,7 +125,7 @@ final class ClientFaults {
     }
   }
 
-  /** Refuses to set the write gate to the state that it has; a null scope opens it. */
+  /** Rejects a change that leaves the write gate as it is; a null scope opens the gate. */
   private static Optional<Reason> refuse(
       ActiveFault<?> active, Front front, @Nullable Scope scope) {
     List<String> targets = targets(active, front);
@@ -133,10 +133,10 @@ final class ClientFaults {
       return Optional.of(Refusal.NO_NODES_OF_ROLE.with(front.role()));
     }
     WriteGate gate = active.get(Cluster.class).writeGate();
-    Reason whose = front == Front.ALL ? Reason.NONE : Refusal.WRITE_TARGET.with(front.label());
+    Reason targetName = front == Front.ALL ? Reason.NONE : Refusal.WRITE_TARGET.with(front.label());
     Refusal refusal = scope == null ? Refusal.WRITES_NOT_FROZEN : Refusal.WRITES_ALREADY_FROZEN;
     return targets.stream().allMatch(target -> gate.frozen(target) == scope)
-        ? Optional.of(refusal.with(whose))
+        ? Optional.of(refusal.with(targetName))
         : Optional.empty();
   }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The write freezes as the environment variables of the deployment through which they write. */
+/** Exposes write freezes as environment variables of the front-end deployment. */
 record FrontEnvironment(Cluster cluster) {
 
   private static final String FREEZE = "FREEZE_WRITES";

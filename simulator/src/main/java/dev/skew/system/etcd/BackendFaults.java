@@ -3,21 +3,21 @@ package dev.skew.system.etcd;
 import static dev.skew.system.etcd.EtcdCommands.GROUP;
 import static dev.skew.system.etcd.EtcdCommands.TIMEOUT;
 import static dev.skew.system.etcd.EtcdCommands.VIA;
-import static dev.skew.system.etcd.EtcdCommands.ask;
 import static dev.skew.system.etcd.EtcdCommands.declared;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
 import static dev.skew.system.etcd.EtcdCommands.request;
+import static dev.skew.system.etcd.EtcdCommands.sendRequest;
 
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.system.etcd.EtcdAct.Compact;
-import dev.skew.system.etcd.EtcdAct.Configure;
-import dev.skew.system.etcd.EtcdAct.Defragment;
-import dev.skew.system.etcd.EtcdAct.Disarm;
-import dev.skew.system.etcd.EtcdAct.RunawayWriter;
-import dev.skew.system.etcd.EtcdAct.StopClients;
-import dev.skew.system.etcd.EtcdAct.Watchers;
+import dev.skew.system.etcd.EtcdAction.Compact;
+import dev.skew.system.etcd.EtcdAction.Configure;
+import dev.skew.system.etcd.EtcdAction.Defragment;
+import dev.skew.system.etcd.EtcdAction.Disarm;
+import dev.skew.system.etcd.EtcdAction.RunawayWriter;
+import dev.skew.system.etcd.EtcdAction.StopClients;
+import dev.skew.system.etcd.EtcdAction.Watchers;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.EtcdSoftware;
@@ -130,7 +130,7 @@ final class BackendFaults {
                       .make(
                           "shrink database files, blocking one member at a time (etcdctl defrag)",
                           args -> new Defragment(args.get(TIMEOUT))))
-              .apply(act -> defragment(act, EtcdCommands.members(act), new ArrayList<>()))
+              .apply(active -> defragment(active, EtcdCommands.members(active), new ArrayList<>()))
               .answered(),
           request(
               FaultType.of(GROUP, "disarm", Disarm.class)
@@ -141,7 +141,8 @@ final class BackendFaults {
                       "clear the NOSPACE alarm (etcdctl alarm disarm)",
                       args -> new Disarm(args.get(VIA))),
               Disarm::via,
-              (act, via) -> ask(act, via, AdminRequest.Disarm::new, EtcdReason.DISARMED.with())),
+              (active, via) ->
+                  sendRequest(active, via, AdminRequest.Disarm::new, EtcdReason.DISARMED.with())),
           declared(
                   FaultType.of(GROUP, "configure", Configure.class)
                       .onAllNodes()
@@ -155,12 +156,12 @@ final class BackendFaults {
 
   private BackendFaults() {}
 
-  /** Writes to the leader at least once a second, whatever the responses are. */
-  private static void startWriter(ActiveFault<RunawayWriter> act) {
-    Cluster cluster = act.get(Cluster.class);
-    EtcdDeployment etcd = etcd(act);
-    int valueBytes = (int) Math.min(EtcdAct.VALUE_BYTES, act.fault().bytesPerSecond());
-    long intervalNanos = SimTime.SECOND * valueBytes / act.fault().bytesPerSecond();
+  /** Writes to the leader at least once a second, ignoring the responses. */
+  private static void startWriter(ActiveFault<RunawayWriter> active) {
+    Cluster cluster = active.get(Cluster.class);
+    EtcdDeployment etcd = etcd(active);
+    int valueBytes = (int) Math.min(EtcdAction.VALUE_BYTES, active.fault().bytesPerSecond());
+    long intervalNanos = SimTime.SECOND * valueBytes / active.fault().bytesPerSecond();
     Runnable write =
         () ->
             etcd.leader()
@@ -173,37 +174,40 @@ final class BackendFaults {
                                 id -> new ClientRequest(id, BLOB, "", valueBytes),
                                 Reason.NONE,
                                 (done, text) -> {}));
-    register(act, WRITER, new Ticker(cluster.queue(), intervalNanos, write)::stop);
+    register(active, WRITER, new Ticker(cluster.queue(), intervalNanos, write)::stop);
   }
 
-  private static void startWatchers(ActiveFault<Watchers> act) {
+  private static void startWatchers(ActiveFault<Watchers> active) {
     register(
-        act,
+        active,
         WATCHER,
-        etcd(act)
+        etcd(active)
             .watchClients()
-            .start(EtcdCommands.members(act), act.fault().count(), act.fault().eventsPerSecond()));
+            .start(
+                EtcdCommands.members(active),
+                active.fault().count(),
+                active.fault().eventsPerSecond()));
   }
 
   /** Lists a client for {@code kubectl} while any fault of its kind is active. */
-  private static void register(ActiveFault<?> act, String name, Runnable stop) {
-    Map<String, Long> clients = etcd(act).addedClients();
-    clients.putIfAbsent(name, act.get(Cluster.class).queue().nowNanos());
-    act.onEnd(
+  private static void register(ActiveFault<?> active, String name, Runnable stop) {
+    Map<String, Long> clients = etcd(active).addedClients();
+    clients.putIfAbsent(name, active.get(Cluster.class).queue().nowNanos());
+    active.onEnd(
         () -> {
           stop.run();
-          if (act.active(act.fault().getClass()).stream().allMatch(act::equals)) {
+          if (active.active(active.fault().getClass()).stream().allMatch(active::equals)) {
             clients.remove(name);
           }
         });
   }
 
-  private static void stopClients(ActiveFault<StopClients> act) {
-    if (!act.fault().name().equals(WATCHER)) {
-      act.active(RunawayWriter.class).forEach(ActiveFault::end);
+  private static void stopClients(ActiveFault<StopClients> active) {
+    if (!active.fault().name().equals(WATCHER)) {
+      active.active(RunawayWriter.class).forEach(ActiveFault::end);
     }
-    if (!act.fault().name().equals(WRITER)) {
-      act.active(Watchers.class).forEach(ActiveFault::end);
+    if (!active.fault().name().equals(WRITER)) {
+      active.active(Watchers.class).forEach(ActiveFault::end);
     }
   }
 
@@ -214,10 +218,10 @@ final class BackendFaults {
     return name;
   }
 
-  private static void compact(ActiveFault<Compact> act, EtcdServer via) {
-    long revision = act.fault().revision() > 0 ? act.fault().revision() : via.revision();
-    ask(
-        act,
+  private static void compact(ActiveFault<Compact> active, EtcdServer via) {
+    long revision = active.fault().revision() > 0 ? active.fault().revision() : via.revision();
+    sendRequest(
+        active,
         via,
         id -> new AdminRequest.Compact(id, revision),
         Reason.verbatim("compacted revision " + revision));
@@ -225,44 +229,45 @@ final class BackendFaults {
 
   /** Continues after a failure, as etcdctl does. */
   private static void defragment(
-      ActiveFault<Defragment> act, List<NodeId> remaining, List<String> failures) {
+      ActiveFault<Defragment> active, List<NodeId> remaining, List<String> failures) {
     if (remaining.isEmpty()) {
-      act.answer(
+      active.answer(
           failures.isEmpty(),
           failures.isEmpty()
-              ? EtcdReason.DEFRAGMENTED.with(PartitionRepair.names(EtcdCommands.members(act)))
+              ? EtcdReason.DEFRAGMENTED.with(PartitionRepair.names(EtcdCommands.members(active)))
               : Reason.verbatim(String.join("; ", failures)));
       return;
     }
     NodeId node = remaining.get(0);
-    act.get(Cluster.class)
+    active
+        .get(Cluster.class)
         .console()
         .ask(
             node,
             AdminRequest.Defragment::new,
-            act.fault().timeout().toNanos(),
+            active.fault().timeout().toNanos(),
             Reason.NONE,
             (done, text) -> {
               if (!done) {
-                failures.add(act.nodes().size() == 1 ? text.text() : node + ": " + text.text());
+                failures.add(active.nodes().size() == 1 ? text.text() : node + ": " + text.text());
               }
-              defragment(act, remaining.subList(1, remaining.size()), failures);
+              defragment(active, remaining.subList(1, remaining.size()), failures);
             });
   }
 
-  private static void configure(ActiveFault<Configure> act) {
-    for (NodeId node : act.nodes()) {
-      EtcdSoftware software = etcd(act).software(node);
+  private static void configure(ActiveFault<Configure> active) {
+    for (NodeId node : active.nodes()) {
+      EtcdSoftware software = etcd(active).software(node);
       ServerOptions old = software.settings().options();
       software.configure(
-          act.fault().quotaBytes().orElse(old.quotaBytes()),
-          act.fault().autoCompaction().map(Duration::toNanos).orElse(old.autoCompactionNanos()));
-      etcd(act)
+          active.fault().quotaBytes().orElse(old.quotaBytes()),
+          active.fault().autoCompaction().map(Duration::toNanos).orElse(old.autoCompactionNanos()));
+      etcd(active)
           .config(node)
           .ifPresent(
               config -> {
-                act.fault().quotaBytes().ifPresent(config::setQuota);
-                act.fault().autoCompaction().ifPresent(config::setRetention);
+                active.fault().quotaBytes().ifPresent(config::setQuota);
+                active.fault().autoCompaction().ifPresent(config::setRetention);
               });
     }
   }

@@ -1,6 +1,6 @@
 package dev.skew.system.etcd;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.system.etcd.server.BackendCounters;
@@ -107,14 +107,14 @@ final class BackendMetrics {
 
   private BackendMetrics() {}
 
-  static void collect(Page page, EtcdServer server) {
+  static void collect(MetricWriter page, EtcdServer server) {
     collectDisk(page, server);
     collectStore(page, server.store(), server.backend().counters());
     collectWatches(page, server.watches());
     collectByVersion(page, server);
   }
 
-  private static void collectDisk(Page page, EtcdServer server) {
+  private static void collectDisk(MetricWriter page, EtcdServer server) {
     BackendCounters counters = server.backend().counters();
     page.count(QUOTA, server.options().quotaBytes());
     page.histogram(COMMITS, Labels.EMPTY, counters.commits());
@@ -126,7 +126,7 @@ final class BackendMetrics {
     page.count(SLOW_APPLIES, counters.slowApplies());
   }
 
-  private static void collectStore(Page page, KvStore store, BackendCounters counters) {
+  private static void collectStore(MetricWriter page, KvStore store, BackendCounters counters) {
     page.count(REVISION, store.revision());
     page.count(COMPACTED, store.compactedRevision() == 0 ? -1 : store.compactedRevision());
     page.count(COMPACTED_KEYS, counters.compactedKeys());
@@ -142,7 +142,7 @@ final class BackendMetrics {
     page.count(LEASES_EXPIRED, counters.leasesExpired());
   }
 
-  private static void collectWatches(Page page, WatchHub watches) {
+  private static void collectWatches(MetricWriter page, WatchHub watches) {
     page.count(WATCH_STREAMS, watches.watchers());
     page.count(WATCHERS, watches.watchers());
     page.count(SLOW_WATCHERS, watches.slowWatchers());
@@ -150,7 +150,7 @@ final class BackendMetrics {
     page.count(PENDING_EVENTS, watches.pendingEvents());
   }
 
-  private static void collectByVersion(Page page, EtcdServer server) {
+  private static void collectByVersion(MetricWriter page, EtcdServer server) {
     BackendCounters counters = server.backend().counters();
     if (!server.options().isAtLeast(5)) {
       page.count(OLD_SIZE, server.backend().sizeBytes());

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The consensus group as an outsider sees it who sees everything. */
+/** An external observer's view of the whole consensus group. */
 final class ConsensusGroup implements EtcdObservation, HealthCheck {
 
   private final List<NodeId> members;
@@ -25,7 +25,7 @@ final class ConsensusGroup implements EtcdObservation, HealthCheck {
   private boolean hasOtherLineages;
 
   /**
-   * @param heapBytes the heap of what the deployment holds outside its machines
+   * @param heapBytes the heap that the deployment uses outside its machines
    */
   ConsensusGroup(List<NodeId> members, Cluster cluster, LongSupplier heapBytes) {
     this.heapBytes = heapBytes;
@@ -38,7 +38,7 @@ final class ConsensusGroup implements EtcdObservation, HealthCheck {
     return cluster.process(node) instanceof EtcdServer server ? server : null;
   }
 
-  /** Of the members that claim to lead, the one of the highest term. */
+  /** The self-declared leader with the highest term. */
   Optional<NodeId> leader() {
     return leaderAmong(member -> true);
   }
@@ -74,12 +74,12 @@ final class ConsensusGroup implements EtcdObservation, HealthCheck {
     return server != null && server.identity().lineage() != lineage;
   }
 
-  /** Whether a node is up and belongs to the present cluster. */
+  /** Whether a node is up and belongs to the current cluster. */
   boolean isCurrent(NodeId node) {
     return isUp(node) && !isSuperseded(node);
   }
 
-  /** Whether a node runs, is not frozen, and takes client requests. */
+  /** Whether a node is up, is not paused and accepts client requests. */
   boolean isServing(NodeId node) {
     EtcdServer server = server(node);
     return server != null
@@ -87,13 +87,13 @@ final class ConsensusGroup implements EtcdObservation, HealthCheck {
         && !Objects.requireNonNull(cluster.handle(node)).isPaused();
   }
 
-  /** From now on, only members of this lineage are the cluster. */
+  /** Restricts the cluster to members of the given lineage. */
   void supersedeWith(int newLineage) {
     lineage = newLineage;
     hasOtherLineages = true;
   }
 
-  /** Some data directory holds a cluster that has not started yet. */
+  /** Records that a data directory holds a cluster that has not started yet. */
   void expectOtherLineages() {
     hasOtherLineages = true;
   }
@@ -163,11 +163,11 @@ final class ConsensusGroup implements EtcdObservation, HealthCheck {
   }
 
   /** The members that report themselves as leader. */
-  List<NodeId> claimants() {
+  List<NodeId> selfDeclaredLeaders() {
     return members.stream().filter(member -> isUp(member) && isLeader(member)).toList();
   }
 
-  /** One leader, and every live member follows it; there is one where there are members. */
+  /** Whether all live members follow the same leader; true if the group is empty. */
   @Override
   public boolean hasLeader() {
     @Nullable NodeId leader = null;

@@ -10,42 +10,42 @@ import dev.skew.world.raft.RaftState;
 import dev.skew.world.raft.Role;
 import dev.skew.world.topology.NodeId;
 
-/** Measures of who led, and of what logs held. */
+/** Meters for leadership and log contents. */
 final class ConsensusMeters {
 
-  private static final double NANOS = 1e-9;
+  private static final double SECONDS_PER_NANO = 1e-9;
 
   private ConsensusMeters() {}
 
-  /** Most claimants at one time. */
-  static Meter leadersAtOnce(LeadershipWatch watch) {
-    return watch.new Follower() {
-      private int most;
+  /** The maximum number of simultaneous leaders. */
+  static Meter maxConcurrentLeaders(LeadershipTracker watch) {
+    return watch.new LeaderCountMeter() {
+      private int max;
 
       @Override
-      void onClaimants(long atNanos, int count) {
-        most = Math.max(most, count);
+      void onLeaderCount(long atNanos, int count) {
+        max = Math.max(max, count);
       }
 
       @Override
       public double value(long atNanos) {
-        return most;
+        return max;
       }
     };
   }
 
-  static Meter leaders(LeadershipWatch watch) {
+  static Meter leaders(LeadershipTracker watch) {
     return atNanos -> watch.count();
   }
 
-  /** Time with more than one claimant, summed up, in seconds. */
-  static Meter splitBrainTime(LeadershipWatch watch) {
-    return watch.new Follower() {
+  /** Total time with more than one leader, in seconds. */
+  static Meter splitBrainTime(LeadershipTracker watch) {
+    return watch.new LeaderCountMeter() {
       private long sinceNanos = -1;
       private long totalNanos;
 
       @Override
-      void onClaimants(long atNanos, int count) {
+      void onLeaderCount(long atNanos, int count) {
         if (count > 1 && sinceNanos < 0) {
           sinceNanos = atNanos;
         } else if (count <= 1 && sinceNanos >= 0) {
@@ -56,19 +56,19 @@ final class ConsensusMeters {
 
       @Override
       public double value(long atNanos) {
-        return (totalNanos + (sinceNanos < 0 ? 0 : atNanos - sinceNanos)) * NANOS;
+        return (totalNanos + (sinceNanos < 0 ? 0 : atNanos - sinceNanos)) * SECONDS_PER_NANO;
       }
     };
   }
 
-  /** Longest time without a claimant, in seconds. */
-  static Meter leaderlessTime(LeadershipWatch watch) {
-    return watch.new Follower() {
+  /** Longest time without a leader, in seconds. */
+  static Meter leaderlessTime(LeadershipTracker watch) {
+    return watch.new LeaderCountMeter() {
       private long sinceNanos = -1;
       private long longestNanos;
 
       @Override
-      void onClaimants(long atNanos, int count) {
+      void onLeaderCount(long atNanos, int count) {
         if (count == 0 && sinceNanos < 0) {
           sinceNanos = atNanos;
         } else if (count > 0 && sinceNanos >= 0) {
@@ -80,12 +80,12 @@ final class ConsensusMeters {
       @Override
       public double value(long atNanos) {
         long running = sinceNanos < 0 ? 0 : atNanos - sinceNanos;
-        return Math.max(longestNanos, running) * NANOS;
+        return Math.max(longestNanos, running) * SECONDS_PER_NANO;
       }
     };
   }
 
-  /** Elections won; the first of a run is not a change. */
+  /** Elections won, excluding the first of a run. */
   static Meter leaderChanges() {
     return new Meter.OfRecords(EtcdLogged.class) {
       private long won;
@@ -113,7 +113,7 @@ final class ConsensusMeters {
     };
   }
 
-  /** The longest suffix of a log that the committed log contradicts, as far as samples saw it. */
+  /** The longest sampled log suffix that conflicts with the committed log. */
   static Meter forkLength(ConsensusGroup view) {
     return new Meter() {
       private long longest;
@@ -145,39 +145,40 @@ final class ConsensusMeters {
     };
   }
 
-  /** Two clusters that both go on after a split have each committed what the other has not. */
+  /** Compares entries, because after a split two clusters can each commit different ones. */
   private static long fork(ConsensusGroup view, NodeId node, NodeId reference) {
-    RaftState truth = view.state(reference);
-    RaftState suspect = view.state(node);
-    long last = Math.min(suspect.lastIndex(), truth.commit());
-    long oldest = Math.max(suspect.log().firstIndex(), truth.log().firstIndex());
+    RaftState referenceState = view.state(reference);
+    RaftState nodeState = view.state(node);
+    long last = Math.min(nodeState.lastIndex(), referenceState.commit());
+    long oldest = Math.max(nodeState.log().firstIndex(), referenceState.log().firstIndex());
     long index = last;
-    while (index >= oldest && !suspect.log().entryAt(index).isSameAs(truth.log().entryAt(index))) {
+    while (index >= oldest
+        && !nodeState.log().entryAt(index).isSameAs(referenceState.log().entryAt(index))) {
       index--;
     }
-    return index == last ? 0 : suspect.lastIndex() - index;
+    return index == last ? 0 : nodeState.lastIndex() - index;
   }
 
-  static Meter minorityWritesSucceeded(SidesWatch sides) {
-    return OperationMeters.ended(
-        (asked, end) ->
-            OperationMeters.isWrite(asked)
+  static Meter minorityWritesSucceeded(QuorumReachability sides) {
+    return OperationMeters.completed(
+        (invocation, end) ->
+            OperationMeters.isWrite(invocation)
                 && end.outcome() == Outcome.OK
-                && sides.wasInMinoritySince(asked.node(), asked.invokedNanos()));
+                && sides.wasInMinoritySince(invocation.node(), invocation.invokedNanos()));
   }
 
-  static Meter majorityWriteAvailability(SidesWatch sides) {
+  static Meter majorityWriteAvailability(QuorumReachability sides) {
     return OperationMeters.availability(
-        (asked, end) ->
-            OperationMeters.isWrite(asked)
-                && sides.wasInMajoritySince(asked.node(), asked.invokedNanos()));
+        (invocation, end) ->
+            OperationMeters.isWrite(invocation)
+                && sides.wasInMajoritySince(invocation.node(), invocation.invokedNanos()));
   }
 
-  static Meter minorityReadAvailability(SidesWatch sides) {
+  static Meter minorityReadAvailability(QuorumReachability sides) {
     return OperationMeters.availability(
-        (asked, end) ->
-            OperationMeters.isSerializableRead(asked)
-                && sides.wasInMinoritySince(asked.node(), asked.invokedNanos()));
+        (invocation, end) ->
+            OperationMeters.isSerializableRead(invocation)
+                && sides.wasInMinoritySince(invocation.node(), invocation.invokedNanos()));
   }
 
   static Meter elections() {

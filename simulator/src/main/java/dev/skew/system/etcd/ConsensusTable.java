@@ -185,8 +185,8 @@ final class ConsensusTable {
           .with(CONFIG_FILE, CLUSTER_STATE, DATA_OWNERSHIP, CLIENT_FAILOVER, SERVER_DETAILS)
           .check(ConsensusTable::checkRaftOnly, RAFT_ONLY)
           .check(ConsensusTable::checkConfigFile, RAFT_ONLY, CONFIG_FILE)
-          .check(values -> refuseBrokenTicks(values, HEARTBEAT), TICK, HEARTBEAT)
-          .check(values -> refuseBrokenTicks(values, ELECTION), TICK, ELECTION)
+          .check(values -> checkMultipleOfTick(values, HEARTBEAT), TICK, HEARTBEAT)
+          .check(values -> checkMultipleOfTick(values, ELECTION), TICK, ELECTION)
           .check(ConsensusTable::checkTimers, HEARTBEAT, ELECTION)
           .check(ConsensusTable::checkLease, UNSAFE_OF, CHECK_QUORUM)
           .make(ConsensusTable::settings);
@@ -236,7 +236,7 @@ final class ConsensusTable {
     }
   }
 
-  private static void refuseBrokenTicks(Values values, Field<ConsensusSettings, Duration> timer) {
+  private static void checkMultipleOfTick(Values values, Field<ConsensusSettings, Duration> timer) {
     if (values.get(timer).toNanos() % values.get(TICK).toNanos() != 0) {
       values.reject(
           timer,

@@ -15,19 +15,19 @@ import java.util.TreeMap;
 /** Stops members, replaces their data directories and starts them again. */
 final class DataDirectories {
 
-  /** To copy a data directory and start the process: seconds where it is small. */
+  /** The time to copy a small data directory and start the process. */
   private static final long COPY_NANOS = 2 * SimTime.SECOND;
 
   private final Cluster cluster;
   private final Map<NodeId, DataOwner> owners = new TreeMap<>();
-  private int clusters;
+  private int lastClusterId;
 
   DataDirectories(Cluster cluster) {
     this.cluster = cluster;
   }
 
   int newClusterId() {
-    return ++clusters;
+    return ++lastClusterId;
   }
 
   EtcdSoftware software(NodeId node) {
@@ -42,7 +42,7 @@ final class DataDirectories {
     owners.put(node, owner);
   }
 
-  /** Replaces the data of a stopped member, as automation does that sets the right owner. */
+  /** Replaces the data of a stopped member and sets the correct owner. */
   void write(NodeId node, RaftWal.Backup backup) {
     software(node).restore(node, backup);
     setOwner(node, DataOwner.ETCD);
@@ -55,7 +55,7 @@ final class DataDirectories {
     }
   }
 
-  /** Somebody may have started them during the copy; no data is exchanged under a process. */
+  /** Runs a step once the nodes are stopped, stopping any that were started during the copy. */
   void whileStopped(List<NodeId> nodes, Runnable step) {
     List<NodeId> running = nodes.stream().filter(cluster::isUp).toList();
     if (running.isEmpty()) {
@@ -81,7 +81,7 @@ final class DataDirectories {
         });
   }
 
-  /** rafthttp connects to every peer as it starts, before there is anything to say. */
+  /** rafthttp connects to every peer at startup, before it has messages to send. */
   void connect(List<NodeId> nodes, List<NodeId> peers) {
     for (NodeId node : nodes) {
       for (NodeId peer : peers) {
@@ -98,6 +98,6 @@ final class DataDirectories {
   }
 
   void after(long nanos, Runnable step) {
-    cluster.queue().schedule(cluster.queue().nowNanos() + nanos, nothing -> step.run(), null);
+    cluster.queue().schedule(cluster.queue().nowNanos() + nanos, ignored -> step.run(), null);
   }
 }

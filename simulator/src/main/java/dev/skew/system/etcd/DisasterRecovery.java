@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Lost data directories, new members, backups, and the two ways to rebuild a cluster. */
+/** Simulates data loss, new members, backups, snapshot restores and forced new clusters. */
 final class DisasterRecovery {
 
   /** Bounds the memory of a run. */
@@ -39,7 +39,7 @@ final class DisasterRecovery {
 
   /** A restore that can be run on one member after another. */
   private record Restore(
-      EtcdAct.RestoreSnapshot command,
+      EtcdAction.RestoreSnapshot command,
       EtcdImage saved,
       List<NodeId> members,
       RaftWal.Backup data,
@@ -54,7 +54,7 @@ final class DisasterRecovery {
   private final Set<Integer> emptyLineages = new TreeSet<>();
   private Consumer<StoreView> onRebuilt = data -> {};
   private @Nullable Restore restore;
-  private int lineages;
+  private int lastLineage;
 
   DisasterRecovery(Cluster cluster, ConsensusGroup group, DataDirectories directories) {
     this.cluster = cluster;
@@ -63,7 +63,7 @@ final class DisasterRecovery {
     cluster.trace().on(EtcdLogged.class, (atNanos, logged) -> onRaftEvent(logged));
   }
 
-  /** Sets who is shown the data that a rebuilt cluster starts with. */
+  /** Registers the listener for the initial data of a rebuilt cluster. */
   void onRebuilt(Consumer<StoreView> listener) {
     onRebuilt = listener;
   }
@@ -99,7 +99,7 @@ final class DisasterRecovery {
         : Optional.of(EtcdReason.TOO_MANY_SNAPSHOTS.with(MAX_SNAPSHOTS));
   }
 
-  void save(NodeId node, EtcdAct.SaveSnapshot command, Answer answer) {
+  void save(NodeId node, EtcdAction.SaveSnapshot command, Answer answer) {
     EtcdImage image = Objects.requireNonNull(group.server(node)).image();
     cluster
         .console()
@@ -123,7 +123,7 @@ final class DisasterRecovery {
    * the other members join the same new one.
    */
   void restore(
-      EtcdAct.RestoreSnapshot command, List<NodeId> nodes, List<NodeId> members, Answer answer) {
+      EtcdAction.RestoreSnapshot command, List<NodeId> nodes, List<NodeId> members, Answer answer) {
     Restore earlier = restore;
     Restore current = restoreFor(command, nodes, members);
     boolean continues = current.equals(earlier);
@@ -145,25 +145,26 @@ final class DisasterRecovery {
         });
   }
 
-  /** Writes the data directories of stopped members, and leaves all processes alone. */
-  void restoreOffline(EtcdAct.RestoreSnapshot command, List<NodeId> nodes, List<NodeId> members) {
+  /** Writes the data directories of stopped members without starting or stopping any process. */
+  void restoreOffline(
+      EtcdAction.RestoreSnapshot command, List<NodeId> nodes, List<NodeId> members) {
     RaftWal.Backup data = restoreFor(command, nodes, members).data();
     nodes.forEach(node -> prepare(node, data));
   }
 
   /** Makes a stopped member the only voter from its next start. */
   void forceOffline(NodeId node) {
-    prepare(node, Bootstrap.forced(node, directories.software(node), ++lineages));
+    prepare(node, Bootstrap.forced(node, directories.software(node), ++lastLineage));
   }
 
-  /** For members that start a cluster without data. */
+  /** Allocates a lineage for members that start a cluster without data. */
   int newEmptyLineage() {
     group.expectOtherLineages();
-    emptyLineages.add(++lineages);
-    return lineages;
+    emptyLineages.add(++lastLineage);
+    return lastLineage;
   }
 
-  /** Whether the present cluster started without data, although a snapshot has been saved. */
+  /** Whether the current cluster started without data, although a snapshot has been saved. */
   boolean awaitsRestore() {
     return emptyLineages.contains(group.lineage()) && !snapshots.isEmpty();
   }
@@ -183,11 +184,11 @@ final class DisasterRecovery {
   }
 
   /**
-   * Data that was prepared offline becomes the cluster once its members elect a leader. An empty
-   * cluster does so only if the present one has no leader.
+   * Adopts data that was prepared offline once its members elect a leader; an empty cluster is
+   * adopted only if the current one has no leader.
    */
   private void onRaftEvent(EtcdLogged logged) {
-    if (lineages > group.lineage()
+    if (lastLineage > group.lineage()
         && logged.notice() instanceof RaftNotice.RoleChanged changed
         && changed.to() == Role.LEADER) {
       EtcdSoftware software = directories.software(logged.node());
@@ -201,7 +202,7 @@ final class DisasterRecovery {
 
   /** The latest restore if these nodes can still be part of it, or else a new one. */
   private Restore restoreFor(
-      EtcdAct.RestoreSnapshot command, List<NodeId> nodes, List<NodeId> members) {
+      EtcdAction.RestoreSnapshot command, List<NodeId> nodes, List<NodeId> members) {
     EtcdImage saved = snapshot(command.file()).orElseThrow();
     Restore current = restore;
     if (current == null
@@ -210,7 +211,7 @@ final class DisasterRecovery {
         || current.command().bumpRevision() != command.bumpRevision()
         || !(current.remaining().containsAll(nodes)
             || current.data().identity().lineage() > group.lineage())) {
-      Identity identity = new Identity(directories.newClusterId(), ++lineages, 0);
+      Identity identity = new Identity(directories.newClusterId(), ++lastLineage, 0);
       RaftWal.Backup data = Bootstrap.restored(saved, members, command.bumpRevision(), identity);
       current = new Restore(command, saved, members, data, new TreeSet<>(members));
     }
@@ -223,7 +224,7 @@ final class DisasterRecovery {
   void forceNewCluster(NodeId node, Answer answer) {
     List<NodeId> nodes = List.of(node);
     directories.stop(nodes);
-    // Members without data would start an empty cluster while the survivor does not answer.
+    // Members without data would start an empty cluster while the survivor is down.
     directories.stop(group.members().stream().filter(this::mayStartEmptyCluster).toList());
     directories.afterCopy(() -> directories.whileStopped(nodes, () -> force(node, answer)));
   }
@@ -239,7 +240,7 @@ final class DisasterRecovery {
       answer.onAnswer(false, EtcdReason.NO_DATA.with(node));
       return;
     }
-    RaftWal.Backup data = Bootstrap.forced(node, software, ++lineages);
+    RaftWal.Backup data = Bootstrap.forced(node, software, ++lastLineage);
     long discarded = software.wal().backup().lastIndex() - data.lastIndex();
     restore = null;
     adopt(data);
@@ -253,12 +254,12 @@ final class DisasterRecovery {
             discarded == 0 ? Reason.NONE : EtcdReason.ENTRIES_DISCARDED.with(discarded)));
   }
 
-  /** Makes the holders of this data the cluster, for clients and for the checkers. */
+  /** Makes the members with this data the current cluster for clients and checkers. */
   private void adopt(RaftWal.Backup data) {
     List<NodeId> members = data.snapshot().configuration().members();
     group.members().stream().filter(node -> !members.contains(node)).forEach(cluster::left);
     group.supersedeWith(data.identity().lineage());
-    onRebuilt.accept(new Copy(members, EtcdImage.of(data.snapshot()).store().keys()));
+    onRebuilt.accept(new UniformStoreView(members, EtcdImage.of(data.snapshot()).store().keys()));
   }
 
   long estimatedBytes() {
@@ -266,7 +267,8 @@ final class DisasterRecovery {
   }
 
   /** The same data on all members. */
-  private record Copy(List<NodeId> members, Map<String, KeyValue> data) implements StoreView {
+  private record UniformStoreView(List<NodeId> members, Map<String, KeyValue> data)
+      implements StoreView {
 
     @Override
     public Collection<String> keys() {

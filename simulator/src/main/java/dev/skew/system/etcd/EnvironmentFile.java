@@ -26,7 +26,7 @@ final class EnvironmentFile {
 
   private EnvironmentFile() {}
 
-  /** The last assignment counts. One with an invalid name, as after {@code export}, is ignored. */
+  /** The last assignment wins; one with an invalid name, as after {@code export}, is ignored. */
   static Map<String, String> variables(String text) {
     Map<String, String> variables = new LinkedHashMap<>();
     ENTRY

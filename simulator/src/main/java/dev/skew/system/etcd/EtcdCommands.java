@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/** What the declarations of {@code chaos etcd} share. */
+/** Flags and helpers shared by the {@code chaos etcd} commands. */
 final class EtcdCommands {
 
   static final String GROUP = "etcd";
@@ -35,24 +35,25 @@ final class EtcdCommands {
   private EtcdCommands() {}
 
   /** Declares a request to the member that {@code --via} names, or else to the leader. */
-  static <F extends EtcdAct> FaultType<F> request(
+  static <F extends EtcdAction> FaultType<F> request(
       FaultType<F> type, Function<F, String> via, BiConsumer<ActiveFault<F>, EtcdServer> send) {
     return declared(type)
-        .refuse(act -> refuseVia(act, via.apply(act.fault())))
-        .apply(act -> send.accept(act, server(act, via.apply(act.fault())).orElseThrow()))
+        .refuse(active -> refuseVia(active, via.apply(active.fault())))
+        .apply(
+            active -> send.accept(active, server(active, via.apply(active.fault())).orElseThrow()))
         .answered();
   }
 
-  static Optional<Reason> refuseVia(ActiveFault<?> act, String via) {
-    if (server(act, via).isPresent()) {
+  static Optional<Reason> refuseVia(ActiveFault<?> active, String via) {
+    if (server(active, via).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
         via.isEmpty() ? PartitionRepair.NO_LEADER : EtcdReason.NOT_SERVING.with(via));
   }
 
-  private static Optional<EtcdServer> server(ActiveFault<?> act, String via) {
-    ConsensusGroup group = etcd(act).group();
+  private static Optional<EtcdServer> server(ActiveFault<?> active, String via) {
+    ConsensusGroup group = etcd(active).group();
     Optional<NodeId> node =
         via.isEmpty()
             ? group.leader()
@@ -60,14 +61,20 @@ final class EtcdCommands {
     return node.map(group::server);
   }
 
-  /** Sends a request, and makes the response the command's answer. */
-  static void ask(
-      ActiveFault<?> act, EtcdServer member, LongFunction<AdminRequest> request, Reason success) {
-    act.get(Cluster.class).console().ask(member.state().self(), request, success, act::answer);
+  /** Sends a request and reports the response as the command's result. */
+  static void sendRequest(
+      ActiveFault<?> active,
+      EtcdServer member,
+      LongFunction<AdminRequest> request,
+      Reason success) {
+    active
+        .get(Cluster.class)
+        .console()
+        .ask(member.state().self(), request, success, active::answer);
   }
 
   /** Adds the selection of members, and rejects the command if only Raft is modeled. */
-  static <F extends EtcdAct> FaultType<F> declared(FaultType<F> type) {
+  static <F extends EtcdAction> FaultType<F> declared(FaultType<F> type) {
     return type.select(
             (fault, selector, choices) -> {
               List<NodeId> members = select(selector, choices);
@@ -111,22 +118,22 @@ final class EtcdCommands {
         flag.help());
   }
 
-  static EtcdDeployment etcd(ActiveFault<?> act) {
-    return act.get(EtcdDeployment.class);
+  static EtcdDeployment etcd(ActiveFault<?> active) {
+    return active.get(EtcdDeployment.class);
   }
 
-  /** Its nodes, without spares and removed members if it selects all. */
-  static List<NodeId> members(ActiveFault<?> act) {
-    Cluster cluster = act.get(Cluster.class);
-    boolean selectsAll = act.nodes().equals(etcd(act).members());
-    return act.nodes().stream().filter(node -> !selectsAll || !cluster.isOutside(node)).toList();
+  /** The selected nodes, excluding spares and removed members if all nodes are selected. */
+  static List<NodeId> members(ActiveFault<?> active) {
+    Cluster cluster = active.get(Cluster.class);
+    boolean selectsAll = active.nodes().equals(etcd(active).members());
+    return active.nodes().stream().filter(node -> !selectsAll || !cluster.isOutside(node)).toList();
   }
 
   /** Starting a node releases it from the faults that hold it down. */
-  static void releaseFromCrashes(ActiveFault<?> act, List<NodeId> nodes) {
-    act.active(NodeFault.class).stream()
+  static void releaseFromCrashes(ActiveFault<?> active, List<NodeId> nodes) {
+    active.active(NodeFault.class).stream()
         .filter(each -> each.fault().holdsDown())
         .forEach(each -> each.release(nodes));
-    act.active(UnitAct.Stop.class).forEach(each -> each.release(nodes));
+    active.active(UnitAct.Stop.class).forEach(each -> each.release(nodes));
   }
 }

@@ -33,7 +33,7 @@ final class EtcdConfig {
   private static final Pattern TRUE = Pattern.compile("1|t|T|true|TRUE|True");
   private static final Pattern GO_DURATION = Pattern.compile("(\\d{1,9}(ns|us|ms|s|m|h)){1,6}");
 
-  /** The values that etcd can parse. It exits at its start on any other. */
+  /** The values that etcd can parse; any other makes it exit at startup. */
   private static final Map<String, Pattern> SYNTAX =
       Map.of(
           STATE, Pattern.compile("new|existing"),
@@ -47,7 +47,7 @@ final class EtcdConfig {
   /** The settings that have only one simulated value, and must be present. */
   private final Map<String, String> required = new LinkedHashMap<>();
 
-  /** The same for settings whose default is that value. */
+  /** The optional settings whose only simulated value is their default. */
   private final Map<String, String> optional;
 
   private final ConfigFile file;
@@ -90,7 +90,7 @@ final class EtcdConfig {
     set(RETENTION, GO_DURATION.matcher(text).matches() ? text : time.toSeconds() + "s");
   }
 
-  /** The error with which etcd rejects a value, if it does. */
+  /** etcd's error for the first invalid value, if any. */
   Optional<String> syntaxError() {
     return values(file.text()).entrySet().stream()
         .filter(each -> !isWellFormed(each.getKey(), each.getValue()))
@@ -105,7 +105,7 @@ final class EtcdConfig {
     return get(ADVERTISED, LOCAL_PEER);
   }
 
-  /** Its entries, each of the form {@code NAME=URL}. */
+  /** The entries of {@code ETCD_INITIAL_CLUSTER}, each {@code NAME=URL}. */
   List<String> initialCluster() {
     return List.of(get(CLUSTER, name + "=" + advertisedUrl()).split(",", -1));
   }
@@ -182,9 +182,9 @@ final class EtcdConfig {
     }
     try {
       if (key.equals(QUOTA) && isWellFormed(key, value) && Long.parseLong(value) != 0) {
-        EtcdAct.Configure.requireQuota(Long.parseLong(value));
+        EtcdAction.Configure.requireQuota(Long.parseLong(value));
       } else if (key.equals(RETENTION) && isWellFormed(key, value)) {
-        EtcdAct.Configure.requireRetention(retention(value));
+        EtcdAction.Configure.requireRetention(retention(value));
       }
       return Optional.empty();
     } catch (IllegalArgumentException e) {

@@ -71,8 +71,8 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
   private final Map<String, Long> addedClients = new TreeMap<>();
   private final WatchClients watchClients;
   private final Certificates certificates = new Certificates(this::wallNanos);
-  private final LeadershipWatch leadership = new LeadershipWatch();
-  private final SidesWatch sides;
+  private final LeadershipTracker leadership = new LeadershipTracker();
+  private final QuorumReachability sides;
 
   EtcdDeployment(EtcdSystem system, Cluster cluster) {
     super(system, cluster);
@@ -90,7 +90,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
     startup = new Startup(cluster, this, directories, voters);
     workloadKeys = new WorkloadKeys(cluster.scenario());
     watchClients = new WatchClients(cluster, group);
-    sides = new SidesWatch(cluster, members());
+    sides = new QuorumReachability(cluster, members());
 
     StreamSettings stream = StreamSettings.raftStream(settings.election());
     cluster.network().configure(Channel.RAFT_APPEND, stream);
@@ -190,7 +190,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
     return certificates;
   }
 
-  /** The time of a certificate authority, whose clock is right. */
+  /** The true wall time, as a certificate authority sees it. */
   long trueTimeNanos() {
     return cluster.clocks().wallTime().nanosAt(cluster.queue().nowNanos());
   }
@@ -212,11 +212,11 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
         settings.raftOnly()
             ? new RaftWal(Snapshot.initial(Configuration.ofVoters(voters)))
             : Bootstrap.initial(voters, settings.backend().initialBytes());
-    long handOverNanos =
+    long handoffNanos =
         cluster.scenario().machinery().nodes().of(node.id().name()).handOver().toNanos();
     EtcdSoftware software =
         new EtcdSoftware(
-            MemberSettings.of(settings, node.version(), handOverNanos),
+            MemberSettings.of(settings, node.version(), handoffNanos),
             wal,
             cluster.newDisk(node.id(), wal),
             cluster.seed().fork("raft", node.id().name()).random());
@@ -246,7 +246,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
     return software(node).isEmpty() ? membership.discover(node) : Optional.empty();
   }
 
-  /** rafthttp connects to every peer as it starts, before there is anything to say. */
+  /** rafthttp connects to every peer at startup, before it has messages to send. */
   @Override
   public void connect() {
     for (NodeId from : voters) {
@@ -355,7 +355,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
       case MINORITY_WRITES_SUCCEEDED -> ConsensusMeters.minorityWritesSucceeded(sides);
       case WRITE_AVAILABILITY_MAJORITY -> ConsensusMeters.majorityWriteAvailability(sides);
       case MINORITY_READ_AVAILABILITY -> ConsensusMeters.minorityReadAvailability(sides);
-      case LEADERS_AT_ONCE -> ConsensusMeters.leadersAtOnce(leadership);
+      case LEADERS_AT_ONCE -> ConsensusMeters.maxConcurrentLeaders(leadership);
       case SPLIT_BRAIN_TIME -> ConsensusMeters.splitBrainTime(leadership);
       case LEADERS -> ConsensusMeters.leaders(leadership);
       case LEADERLESS_TIME -> ConsensusMeters.leaderlessTime(leadership);
@@ -389,7 +389,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
   }
 
   private void onVote(long atNanos, VoteEvent event) {
-    if (event instanceof VoteEvent.LieTold lie) {
+    if (event instanceof VoteEvent.VotedTwice lie) {
       cluster.lies().onLie(lie.node());
     } else if (event instanceof VoteEvent.Accused accused) {
       cluster.lies().onAccused(atNanos, accused.proof().voter());

@@ -1,8 +1,8 @@
 package dev.skew.system.etcd;
 
-import dev.skew.observe.exporter.LabelsOnce;
+import dev.skew.observe.exporter.LabelsCache;
 import dev.skew.observe.exporter.MachineClock;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.exporter.ProcessMetrics;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The metrics page of an etcd member (etcd 3.4 to 3.6). Peers go by their ids; labels that etcd
- * spells with a capital letter have one. As in etcd, a failure that never happened has no series.
+ * The metrics endpoint of an etcd member (3.4 to 3.6). As in etcd, peers are labeled by member ID,
+ * some label names are capitalized, and a failure has no series until it first occurs.
  */
 final class EtcdExporter implements Exporter {
 
@@ -94,11 +94,11 @@ final class EtcdExporter implements Exporter {
   private final NodeHandle handle;
   private final WalDisk<?> disk;
   private final ProcessMetrics process;
-  private final LabelsOnce<Version> versions =
-      new LabelsOnce<>(version -> Labels.of("server_version", version.toString().substring(1)));
-  private final LabelsOnce<Integer> clusterVersions =
-      new LabelsOnce<>(minor -> Labels.of("cluster_version", "3." + minor));
-  private final LabelsOnce<Integer> ids;
+  private final LabelsCache<Version> versions =
+      new LabelsCache<>(version -> Labels.of("server_version", version.toString().substring(1)));
+  private final LabelsCache<Integer> clusterVersions =
+      new LabelsCache<>(minor -> Labels.of("cluster_version", "3." + minor));
+  private final LabelsCache<Integer> ids;
   private final Map<Pair, PeerLabels> peers = new HashMap<>(); // never iterated
 
   /** Member IDs change when a node is removed and added again. */
@@ -112,13 +112,13 @@ final class EtcdExporter implements Exporter {
     this.disk = disk;
     this.process = new ProcessMetrics(handle, clock);
     this.ids =
-        new LabelsOnce<>(generation -> Labels.of("server_id", MemberId.of(node, generation)));
+        new LabelsCache<>(generation -> Labels.of("server_id", MemberId.of(node, generation)));
   }
 
   @Override
   public void collect(MetricSink sink) {
     if (handle.process() instanceof EtcdServer server) {
-      Page page = new Page(sink);
+      MetricWriter page = new MetricWriter(sink);
       process.collect(page);
       collectServer(page, server);
       collectPeers(page, server);
@@ -130,7 +130,7 @@ final class EtcdExporter implements Exporter {
     }
   }
 
-  private void collectServer(Page page, EtcdServer server) {
+  private void collectServer(MetricWriter page, EtcdServer server) {
     EtcdCounters counters = server.counters();
     page.flag(HAS_LEADER, server.state().hasLeader());
     page.flag(IS_LEADER, server.state().isLeader());
@@ -156,7 +156,7 @@ final class EtcdExporter implements Exporter {
         .ifPresent(minor -> page.flag(CLUSTER_VERSION, clusterVersions.of(minor), true));
   }
 
-  private void collectPeers(Page page, EtcdServer server) {
+  private void collectPeers(MetricWriter page, EtcdServer server) {
     EtcdCounters counters = server.counters();
     List<NodeId> connected = server.connectedPeers();
     for (EtcdCounters.Peer peer : counters.peers()) {

@@ -8,7 +8,7 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Failover;
 import java.util.Objects;
 
-/** What the connections of one clientv3 find at the members. */
+/** The state of one clientv3's connections to the members. */
 record EtcdFailover(Cluster cluster, ConsensusGroup group, NodeId client) implements Failover {
 
   static final ClientProtocol PROTOCOL =

@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The commands of the consensus group's operators. */
+/** The {@code chaos raft} commands. */
 final class EtcdFaults {
 
   private static final String GROUP = "raft";
@@ -39,11 +39,11 @@ final class EtcdFaults {
       new Flag<>(
           "to",
           "NODE",
-          EtcdFaults::one,
+          EtcdFaults::parseSingleMember,
           NodeSelector::toString,
           null,
           "new leader: a name such as etcd-1, or follower for any follower");
-  private static final Flag<NodeSelector> CLAIMANTS =
+  private static final Flag<NodeSelector> LEADERS =
       Flag.nodes(
           "nodes",
           NodeSelector.ALL,
@@ -52,7 +52,7 @@ final class EtcdFaults {
       new Flag<>(
           "node",
           "NODE",
-          EtcdFaults::one,
+          EtcdFaults::parseSingleMember,
           NodeSelector::toString,
           null,
           "member: a name such as etcd-3, or follower for any follower");
@@ -80,7 +80,7 @@ final class EtcdFaults {
               .apply(EtcdFaults::moveLeader)
               .answered(),
           FaultType.of(GROUP, "step-down", StepDown.class)
-              .on(CLAIMANTS)
+              .on(LEADERS)
               .onAllNodes()
               .atOnce()
               .with(DOWN, StepDown::down)
@@ -88,7 +88,7 @@ final class EtcdFaults {
                   "restart leaders gracefully, transferring leadership (kill -TERM)",
                   args -> new StepDown(args.get(DOWN)))
               .select(EtcdFaults::selectLeaders)
-              .refuse(EtcdFaults::requireClaimants)
+              .refuse(EtcdFaults::requireLeaders)
               .apply(EtcdFaults::terminate),
           FaultType.of(GROUP, "promote", Promote.class)
               .on(PARTITION)
@@ -98,8 +98,12 @@ final class EtcdFaults {
                   "keep one partition as the cluster and stop the other members",
                   args -> new Promote(args.get(FORCE)))
               .select(EtcdFaults::select)
-              .refuse(act -> repair(act).refusePromotion(act.nodes(), act.fault().force()))
-              .apply(act -> repair(act).promote(act.nodes(), act.fault().force(), act::answer))
+              .refuse(
+                  active -> repair(active).refusePromotion(active.nodes(), active.fault().force()))
+              .apply(
+                  active ->
+                      repair(active)
+                          .promote(active.nodes(), active.fault().force(), active::answer))
               .answered(),
           FaultType.of(GROUP, "rejoin", Rejoin.class)
               .on(JOINING)
@@ -108,8 +112,8 @@ final class EtcdFaults {
                   "rejoin members with the leader's data (member remove, member add)",
                   args -> new Rejoin())
               .select(EtcdFaults::select)
-              .refuse(act -> repair(act).refuseRejoin(act.nodes()))
-              .apply(act -> repair(act).startRejoin(act.nodes(), act::answer))
+              .refuse(active -> repair(active).refuseRejoin(active.nodes()))
+              .apply(active -> repair(active).startRejoin(active.nodes(), active::answer))
               .answered(),
           FaultType.of(GROUP, "replay-wal", ReplayWal.class)
               .on(WAL_OF)
@@ -118,8 +122,8 @@ final class EtcdFaults {
                   "replay writes from a member's WAL that conflict with the leader's log",
                   args -> new ReplayWal())
               .select(EtcdFaults::select)
-              .refuse(act -> repair(act).refuseReplay(act.nodes()))
-              .apply(act -> repair(act).replay(act.nodes(), act::answer))
+              .refuse(active -> repair(active).refuseReplay(active.nodes()))
+              .apply(active -> repair(active).replay(active.nodes(), active::answer))
               .answered(),
           FaultType.of(GROUP, "add-member", AddMember.class)
               .on(MEMBER)
@@ -129,7 +133,7 @@ final class EtcdFaults {
                   args -> new AddMember())
               .select(EtcdFaults::select)
               .refuse(EtcdFaults::requireLeader)
-              .apply(act -> changeMember(act, MembershipChange.Kind.ADD_VOTER))
+              .apply(active -> changeMember(active, MembershipChange.Kind.ADD_VOTER))
               .answered(),
           FaultType.of(GROUP, "remove-member", RemoveMember.class)
               .on(MEMBER)
@@ -137,12 +141,12 @@ final class EtcdFaults {
               .make("remove a member (etcdctl member remove)", args -> new RemoveMember())
               .select(EtcdFaults::select)
               .refuse(EtcdFaults::requireLeader)
-              .apply(act -> changeMember(act, MembershipChange.Kind.REMOVE))
+              .apply(active -> changeMember(active, MembershipChange.Kind.REMOVE))
               .answered());
 
   private EtcdFaults() {}
 
-  private static NodeSelector one(String text) {
+  private static NodeSelector parseSingleMember(String text) {
     NodeSelector selector = SelectorText.read(text);
     boolean plain = selector.role() == null && selector.region() == null;
     boolean single = selector.amount() instanceof Named chosen && chosen.names().size() == 1;
@@ -152,14 +156,17 @@ final class EtcdFaults {
     throw new IllegalArgumentException("must be the name of one member or follower, got " + text);
   }
 
-  private static List<NodeId> select(RaftAct act, NodeSelector selector, Choices choices) {
+  private static List<NodeId> select(RaftAct action, NodeSelector selector, Choices choices) {
     return choices.only(
-        choices.require(EtcdSystem.ROLE, EtcdReason.NO_CONSENSUS_GROUP), selector, act::rejection);
+        choices.require(EtcdSystem.ROLE, EtcdReason.NO_CONSENSUS_GROUP),
+        selector,
+        action::rejection);
   }
 
   /** Here {@code all} means every member that reports itself as leader. */
-  private static List<NodeId> selectLeaders(RaftAct act, NodeSelector selector, Choices choices) {
-    List<NodeId> nodes = select(act, selector, choices);
+  private static List<NodeId> selectLeaders(
+      RaftAct action, NodeSelector selector, Choices choices) {
+    List<NodeId> nodes = select(action, selector, choices);
     if (!selector.equals(NodeSelector.ALL)) {
       return nodes;
     }
@@ -167,7 +174,7 @@ final class EtcdFaults {
         choices
             .scope()
             .find(EtcdDeployment.class)
-            .map(etcd -> etcd.group().claimants())
+            .map(etcd -> etcd.group().selfDeclaredLeaders())
             .orElse(nodes.subList(0, 1));
     if (leaders.isEmpty()) {
       throw new SelectionRefusedException(EtcdReason.NO_CLAIMANT.with());
@@ -176,43 +183,48 @@ final class EtcdFaults {
   }
 
   /** Lists the endpoints as Go prints a slice. */
-  private static Optional<Reason> requireLeader(ActiveFault<?> act) {
+  private static Optional<Reason> requireLeader(ActiveFault<?> active) {
     String endpoints =
-        group(act).members().stream().map(NodeId::name).collect(Collectors.joining(" ", "[", "]"));
-    return group(act).leader().isEmpty()
+        group(active).members().stream()
+            .map(NodeId::name)
+            .collect(Collectors.joining(" ", "[", "]"));
+    return group(active).leader().isEmpty()
         ? Optional.of(Reason.verbatim("no leader endpoint given at " + endpoints))
         : Optional.empty();
   }
 
-  private static Optional<Reason> requireClaimants(ActiveFault<StepDown> act) {
-    return act.nodesExcept(group(act).claimants()).stream()
+  private static Optional<Reason> requireLeaders(ActiveFault<StepDown> active) {
+    return active.nodesExcept(group(active).selfDeclaredLeaders()).stream()
         .findFirst()
         .map(EtcdReason.NOT_A_CLAIMANT::with);
   }
 
-  private static void terminate(ActiveFault<StepDown> act) {
-    NodeActor.Terminate order = new NodeActor.Terminate(act.fault().down().toNanos());
-    act.nodes().forEach(node -> act.get(Cluster.class).tell(node, order));
+  private static void terminate(ActiveFault<StepDown> active) {
+    NodeActor.Terminate command = new NodeActor.Terminate(active.fault().down().toNanos());
+    active.nodes().forEach(node -> active.get(Cluster.class).tell(node, command));
   }
 
-  private static void moveLeader(ActiveFault<MoveLeader> act) {
-    NodeId leader = group(act).leader().orElseThrow();
-    NodeId to = act.nodes().get(0);
-    act.get(Cluster.class)
+  private static void moveLeader(ActiveFault<MoveLeader> active) {
+    NodeId leader = group(active).leader().orElseThrow();
+    NodeId to = active.nodes().get(0);
+    active
+        .get(Cluster.class)
         .console()
         .ask(
             leader,
             id -> new AdminRequest.MoveLeader(id, to),
             Reason.verbatim("Leadership transferred from " + leader + " to " + to),
-            act::answer);
+            active::answer);
   }
 
-  /** A member is let in first, then its process is started ({@code --initial-cluster-state}). */
-  private static void changeMember(ActiveFault<?> act, MembershipChange.Kind kind) {
-    Cluster cluster = act.get(Cluster.class);
-    NodeId node = act.nodes().get(0);
-    NodeId leader = group(act).leader().orElseThrow();
-    EtcdServer server = Objects.requireNonNull(group(act).server(leader));
+  /**
+   * Changes the membership first, then starts an added member ({@code --initial-cluster-state}).
+   */
+  private static void changeMember(ActiveFault<?> active, MembershipChange.Kind kind) {
+    Cluster cluster = active.get(Cluster.class);
+    NodeId node = active.nodes().get(0);
+    NodeId leader = group(active).leader().orElseThrow();
+    EtcdServer server = Objects.requireNonNull(group(active).server(leader));
     boolean isRemoved = kind == MembershipChange.Kind.REMOVE;
     cluster
         .console()
@@ -226,19 +238,19 @@ final class EtcdFaults {
                 cluster.left(node);
               } else if (done && server.options().raftOnly()) {
                 cluster.joined(node);
-              } else if (done && !act.isMachineDown(node)) {
-                EtcdCommands.releaseFromCrashes(act, act.nodes());
-                act.get(EtcdDeployment.class).recovery().join(node, server);
+              } else if (done && !active.isMachineDown(node)) {
+                EtcdCommands.releaseFromCrashes(active, active.nodes());
+                active.get(EtcdDeployment.class).recovery().join(node, server);
               }
-              act.answer(done, text);
+              active.answer(done, text);
             });
   }
 
-  private static ConsensusGroup group(ActiveFault<?> act) {
-    return act.get(EtcdDeployment.class).group();
+  private static ConsensusGroup group(ActiveFault<?> active) {
+    return active.get(EtcdDeployment.class).group();
   }
 
-  private static PartitionRepair repair(ActiveFault<?> act) {
-    return act.get(EtcdDeployment.class).repair();
+  private static PartitionRepair repair(ActiveFault<?> active) {
+    return active.get(EtcdDeployment.class).repair();
   }
 }

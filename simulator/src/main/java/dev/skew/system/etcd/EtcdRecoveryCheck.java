@@ -2,8 +2,8 @@ package dev.skew.system.etcd;
 
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
-import dev.skew.rehearse.simulation.Problem;
 import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.world.raft.Configuration;
 import dev.skew.world.topology.NodeId;
@@ -21,7 +21,7 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
   /** A member must have applied what the leader had committed this long ago. */
   private static final int LAG_SECONDS = 5;
 
-  /** The share of the quota at which the alert EtcdDatabaseNearQuota fires. */
+  /** The fraction of the quota at which the alert EtcdDatabaseNearQuota fires. */
   private static final double NEAR_QUOTA = 0.8;
 
   private final EtcdDeployment etcd;
@@ -59,46 +59,51 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
   }
 
   @Override
-  public List<Problem> problems(long atNanos) {
+  public List<RecoveryProblem> problems(long atNanos) {
     if (size == 0) {
       return List.of();
     }
     Optional<NodeId> leader = mainLeader();
     leader.ifPresent(node -> membership = group.state(node).configuration());
-    followQuorum();
+    trackQuorum();
     if (leader.isEmpty() || !hadQuorum) {
       commits.clear();
-      return List.of(Problem.of(Problem.Kind.SERVER, group.members(), "etcd has no leader"));
+      return List.of(
+          RecoveryProblem.of(RecoveryProblem.Kind.SERVER, group.members(), "etcd has no leader"));
     }
     commits.addLast(group.commitIndex(leader.get()));
     if (commits.size() > LAG_SECONDS) {
       commits.removeFirst();
     }
-    List<Problem> problems = new ArrayList<>();
+    List<RecoveryProblem> problems = new ArrayList<>();
     for (NodeId node : group.members()) {
       if (group.isUp(node) && (membership.contains(node) || !cluster.isOutside(node))) {
-        trouble(node, leader.get()).ifPresent(text -> problems.add(Problem.server(node, text)));
+        memberProblem(node, leader.get())
+            .ifPresent(text -> problems.add(RecoveryProblem.server(node, text)));
       }
     }
     membership
         .members()
-        .forEach(node -> riskAtRestart(node).map(Problem::state).ifPresent(problems::add));
+        .forEach(node -> riskAtRestart(node).map(RecoveryProblem::state).ifPresent(problems::add));
     if (etcd.recovery().awaitsRestore()) {
       problems.add(
-          Problem.state("etcd has started as an empty cluster, and no snapshot was restored"));
+          RecoveryProblem.state(
+              "etcd has started as an empty cluster, and no snapshot was restored"));
     }
     if (membership.voters().size() < size) {
       problems.add(
-          Problem.state(
+          RecoveryProblem.state(
               "etcd has %d of its %d voting members".formatted(membership.voters().size(), size)));
     }
     if (!server(leader.get()).store().alarms().isEmpty()) {
       hadAlarm = true;
-      problems.add(Problem.state("etcd rejects writes: the NOSPACE alarm is active"));
+      problems.add(RecoveryProblem.state("etcd rejects writes: the NOSPACE alarm is active"));
     } else if (hadAlarm) {
       membership.voters().stream()
           .filter(node -> group.isUp(node) && isNearQuota(server(node)))
-          .forEach(node -> problems.add(Problem.state(node.name() + " is still near its quota")));
+          .forEach(
+              node ->
+                  problems.add(RecoveryProblem.state(node.name() + " is still near its quota")));
     }
     return problems;
   }
@@ -116,9 +121,9 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
     return server.backend().sizeBytes() > NEAR_QUOTA * (double) server.options().quotaBytes();
   }
 
-  /** Of several clusters the largest counts, whatever their terms. */
+  /** The leader of the largest cluster, regardless of term. */
   private Optional<NodeId> mainLeader() {
-    return group.claimants().stream()
+    return group.selfDeclaredLeaders().stream()
         .max(
             Comparator.comparingLong(this::followers)
                 .thenComparing(group::isCurrent)
@@ -131,7 +136,7 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
         .count();
   }
 
-  private Optional<String> trouble(NodeId node, NodeId leader) {
+  private Optional<String> memberProblem(NodeId node, NodeId leader) {
     if (server(node).identity().lineage() != server(leader).identity().lineage()
         || !membership.contains(node)) {
       return Optional.of("is running, but not as a member of the cluster of " + leader.name());
@@ -149,8 +154,8 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
         : Optional.empty();
   }
 
-  /** When the quorum goes down, notes how many writes the surviving members may lack. */
-  private void followQuorum() {
+  /** Records, when quorum is lost, how many writes the surviving members may lack. */
+  private void trackQuorum() {
     List<NodeId> live = membership.voters().stream().filter(group::isUp).toList();
     long best = live.stream().mapToLong(node -> server(node).revision()).max().orElse(0);
     boolean hasQuorum = live.size() >= membership.quorum();

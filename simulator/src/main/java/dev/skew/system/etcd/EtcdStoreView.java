@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The keys of a consensus group, each kept by every member.
+ * The keys of a consensus group, each replicated on every member.
  *
  * @param isChecked false for keys whose writes the checkers do not see, such as an operator's
  */

@@ -197,12 +197,12 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   @Override
   public Optional<LogLine> logLine(TraceEvent event) {
     if (event instanceof EtcdLogged logged) {
-      return Optional.of(EtcdLines.of(logged));
+      return Optional.of(EtcdLogLines.of(logged));
     }
     if (event instanceof ServerEvent logged) {
-      return Optional.of(EtcdLines.of(logged));
+      return Optional.of(EtcdLogLines.of(logged));
     }
-    return event instanceof VoteEvent vote ? EtcdLines.of(vote) : Optional.empty();
+    return event instanceof VoteEvent vote ? EtcdLogLines.of(vote) : Optional.empty();
   }
 
   @Override
@@ -225,7 +225,7 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
     return EtcdTools.files(session);
   }
 
-  /** A leader hands over before it exits. */
+  /** A leader transfers leadership before it exits. */
   @Override
   public String terminateCommand(Machine pod) {
     return pod.process() instanceof EtcdServer server && server.state().isLeader()

@@ -14,11 +14,11 @@ import dev.skew.world.topology.NodeId;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The timeline lines about elections and double votes. Of repeated accusations, the first. */
+/** Adds elections and double votes to the timeline, omitting repeated accusations. */
 final class EtcdTimeline {
 
   private final TimelineSink timeline;
-  private final Set<String> said = new HashSet<>();
+  private final Set<String> reported = new HashSet<>();
   private long campaigns;
 
   EtcdTimeline(TimelineSink timeline) {
@@ -34,7 +34,7 @@ final class EtcdTimeline {
 
   private void onServerEvent(long atNanos, ServerEvent event) {
     if (event.type() == ServerEvent.Kind.QUOTA_EXCEEDED) {
-      once(
+      addOnce(
           atNanos,
           "quota " + event.node(),
           Level.NOTE,
@@ -42,7 +42,7 @@ final class EtcdTimeline {
     } else if (event.type() == ServerEvent.Kind.REMOVED) {
       timeline.add(atNanos, Level.NOTE, event.node() + " exited: " + EtcdServer.REMOVED);
     } else if (event.type() == ServerEvent.Kind.ALARM_DISARMED) {
-      said.remove("quota " + event.node());
+      reported.remove("quota " + event.node());
     }
   }
 
@@ -64,7 +64,7 @@ final class EtcdTimeline {
   }
 
   private void onVote(long atNanos, VoteEvent event) {
-    if (event instanceof VoteEvent.LieTold lie) {
+    if (event instanceof VoteEvent.VotedTwice lie) {
       timeline.add(
           atNanos,
           Level.FAULT,
@@ -72,7 +72,7 @@ final class EtcdTimeline {
               .formatted(lie.node(), lie.peer(), lie.term(), lie.voted()));
     } else if (event instanceof VoteEvent.Accused accused) {
       DoubleVote proof = accused.proof();
-      once(
+      addOnce(
           atNanos,
           accused.node() + " accuses " + proof.voter(),
           Level.NOTE,
@@ -81,12 +81,12 @@ final class EtcdTimeline {
                   accused.node(), proof.voter(), proof.term(), proof.candidate(), proof.other()));
     } else if (event instanceof VoteEvent.Expelled expelled) {
       String text = expelled.peer() + " removed from the cluster for voting twice";
-      once(atNanos, text, Level.HEAL, text);
+      addOnce(atNanos, text, Level.HEAL, text);
     }
   }
 
-  private void once(long atNanos, String what, Level level, String text) {
-    if (said.add(what)) {
+  private void addOnce(long atNanos, String key, Level level, String text) {
+    if (reported.add(key)) {
       timeline.add(atNanos, level, text);
     }
   }

@@ -10,7 +10,7 @@ import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.TuningSupport;
 import java.util.List;
 
-/** How {@code skew tune} exercises etcd. */
+/** The faults and routine operations that {@code skew tune} runs against etcd. */
 interface EtcdTuning extends TuningSupport {
 
   @Override
@@ -77,7 +77,7 @@ interface EtcdTuning extends TuningSupport {
 
   @Override
   default long restart(RoutineScript script, RoutineScript.Restart step) {
-    // A leader hands over to the member that has been up longest, so each member leads in turn.
+    // Leadership moves to the member that has been up longest, so each member leads in turn.
     return step.isGraceful()
         ? script.add(step.at(), step.down(), "chaos raft step-down --down " + step.down() + "s")
         : TuningSupport.super.restart(script, step);

@@ -1,6 +1,6 @@
 package dev.skew.system.etcd;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.system.etcd.server.EtcdRpc;
@@ -63,7 +63,7 @@ final class GrpcMetrics {
    * @param isDetailed whether unary methods have all their series from the start, without which
    *     {@code rate} misses the first call
    */
-  static void collect(Page page, RpcCalls calls, boolean isDetailed) {
+  static void collect(MetricWriter page, RpcCalls calls, boolean isDetailed) {
     page.count(RECEIVED, calls.receivedBytes());
     page.count(SENT, calls.sentBytes());
     for (Method method : METHODS) {

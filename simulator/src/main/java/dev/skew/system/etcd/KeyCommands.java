@@ -2,18 +2,18 @@ package dev.skew.system.etcd;
 
 import static dev.skew.system.etcd.EtcdCommands.GROUP;
 import static dev.skew.system.etcd.EtcdCommands.VIA;
-import static dev.skew.system.etcd.EtcdCommands.ask;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
 import static dev.skew.system.etcd.EtcdCommands.request;
+import static dev.skew.system.etcd.EtcdCommands.sendRequest;
 
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.system.etcd.EtcdAct.Delete;
-import dev.skew.system.etcd.EtcdAct.GrantLease;
-import dev.skew.system.etcd.EtcdAct.Mirror;
-import dev.skew.system.etcd.EtcdAct.Put;
-import dev.skew.system.etcd.EtcdAct.RevokeLease;
+import dev.skew.system.etcd.EtcdAction.Delete;
+import dev.skew.system.etcd.EtcdAction.GrantLease;
+import dev.skew.system.etcd.EtcdAction.Mirror;
+import dev.skew.system.etcd.EtcdAction.Put;
+import dev.skew.system.etcd.EtcdAction.RevokeLease;
 import dev.skew.system.etcd.etcdctl.KeyText;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.system.etcd.server.EtcdServer;
@@ -88,13 +88,13 @@ final class KeyCommands {
                       "create a lease (etcdctl lease grant)",
                       args -> new GrantLease(args.get(VIA), args.get(LEASE), args.get(TTL))),
               GrantLease::via,
-              (act, via) ->
-                  ask(
-                      act,
+              (active, via) ->
+                  sendRequest(
+                      active,
                       via,
                       id ->
                           new AdminRequest.GrantLease(
-                              id, act.fault().lease(), act.fault().ttl().toNanos()),
+                              id, active.fault().lease(), active.fault().ttl().toNanos()),
                       OK)),
           request(
               FaultType.of(GROUP, "lease-revoke", RevokeLease.class)
@@ -106,8 +106,12 @@ final class KeyCommands {
                       "end a lease and delete its keys (etcdctl lease revoke)",
                       args -> new RevokeLease(args.get(VIA), args.get(LEASE))),
               RevokeLease::via,
-              (act, via) ->
-                  ask(act, via, id -> new AdminRequest.RevokeLease(id, act.fault().lease()), OK)),
+              (active, via) ->
+                  sendRequest(
+                      active,
+                      via,
+                      id -> new AdminRequest.RevokeLease(id, active.fault().lease()),
+                      OK)),
           request(
               FaultType.of(GROUP, "mirror", Mirror.class)
                   .on(SOURCE)
@@ -134,52 +138,53 @@ final class KeyCommands {
     return Long.parseLong(text, 16);
   }
 
-  private static void put(ActiveFault<Put> act, EtcdServer via) {
-    Put put = act.fault();
+  private static void put(ActiveFault<Put> active, EtcdServer via) {
+    Put put = active.fault();
     write(
-        act,
+        active,
         via,
         KeyRange.of(put.key()),
         id -> new AdminRequest.PutWithLease(id, put.key(), put.value(), put.lease()));
   }
 
-  private static void delete(ActiveFault<Delete> act, EtcdServer via) {
-    KeyRange range = new KeyRange(act.fault().key(), act.fault().end());
-    write(act, via, range, id -> new AdminRequest.DeleteRange(id, range));
+  private static void delete(ActiveFault<Delete> active, EtcdServer via) {
+    KeyRange range = new KeyRange(active.fault().key(), active.fault().end());
+    write(active, via, range, id -> new AdminRequest.DeleteRange(id, range));
   }
 
   private static void write(
-      ActiveFault<?> act, EtcdServer via, KeyRange range, LongFunction<AdminRequest> request) {
-    etcd(act)
+      ActiveFault<?> active, EtcdServer via, KeyRange range, LongFunction<AdminRequest> request) {
+    etcd(active)
         .workloadKeys()
         .prefixIn(range)
         .ifPresentOrElse(
-            prefix -> act.answer(false, EtcdReason.WORKLOAD_KEY.with(prefix)),
-            () -> ask(act, via, request, OK));
+            prefix -> active.answer(false, EtcdReason.WORKLOAD_KEY.with(prefix)),
+            () -> sendRequest(active, via, request, OK));
   }
 
   /** The values are those of earlier writes, so the checkers recognize them. */
-  private static void mirror(ActiveFault<Mirror> act, EtcdServer via) {
-    EtcdServer source = etcd(act).group().server(act.nodes().get(0));
+  private static void mirror(ActiveFault<Mirror> active, EtcdServer via) {
+    EtcdServer source = etcd(active).group().server(active.nodes().get(0));
     if (source == null) {
-      act.answer(false, EtcdReason.MEMBER_DOWN.with(act.nodes().get(0)));
+      active.answer(false, EtcdReason.MEMBER_DOWN.with(active.nodes().get(0)));
       return;
     }
     List<Operation.Put> puts = new ArrayList<>();
     long valueBytes = 0;
     for (Map.Entry<String, KeyValue> entry : source.store().keys().entrySet()) {
-      if (entry.getKey().startsWith(act.fault().prefix())) {
+      if (entry.getKey().startsWith(active.fault().prefix())) {
         puts.add(new Operation.Put(entry.getKey(), entry.getValue().value()));
         valueBytes += entry.getValue().valueBytes();
       }
     }
     int meanBytes = (int) (valueBytes / Math.max(1, puts.size()));
-    act.get(Cluster.class)
+    active
+        .get(Cluster.class)
         .console()
         .ask(
             via.state().self(),
             id -> new ClientRequest(id, new Operation.Transaction(puts), "", meanBytes),
             EtcdReason.KEYS_MIRRORED.with(puts.size()),
-            act::answer);
+            active::answer);
   }
 }

@@ -2,18 +2,18 @@ package dev.skew.system.etcd;
 
 import static dev.skew.system.etcd.EtcdCommands.GROUP;
 import static dev.skew.system.etcd.EtcdCommands.VIA;
-import static dev.skew.system.etcd.EtcdCommands.ask;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
 import static dev.skew.system.etcd.EtcdCommands.request;
+import static dev.skew.system.etcd.EtcdCommands.sendRequest;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.scenario.ConsensusSettings.ClusterState;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.system.etcd.EtcdAct.AddMember;
-import dev.skew.system.etcd.EtcdAct.FailedCall;
-import dev.skew.system.etcd.EtcdAct.MoveLeader;
-import dev.skew.system.etcd.EtcdAct.PromoteMember;
-import dev.skew.system.etcd.EtcdAct.RemoveMember;
+import dev.skew.system.etcd.EtcdAction.AddMember;
+import dev.skew.system.etcd.EtcdAction.FailedCall;
+import dev.skew.system.etcd.EtcdAction.MoveLeader;
+import dev.skew.system.etcd.EtcdAction.PromoteMember;
+import dev.skew.system.etcd.EtcdAction.RemoveMember;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.system.etcd.server.EtcdRpc;
 import dev.skew.system.etcd.server.EtcdServer;
@@ -79,7 +79,7 @@ final class MemberCommands {
                       "remove a member from one cluster (etcdctl member remove)",
                       args -> new RemoveMember(args.get(VIA))),
               RemoveMember::via,
-              (act, via) -> change(act, via, MembershipChange.Kind.REMOVE)),
+              (active, via) -> change(active, via, MembershipChange.Kind.REMOVE)),
           request(
               FaultType.of(GROUP, "move-leader", MoveLeader.class)
                   .on(MEMBER)
@@ -104,71 +104,72 @@ final class MemberCommands {
 
   private MemberCommands() {}
 
-  private static void add(ActiveFault<AddMember> act, EtcdServer via) {
-    if (via.state().configuration().contains(act.nodes().get(0))) {
-      act.answer(false, Reason.verbatim("etcdserver: Peer URLs already exists"));
+  private static void add(ActiveFault<AddMember> active, EtcdServer via) {
+    if (via.state().configuration().contains(active.nodes().get(0))) {
+      active.answer(false, Reason.verbatim("etcdserver: Peer URLs already exists"));
     } else {
       change(
-          act,
+          active,
           via,
-          act.fault().isLearner()
+          active.fault().isLearner()
               ? MembershipChange.Kind.ADD_LEARNER
               : MembershipChange.Kind.ADD_VOTER);
     }
   }
 
-  private static void promote(ActiveFault<PromoteMember> act, EtcdServer via) {
-    if (via.state().configuration().learners().contains(act.nodes().get(0))) {
-      change(act, via, MembershipChange.Kind.ADD_VOTER);
+  private static void promote(ActiveFault<PromoteMember> active, EtcdServer via) {
+    if (via.state().configuration().learners().contains(active.nodes().get(0))) {
+      change(active, via, MembershipChange.Kind.ADD_VOTER);
     } else {
-      act.answer(false, Reason.verbatim("etcdserver: can only promote a learner member"));
+      active.answer(false, Reason.verbatim("etcdserver: can only promote a learner member"));
     }
   }
 
-  private static void change(ActiveFault<?> act, EtcdServer via, MembershipChange.Kind kind) {
-    NodeId node = act.nodes().get(0);
-    boolean isProvisioned = !(act.fault() instanceof AddMember add && add.isManual());
-    etcd(act)
+  private static void change(ActiveFault<?> active, EtcdServer via, MembershipChange.Kind kind) {
+    NodeId node = active.nodes().get(0);
+    boolean isProvisioned = !(active.fault() instanceof AddMember add && add.isManual());
+    etcd(active)
         .membership()
         .change(
             via,
             new MembershipChange(kind, node),
             () -> {
               if (isProvisioned) {
-                provision(act, node, via);
+                provision(active, node, via);
               }
             },
-            act::answer);
+            active::answer);
   }
 
-  /** Configures a new member, and starts it unless it has data or something holds it down. */
-  private static void provision(ActiveFault<?> act, NodeId node, EtcdServer via) {
+  /** Configures a new member, and starts it unless it has data or a fault keeps it down. */
+  private static void provision(ActiveFault<?> active, NodeId node, EtcdServer via) {
     List<NodeId> members = via.state().configuration().members();
-    etcd(act)
+    etcd(active)
         .config(node)
         .ifPresent(config -> config.setCluster(node, members, ClusterState.EXISTING));
-    Cluster cluster = act.get(Cluster.class);
-    if (etcd(act).software(node).isEmpty()
+    Cluster cluster = active.get(Cluster.class);
+    if (etcd(active).software(node).isEmpty()
         && Objects.requireNonNull(cluster.handle(node)).isPowered()
-        && !act.isStopped(node)
-        && act.activeOn(node, NodeFault.class).stream().noneMatch(NodeFault::holdsDown)) {
+        && !active.isStopped(node)
+        && active.activeOn(node, NodeFault.class).stream().noneMatch(NodeFault::holdsDown)) {
       cluster.joined(node);
     }
   }
 
-  private static void countFailure(ActiveFault<FailedCall> act) {
-    EtcdServer server = etcd(act).group().server(act.nodes().get(0));
+  private static void countFailure(ActiveFault<FailedCall> active) {
+    EtcdServer server = etcd(active).group().server(active.nodes().get(0));
     if (server != null) {
       server
           .calls()
-          .countFailed(act.fault().method(), act.fault().code(), act.fault().took().toNanos());
+          .countFailed(
+              active.fault().method(), active.fault().code(), active.fault().took().toNanos());
     }
   }
 
-  private static void moveLeader(ActiveFault<MoveLeader> act, EtcdServer via) {
-    NodeId to = act.nodes().get(0);
-    ask(
-        act,
+  private static void moveLeader(ActiveFault<MoveLeader> active, EtcdServer via) {
+    NodeId to = active.nodes().get(0);
+    sendRequest(
+        active,
         via,
         id -> new AdminRequest.MoveLeader(id, to),
         Reason.verbatim("Leadership transferred from " + via.state().self() + " to " + to));

@@ -14,7 +14,7 @@ final class MemberSettings {
 
   private MemberSettings() {}
 
-  static EtcdSettings of(ConsensusSettings consensus, Version nodeVersion, long handOverNanos) {
+  static EtcdSettings of(ConsensusSettings consensus, Version nodeVersion, long handoffNanos) {
     ServerOptions options =
         new ServerOptions(
             consensus.raftOnly(),
@@ -26,7 +26,7 @@ final class MemberSettings {
         raft(consensus, options.isAtLeast(5)),
         consensus.tick().toNanos(),
         consensus.requestTimeout().toNanos(),
-        handOverNanos,
+        handoffNanos,
         consensus.voteEvidence(),
         options);
   }

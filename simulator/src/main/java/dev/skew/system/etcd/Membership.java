@@ -27,7 +27,7 @@ final class Membership {
     this.directories = directories;
   }
 
-  /** Asks a member for a change, and calls {@code onAdded} if it has added or promoted a node. */
+  /** Requests a change from a member, and calls {@code onAdded} if a node was added or promoted. */
   void change(EtcdServer via, MembershipChange change, Runnable onAdded, Answer answer) {
     NodeId node = change.node();
     boolean isRemoval = change.kind() == MembershipChange.Kind.REMOVE;
@@ -67,8 +67,8 @@ final class Membership {
   }
 
   /**
-   * Joins a node that has no configuration file to the cluster that lists it as unstarted. The
-   * result is the error with which its process exits otherwise.
+   * Joins a node without a configuration file to the cluster that lists it as unstarted, or returns
+   * the error with which its process exits.
    */
   Optional<String> discover(NodeId node) {
     List<EtcdServer> peers =
@@ -95,7 +95,7 @@ final class Membership {
             : "discovery failed: error validating peerURLs: member count is unequal");
   }
 
-  /** Gives a starting process without data the IDs that a peer knows. */
+  /** Initializes a starting process without data with the IDs from a peer. */
   void join(NodeId node, EtcdServer peer) {
     directories.write(node, Bootstrap.joining(peer));
     directories.connect(List.of(node), peer.state().configuration().members());

@@ -17,18 +17,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What operators do to a consensus group that has come apart: make one partition the cluster, bring
- * back what the other had written, and take its members in again.
+ * Operator repairs for a split consensus group: promotes one partition, replays the other's writes
+ * and rejoins its members.
  */
 final class PartitionRepair {
 
-  /** From the start of one added member to the addition of the next. */
-  private static final long ADD_NANOS = SimTime.SECOND;
+  /** The delay between starting one added member and adding the next. */
+  private static final long ADD_INTERVAL_NANOS = SimTime.SECOND;
 
   static final Reason NO_LEADER = Reason.verbatim("etcdserver: no leader");
 
-  /** etcd's own words ({@code ErrNotEnoughStartedMembers}). */
-  private static final String NOT_ENOUGH =
+  /** etcd's {@code ErrNotEnoughStartedMembers}. */
+  private static final String NOT_ENOUGH_STARTED_MEMBERS =
       "etcdserver: re-configuration failed due to not enough started members";
 
   private final ConsensusGroup group;
@@ -41,7 +41,7 @@ final class PartitionRepair {
     this.console = cluster.console();
   }
 
-  /** A member loses its data when it rejoins, so no rival leader may be among the nodes either. */
+  /** Rejoining erases a member's data, so a competing leader among the nodes is also an error. */
   Optional<Reason> refuseRejoin(List<NodeId> nodes) {
     return requireOneLeader(nodes, leadersWithout(List.of()));
   }
@@ -52,12 +52,12 @@ final class PartitionRepair {
         .or(() -> replayOf(nodes.get(0), leaders.get(0)).refusal());
   }
 
-  private Optional<Reason> requireOneLeader(List<NodeId> nodes, List<NodeId> rivals) {
+  private Optional<Reason> requireOneLeader(List<NodeId> nodes, List<NodeId> leaders) {
     if (leadersWithout(nodes).isEmpty()) {
       return Optional.of(NO_LEADER);
     }
-    return rivals.size() > 1
-        ? Optional.of(EtcdReason.SEVERAL_LEADERS.with(names(rivals)))
+    return leaders.size() > 1
+        ? Optional.of(EtcdReason.SEVERAL_LEADERS.with(names(leaders)))
         : Optional.empty();
   }
 
@@ -78,19 +78,22 @@ final class PartitionRepair {
     if (voters < configuration.quorum()) {
       return Optional.of(
           EtcdReason.PARTITION_WITHOUT_QUORUM.with(
-              NOT_ENOUGH, voters, configuration.voters().size(), configuration.quorum()));
+              NOT_ENOUGH_STARTED_MEMBERS,
+              voters,
+              configuration.voters().size(),
+              configuration.quorum()));
     }
     if (nodes.stream().noneMatch(group::isLeader)) {
       return Optional.of(NO_LEADER);
     }
-    return largerCluster(nodes, voters);
+    return refuseIfLargerCluster(nodes, voters);
   }
 
   /**
-   * Who leads more members than these, if somebody does. A cluster that was begun by force counts a
-   * quorum of its own few; to stop the quorum that all began with would lose what it acknowledged.
+   * Rejects the promotion if another leader has a larger quorum. A forced cluster has a quorum
+   * among its few members, and stopping the original quorum would lose acknowledged writes.
    */
-  private Optional<Reason> largerCluster(List<NodeId> nodes, long voters) {
+  private Optional<Reason> refuseIfLargerCluster(List<NodeId> nodes, long voters) {
     for (NodeId leader : leadersWithout(nodes)) {
       Configuration others = group.state(leader).configuration();
       long up =
@@ -164,25 +167,25 @@ final class PartitionRepair {
     NodeId leader = leaders.get(0);
     Configuration members = group.state(leader).configuration();
     startWithDataOf(leader, nodes.stream().filter(members::contains).toList());
-    List<NodeId> strangers = nodes.stream().filter(node -> !members.contains(node)).toList();
+    List<NodeId> newMembers = nodes.stream().filter(node -> !members.contains(node)).toList();
     add(
         leader,
-        new ArrayDeque<>(strangers),
+        new ArrayDeque<>(newMembers),
         (done, text) ->
             answer.onAnswer(
                 done, done ? EtcdReason.MEMBERS_REJOINED.with(names(nodes), leader) : text));
   }
 
   /**
-   * Adds members to a cluster that has never had them: one after the other, each of them started
-   * before the next, or two living members of four would have no quorum to add a fifth.
+   * Adds new members one at a time and starts each before the next, because two live members of
+   * four have no quorum to add a fifth.
    */
-  private void add(NodeId leader, ArrayDeque<NodeId> strangers, Answer answer) {
-    if (strangers.isEmpty()) {
+  private void add(NodeId leader, ArrayDeque<NodeId> newMembers, Answer answer) {
+    if (newMembers.isEmpty()) {
       answer.onAnswer(true, Reason.NONE);
       return;
     }
-    NodeId node = strangers.removeFirst();
+    NodeId node = newMembers.removeFirst();
     MembershipChange change = new MembershipChange(MembershipChange.Kind.ADD_VOTER, node);
     console.ask(
         leader,
@@ -191,7 +194,7 @@ final class PartitionRepair {
         (isMember, error) -> {
           if (isMember) {
             startWithDataOf(leader, List.of(node));
-            directories.after(ADD_NANOS, () -> add(leader, strangers, answer));
+            directories.after(ADD_INTERVAL_NANOS, () -> add(leader, newMembers, answer));
           } else {
             answer.onAnswer(false, error);
           }

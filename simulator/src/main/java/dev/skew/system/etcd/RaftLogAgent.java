@@ -15,7 +15,7 @@ import dev.skew.world.raft.RaftState;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
-/** Fills {@code raft_log}: what {@code etcdctl endpoint status} says of each member. */
+/** Fills {@code raft_log} with each member's {@code etcdctl endpoint status}. */
 final class RaftLogAgent implements TableAgent {
 
   private static final TableSchema SCHEMA =

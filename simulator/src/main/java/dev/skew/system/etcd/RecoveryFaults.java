@@ -9,13 +9,13 @@ import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.system.etcd.EtcdAct.ExpireCertificate;
-import dev.skew.system.etcd.EtcdAct.ForceNewCluster;
-import dev.skew.system.etcd.EtcdAct.LoseData;
-import dev.skew.system.etcd.EtcdAct.RenewCertificate;
-import dev.skew.system.etcd.EtcdAct.RestoreSnapshot;
-import dev.skew.system.etcd.EtcdAct.SaveSnapshot;
-import dev.skew.system.etcd.EtcdAct.SnapshotStatus;
+import dev.skew.system.etcd.EtcdAction.ExpireCertificate;
+import dev.skew.system.etcd.EtcdAction.ForceNewCluster;
+import dev.skew.system.etcd.EtcdAction.LoseData;
+import dev.skew.system.etcd.EtcdAction.RenewCertificate;
+import dev.skew.system.etcd.EtcdAction.RestoreSnapshot;
+import dev.skew.system.etcd.EtcdAction.SaveSnapshot;
+import dev.skew.system.etcd.EtcdAction.SnapshotStatus;
 import dev.skew.system.etcd.etcdctl.DataOwner;
 import dev.skew.system.etcd.etcdctl.SnapshotFile;
 import dev.skew.system.etcd.server.Certificates.Validity;
@@ -85,27 +85,31 @@ final class RecoveryFaults {
                       .make(
                           "erase data directories; a member fails to start while its peers remember it",
                           args -> new LoseData()))
-              .apply(act -> etcd(act).recovery().erase(act.nodes(), act::isStopped))
+              .apply(active -> etcd(active).recovery().erase(active.nodes(), active::isStopped))
               .drill(LOST_DATA, FaultClass.CRASH),
           declared(
-                  FaultType.of(GROUP, "wipe", EtcdAct.Wipe.class)
+                  FaultType.of(GROUP, "wipe", EtcdAction.Wipe.class)
                       .atOnce()
                       .make(
                           "delete data directories on purpose (rm -rf /var/lib/etcd)",
-                          args -> new EtcdAct.Wipe()))
-              .apply(act -> etcd(act).recovery().erase(act.nodes(), act::isStopped)),
+                          args -> new EtcdAction.Wipe()))
+              .apply(active -> etcd(active).recovery().erase(active.nodes(), active::isStopped)),
           declared(
-                  FaultType.of(GROUP, "chown", EtcdAct.Chown.class)
+                  FaultType.of(GROUP, "chown", EtcdAction.Chown.class)
                       .atOnce()
-                      .with(OWNER, EtcdAct.Chown::owner)
+                      .with(OWNER, EtcdAction.Chown::owner)
                       .make(
                           "change the owner of data directories (chown -R)",
-                          args -> new EtcdAct.Chown(args.get(OWNER))))
+                          args -> new EtcdAction.Chown(args.get(OWNER))))
               .apply(
-                  act ->
-                      act.nodes()
+                  active ->
+                      active
+                          .nodes()
                           .forEach(
-                              node -> etcd(act).directories().setOwner(node, act.fault().owner()))),
+                              node ->
+                                  etcd(active)
+                                      .directories()
+                                      .setOwner(node, active.fault().owner()))),
           declared(
                   FaultType.of(GROUP, "snapshot-save", SaveSnapshot.class)
                       .onNodes(
@@ -118,10 +122,10 @@ final class RecoveryFaults {
                           args -> new SaveSnapshot(args.get(FILE), args.get(TIMEOUT))))
               .refuse(RecoveryFaults::refuseSave)
               .apply(
-                  act ->
-                      etcd(act)
+                  active ->
+                      etcd(active)
                           .recovery()
-                          .save(source(act).orElseThrow(), act.fault(), act::answer))
+                          .save(source(active).orElseThrow(), active.fault(), active::answer))
               .answered(),
           declared(
                   FaultType.of(GROUP, "snapshot-status", SnapshotStatus.class)
@@ -178,7 +182,7 @@ final class RecoveryFaults {
                           "let certificates expire, and close the members' connections at that time",
                           args -> new ExpireCertificate(args.get(DELAY))))
               .apply(RecoveryFaults::expire)
-              .undo(act -> act.nodes().forEach(node -> restoreCertificate(act, node)))
+              .undo(active -> active.nodes().forEach(node -> restoreCertificate(active, node)))
               .drill(CERTIFICATE),
           declared(
                   FaultType.of(GROUP, "renew-certificate", RenewCertificate.class)
@@ -200,43 +204,45 @@ final class RecoveryFaults {
     return text;
   }
 
-  private static Optional<NodeId> source(ActiveFault<SaveSnapshot> act) {
-    return EtcdCommands.members(act).stream().filter(etcd(act).group()::isServing).findFirst();
+  private static Optional<NodeId> source(ActiveFault<SaveSnapshot> active) {
+    return EtcdCommands.members(active).stream()
+        .filter(etcd(active).group()::isServing)
+        .findFirst();
   }
 
-  private static Optional<Reason> refuseSave(ActiveFault<SaveSnapshot> act) {
-    return source(act).isEmpty()
-        ? Optional.of(EtcdReason.NOT_SERVING.with(PartitionRepair.names(act.nodes())))
-        : etcd(act).recovery().refuseSave(act.fault().file());
+  private static Optional<Reason> refuseSave(ActiveFault<SaveSnapshot> active) {
+    return source(active).isEmpty()
+        ? Optional.of(EtcdReason.NOT_SERVING.with(PartitionRepair.names(active.nodes())))
+        : etcd(active).recovery().refuseSave(active.fault().file());
   }
 
-  private static void describe(ActiveFault<SnapshotStatus> act) {
-    String file = act.fault().file();
+  private static void describe(ActiveFault<SnapshotStatus> active) {
+    String file = active.fault().file();
     Optional<String> status =
-        Optional.ofNullable(etcd(act).snapshots().get(file)).map(SnapshotFile::text);
-    act.answer(
+        Optional.ofNullable(etcd(active).snapshots().get(file)).map(SnapshotFile::text);
+    active.answer(
         status.isPresent(),
         Reason.verbatim(status.orElse("stat " + file + ": no such file or directory")));
   }
 
-  private static Optional<Reason> refuseRestore(ActiveFault<RestoreSnapshot> act) {
-    if (etcd(act).recovery().snapshot(act.fault().file()).isEmpty()) {
-      return Optional.of(EtcdReason.NO_SNAPSHOT.with(act.fault().file()));
+  private static Optional<Reason> refuseRestore(ActiveFault<RestoreSnapshot> active) {
+    if (etcd(active).recovery().snapshot(active.fault().file()).isEmpty()) {
+      return Optional.of(EtcdReason.NO_SNAPSHOT.with(active.fault().file()));
     }
     try {
-      return refuseMembers(EtcdCommands.members(act), newMembers(act))
-          .or(() -> refuseRebuild(act, act.fault().isOffline()));
+      return refuseMembers(EtcdCommands.members(active), newMembers(active))
+          .or(() -> refuseRebuild(active, active.fault().isOffline()));
     } catch (SelectionRefusedException e) {
       return Optional.of(e.reason());
     }
   }
 
-  private static Optional<Reason> refuseRebuild(ActiveFault<?> act, boolean isOffline) {
-    for (NodeId node : EtcdCommands.members(act)) {
-      if (act.isMachineDown(node)) {
+  private static Optional<Reason> refuseRebuild(ActiveFault<?> active, boolean isOffline) {
+    for (NodeId node : EtcdCommands.members(active)) {
+      if (active.isMachineDown(node)) {
         return Optional.of(EtcdReason.MEMBER_MACHINE_DOWN.with(node));
       }
-      if (isOffline && etcd(act).group().isUp(node)) {
+      if (isOffline && etcd(active).group().isUp(node)) {
         return Optional.of(EtcdReason.STILL_RUNNING.with(node));
       }
     }
@@ -250,71 +256,72 @@ final class RecoveryFaults {
         .map(EtcdReason.NOT_IN_NEW_CLUSTER::with);
   }
 
-  private static List<NodeId> newMembers(ActiveFault<RestoreSnapshot> act) {
-    return act.fault()
+  private static List<NodeId> newMembers(ActiveFault<RestoreSnapshot> active) {
+    return active
+        .fault()
         .members()
-        .map(named -> EtcdCommands.select(named, act.choices()))
-        .orElseGet(() -> EtcdCommands.members(act));
+        .map(named -> EtcdCommands.select(named, active.choices()))
+        .orElseGet(() -> EtcdCommands.members(active));
   }
 
-  private static void restore(ActiveFault<RestoreSnapshot> act) {
-    List<NodeId> nodes = EtcdCommands.members(act);
-    if (act.fault().isOffline()) {
-      etcd(act).recovery().restoreOffline(act.fault(), nodes, newMembers(act));
-      act.answer(true, EtcdReason.DATA_WRITTEN.with(PartitionRepair.names(nodes)));
+  private static void restore(ActiveFault<RestoreSnapshot> active) {
+    List<NodeId> nodes = EtcdCommands.members(active);
+    if (active.fault().isOffline()) {
+      etcd(active).recovery().restoreOffline(active.fault(), nodes, newMembers(active));
+      active.answer(true, EtcdReason.DATA_WRITTEN.with(PartitionRepair.names(nodes)));
       return;
     }
-    EtcdCommands.releaseFromCrashes(act, nodes);
-    etcd(act).recovery().restore(act.fault(), nodes, newMembers(act), act::answer);
+    EtcdCommands.releaseFromCrashes(active, nodes);
+    etcd(active).recovery().restore(active.fault(), nodes, newMembers(active), active::answer);
   }
 
-  private static Optional<Reason> requireData(ActiveFault<ForceNewCluster> act) {
-    NodeId node = act.nodes().get(0);
-    if (!etcd(act).software(node).hasData()) {
+  private static Optional<Reason> requireData(ActiveFault<ForceNewCluster> active) {
+    NodeId node = active.nodes().get(0);
+    if (!etcd(active).software(node).hasData()) {
       return Optional.of(EtcdReason.NO_DATA.with(node));
     }
-    return refuseRebuild(act, act.fault().isOffline());
+    return refuseRebuild(active, active.fault().isOffline());
   }
 
-  private static void force(ActiveFault<ForceNewCluster> act) {
-    if (act.fault().isOffline()) {
-      etcd(act).recovery().forceOffline(act.nodes().get(0));
-      act.answer(true, EtcdReason.DATA_WRITTEN.with(act.nodes().get(0)));
+  private static void force(ActiveFault<ForceNewCluster> active) {
+    if (active.fault().isOffline()) {
+      etcd(active).recovery().forceOffline(active.nodes().get(0));
+      active.answer(true, EtcdReason.DATA_WRITTEN.with(active.nodes().get(0)));
       return;
     }
-    EtcdCommands.releaseFromCrashes(act, act.nodes());
-    etcd(act).recovery().forceNewCluster(act.nodes().get(0), act::answer);
+    EtcdCommands.releaseFromCrashes(active, active.nodes());
+    etcd(active).recovery().forceNewCluster(active.nodes().get(0), active::answer);
   }
 
-  private static void expire(ActiveFault<ExpireCertificate> act) {
-    EventQueue queue = act.get(Cluster.class).queue();
-    EtcdDeployment etcd = etcd(act);
-    long delayNanos = act.fault().delay().toNanos();
+  private static void expire(ActiveFault<ExpireCertificate> active) {
+    EventQueue queue = active.get(Cluster.class).queue();
+    EtcdDeployment etcd = etcd(active);
+    long delayNanos = active.fault().delay().toNanos();
     // One second earlier, so that clocks which are slightly behind reject it too.
     Validity expiring =
         Validity.until(etcd.trueTimeNanos() + delayNanos - SimTime.SECOND, etcd.trueTimeNanos());
-    act.nodes().forEach(node -> etcd.certificates().override(node, expiring));
+    active.nodes().forEach(node -> etcd.certificates().override(node, expiring));
     long timer =
         queue.schedule(
             queue.nowNanos() + delayNanos,
-            nothing -> act.nodes().forEach(etcd.certificates()::disconnect),
+            ignored -> active.nodes().forEach(etcd.certificates()::disconnect),
             null);
-    act.onEnd(() -> queue.cancel(timer));
+    active.onEnd(() -> queue.cancel(timer));
   }
 
   /** Puts the member's own certificate back, unless another fault still replaces it. */
-  private static void restoreCertificate(ActiveFault<?> act, NodeId node) {
-    if (act.activeOn(node, ExpireCertificate.class).isEmpty()) {
-      etcd(act).certificates().removeOverride(node);
+  private static void restoreCertificate(ActiveFault<?> active, NodeId node) {
+    if (active.activeOn(node, ExpireCertificate.class).isEmpty()) {
+      etcd(active).certificates().removeOverride(node);
     }
   }
 
-  private static void renew(ActiveFault<RenewCertificate> act) {
-    long nowNanos = etcd(act).trueTimeNanos();
-    act.active(ExpireCertificate.class).forEach(each -> each.release(act.nodes()));
+  private static void renew(ActiveFault<RenewCertificate> active) {
+    long nowNanos = etcd(active).trueTimeNanos();
+    active.active(ExpireCertificate.class).forEach(each -> each.release(active.nodes()));
     // Issuers backdate certificates by five minutes to allow for clock skew.
     Validity renewed =
-        new Validity(nowNanos - 5 * SimTime.MINUTE, nowNanos + act.fault().validity().toNanos());
-    act.nodes().forEach(node -> etcd(act).certificates().install(node, renewed));
+        new Validity(nowNanos - 5 * SimTime.MINUTE, nowNanos + active.fault().validity().toNanos());
+    active.nodes().forEach(node -> etcd(active).certificates().install(node, renewed));
   }
 }

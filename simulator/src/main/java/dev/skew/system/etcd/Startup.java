@@ -17,27 +17,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a starting member does with its configuration file and data directory ({@code NewServer} in
- * {@code etcdserver/server.go}). Each method returns the error with which the process exits.
+ * Processes a starting member's configuration file and data directory ({@code NewServer} in {@code
+ * etcdserver/server.go}). Each method returns the error with which the process exits.
  */
 final class Startup {
 
   private static final Pattern PEER = Pattern.compile("[^=]*=https?://([^/]+):2380");
 
-  /** What the IDs of a new cluster are derived from. */
-  private record Founders(String token, List<NodeId> members) {}
+  /** The inputs from which a new cluster's IDs are derived. */
+  private record InitialCluster(String token, List<NodeId> members) {}
 
   private final Cluster cluster;
   private final EtcdDeployment etcd;
   private final DataDirectories directories;
-  private final Founders original;
-  private final Map<Founders, Identity> founded = new HashMap<>(); // never iterated
+  private final InitialCluster original;
+  private final Map<InitialCluster, Identity> identities = new HashMap<>(); // never iterated
 
   Startup(Cluster cluster, EtcdDeployment etcd, DataDirectories directories, List<NodeId> voters) {
     this.cluster = cluster;
     this.etcd = etcd;
     this.directories = directories;
-    original = new Founders(EtcdConfig.DEFAULT_TOKEN, voters.stream().sorted().toList());
+    original = new InitialCluster(EtcdConfig.DEFAULT_TOKEN, voters.stream().sorted().toList());
   }
 
   Optional<String> run(NodeId node, EtcdConfig config) {
@@ -57,7 +57,7 @@ final class Startup {
     return Optional.empty();
   }
 
-  /** Debian's unit runs as the user etcd, who cannot write to /var/lib. */
+  /** Debian's unit runs as the user etcd, which cannot write to /var/lib. */
   private Optional<String> openDirectory(NodeId node) {
     DataOwner owner = directories.owner(node);
     if (etcd.checksDataOwner() && owner != DataOwner.ETCD) {
@@ -93,9 +93,9 @@ final class Startup {
       return Optional.of(
           "not supported: in Skew, ETCD_INITIAL_CLUSTER lists etcd nodes as NODE=http://NODE:2380");
     }
-    Optional<EtcdServer> peer = firstToAnswer(node, listed);
+    Optional<EtcdServer> peer = firstReachablePeer(node, listed);
     if (!config.joinsExistingCluster()) {
-      return bootstrap(node, new Founders(config.token(), listed), peer);
+      return bootstrap(node, new InitialCluster(config.token(), listed), peer);
     }
     return peer.isEmpty()
         ? Optional.of(
@@ -120,37 +120,41 @@ final class Startup {
     return Optional.empty();
   }
 
-  /** The member derives its ID from its URL, so it is not the one that {@code member add} made. */
-  private Optional<String> bootstrap(NodeId node, Founders founders, Optional<EtcdServer> peer) {
-    if (peer.filter(each -> hasStarted(node, founders, each)).isPresent()) {
+  /**
+   * The member derives its ID from its URL, so it differs from the ID that {@code member add}
+   * assigned.
+   */
+  private Optional<String> bootstrap(
+      NodeId node, InitialCluster initial, Optional<EtcdServer> peer) {
+    if (peer.filter(each -> hasStarted(node, initial, each)).isPresent()) {
       return Optional.of("member " + peer.get().memberId(node) + " has already been bootstrapped");
     }
-    Identity identity = founded.get(founders);
-    if (identity == null || !survives(identity, founders)) {
-      int id = founders.equals(original) ? 0 : directories.newClusterId();
+    Identity identity = identities.get(initial);
+    if (identity == null || !survives(identity, initial)) {
+      int id = initial.equals(original) ? 0 : directories.newClusterId();
       identity = new Identity(id, etcd.recovery().newEmptyLineage(), 0);
-      founded.put(founders, identity);
+      identities.put(initial, identity);
     }
-    directories.software(node).restore(node, Bootstrap.empty(founders.members(), identity));
-    directories.connect(List.of(node), founders.members());
+    directories.software(node).restore(node, Bootstrap.empty(initial.members(), identity));
+    directories.connect(List.of(node), initial.members());
     return Optional.empty();
   }
 
-  private boolean hasStarted(NodeId node, Founders founders, EtcdServer peer) {
+  private boolean hasStarted(NodeId node, InitialCluster initial, EtcdServer peer) {
     boolean hasSameIds =
-        founders.token().equals(original.token()) || peer.identity().equals(founded.get(founders));
+        initial.token().equals(original.token()) || peer.identity().equals(identities.get(initial));
     return hasSameIds
         && peer.generation(node) == 0
         && peer.store().roster().published().containsKey(node);
   }
 
-  private boolean survives(Identity identity, Founders founders) {
-    return founders.members().stream()
+  private boolean survives(Identity identity, InitialCluster initial) {
+    return initial.members().stream()
         .map(directories::software)
         .anyMatch(each -> !each.isEmpty() && each.identity().equals(identity));
   }
 
-  private Optional<EtcdServer> firstToAnswer(NodeId node, List<NodeId> listed) {
+  private Optional<EtcdServer> firstReachablePeer(NodeId node, List<NodeId> listed) {
     return listed.stream()
         .filter(each -> !each.equals(node) && cluster.isLinked(node, each))
         .filter(each -> !Objects.requireNonNull(cluster.handle(each)).isPaused())

@@ -25,7 +25,7 @@ final class Ticker {
     timer =
         queue.schedule(
             queue.nowNanos() + intervalNanos,
-            nothing -> {
+            ignored -> {
               schedule();
               task.run();
             },

@@ -22,9 +22,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes that one member has appended and the leader's log contradicts, asked for again one after
- * the other, as a client would: each by a compare-and-set with what its key held before, so that a
- * key that somebody has changed since stays as it is.
+ * Resubmits, one at a time, the writes in a member's WAL that conflict with the leader's log. Each
+ * becomes a compare-and-set on the key's previous value, so keys that have changed since are not
+ * overwritten.
  */
 final class WalReplay {
 
@@ -32,31 +32,31 @@ final class WalReplay {
   private final NodeId leader;
   private final RaftLog log;
   private final EtcdServer server;
-  private final List<Entry> contradicted;
-  private final ArrayDeque<Operation> open = new ArrayDeque<>();
-  private final Map<String, Optional<String>> expected = new HashMap<>(); // looked up only
-  private final Set<String> changed = new HashSet<>(); // looked up only
+  private final List<Entry> conflicting;
+  private final ArrayDeque<Operation> pending = new ArrayDeque<>();
+  private final Map<String, Optional<String>> expected = new HashMap<>(); // never iterated
+  private final Set<String> changed = new HashSet<>(); // never iterated
   private int proposed;
   private int skipped;
-  private int unfit;
+  private int unsupported;
 
   /**
-   * @param appended all that is in the node's WAL, in that order
+   * @param appended all entries of the node's WAL, in append order
    */
   WalReplay(NodeId node, List<Entry> appended, NodeId leader, ConsensusGroup group) {
     this.node = node;
     this.leader = leader;
     this.server = Objects.requireNonNull(group.server(leader));
     this.log = server.state().log();
-    this.contradicted =
+    this.conflicting =
         appended.stream()
             .filter(entry -> EtcdEntries.operationOf(entry.payload()) != null)
-            .filter(this::isContradicted)
+            .filter(this::isConflicting)
             .toList();
   }
 
-  /** An entry that the log has let go of is taken for one that it held. */
-  private boolean isContradicted(Entry entry) {
+  /** An entry that the leader has compacted is assumed to match. */
+  private boolean isConflicting(Entry entry) {
     long index = entry.index();
     if (index < log.firstIndex()) {
       return false;
@@ -64,28 +64,28 @@ final class WalReplay {
     return index > log.lastIndex() || !log.entryAt(index).isSameAs(entry);
   }
 
-  /** Why there is nothing to do; empty when there is. */
+  /** The reason to reject the replay, if there is nothing to replay. */
   Optional<Reason> refusal() {
-    return contradicted.isEmpty()
+    return conflicting.isEmpty()
         ? Optional.of(EtcdReason.NOTHING_TO_REPLAY.with(leader, node))
         : Optional.empty();
   }
 
   void run(OperatorConsole console, Answer answer) {
-    long fork = contradicted.get(0).index();
-    for (Entry entry : contradicted) {
-      fork = Math.min(fork, entry.index());
+    long forkIndex = conflicting.get(0).index();
+    for (Entry entry : conflicting) {
+      forkIndex = Math.min(forkIndex, entry.index());
     }
-    for (Operation operation : log(fork)) {
+    for (Operation operation : operationsFrom(forkIndex)) {
       changed.addAll(operation.keys());
     }
-    contradicted.forEach(
-        entry -> open.add(Objects.requireNonNull(EtcdEntries.operationOf(entry.payload()))));
-    goOn(console, answer);
+    conflicting.forEach(
+        entry -> pending.add(Objects.requireNonNull(EtcdEntries.operationOf(entry.payload()))));
+    replayNext(console, answer);
   }
 
-  /** What the leader's log holds of clients from an index on. */
-  private List<Operation> log(long from) {
+  /** The client operations in the leader's log from an index on. */
+  private List<Operation> operationsFrom(long from) {
     List<Operation> operations = new ArrayList<>();
     for (long index = Math.max(from, log.firstIndex()); index <= log.lastIndex(); index++) {
       Operation operation = EtcdEntries.operationOf(log.entryAt(index).payload());
@@ -96,24 +96,25 @@ final class WalReplay {
     return operations;
   }
 
-  private void goOn(OperatorConsole console, Answer answer) {
-    while (!open.isEmpty()) {
-      Operation operation = open.removeFirst();
-      Operation.CompareAndSet guarded = guarded(operation);
+  private void replayNext(OperatorConsole console, Answer answer) {
+    while (!pending.isEmpty()) {
+      Operation operation = pending.removeFirst();
+      Operation.CompareAndSet guarded = toCompareAndSet(operation);
       if (guarded != null) {
-        ask(guarded, console, answer);
+        submit(guarded, console, answer);
         return;
       }
     }
     answer.onAnswer(
         true,
-        EtcdReason.WAL_REPLAYED.with(contradicted.size(), node, leader, proposed, skipped, unfit));
+        EtcdReason.WAL_REPLAYED.with(
+            conflicting.size(), node, leader, proposed, skipped, unsupported));
   }
 
-  /** The write with what must still be there, or null when it is not to be made. */
-  private Operation.@Nullable CompareAndSet guarded(Operation operation) {
+  /** The write as a compare-and-set, or null if it must be skipped. */
+  private Operation.@Nullable CompareAndSet toCompareAndSet(Operation operation) {
     if (!(operation instanceof Operation.Put) && !(operation instanceof Operation.CompareAndSet)) {
-      unfit++;
+      unsupported++;
       return null;
     }
     String key = operation.keys().get(0);
@@ -121,21 +122,21 @@ final class WalReplay {
       skipped++;
       return null;
     }
-    String held =
+    String current =
         expected
             .computeIfAbsent(key, unseen -> Optional.ofNullable(server.valueOf(unseen)))
             .orElse(null);
-    if (operation instanceof Operation.CompareAndSet own) {
-      if (!Objects.equals(own.expected(), held)) {
+    if (operation instanceof Operation.CompareAndSet original) {
+      if (!Objects.equals(original.expected(), current)) {
         skipped++;
         return null;
       }
-      return own;
+      return original;
     }
-    return new Operation.CompareAndSet(key, held, ((Operation.Put) operation).value());
+    return new Operation.CompareAndSet(key, current, ((Operation.Put) operation).value());
   }
 
-  private void ask(Operation.CompareAndSet write, OperatorConsole console, Answer answer) {
+  private void submit(Operation.CompareAndSet write, OperatorConsole console, Answer answer) {
     console.ask(
         leader,
         id -> new ClientRequest(id, write, "", write.value().length()),
@@ -148,7 +149,7 @@ final class WalReplay {
             skipped++;
             changed.add(write.key());
           }
-          goOn(console, answer);
+          replayNext(console, answer);
         });
   }
 }

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that watch all keys and keep a lease alive, as controllers do. They connect once a second
- * to a member that serves, and move to another when it exits. Their streams are accounted on the
- * member, and do not cross the simulated network.
+ * Clients that watch all keys and keep a lease alive, as controllers do. They try to connect to a
+ * serving member once a second, and fail over when it exits; their streams are counted on the
+ * member and bypass the simulated network.
  */
 final class WatchClients {
 
@@ -33,12 +33,12 @@ final class WatchClients {
     this.group = group;
   }
 
-  /** Spreads watchers evenly over some members, and returns what stops them. */
+  /** Spreads watchers evenly over the members, and returns an action that stops them. */
   Runnable start(List<NodeId> members, int watchers, int eventsPerSecond) {
     List<Session> sessions = new ArrayList<>();
     for (int i = 0; i < Math.min(members.size(), watchers); i++) {
-      int share = (watchers + members.size() - 1 - i) / members.size();
-      sessions.add(new Session(members.get(i), new Watch(share, eventsPerSecond)));
+      int count = (watchers + members.size() - 1 - i) / members.size();
+      sessions.add(new Session(members.get(i), new Watch(count, eventsPerSecond)));
     }
     return () -> sessions.forEach(Session::stop);
   }
@@ -78,7 +78,7 @@ final class WatchClients {
     private void connect() {
       server =
           Stream.concat(Stream.of(preferred), group.members().stream())
-              .filter(this::serves)
+              .filter(this::isServing)
               .findFirst()
               .map(group::server)
               .orElse(null);
@@ -92,8 +92,8 @@ final class WatchClients {
       NodeId self = member.state().self();
       NodeId leader = member.state().leader();
       if (leader == null
-          || !serves(self)
-          || !serves(leader)
+          || !isServing(self)
+          || !isServing(leader)
           || !(leader.equals(self) || cluster.isLinked(self, leader))) {
         return;
       }
@@ -110,7 +110,7 @@ final class WatchClients {
       }
     }
 
-    private boolean serves(NodeId node) {
+    private boolean isServing(NodeId node) {
       return group.isServing(node) && !cluster.isOutside(node);
     }
   }

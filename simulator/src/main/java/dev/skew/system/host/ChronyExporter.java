@@ -1,7 +1,7 @@
 package dev.skew.system.host;
 
 import dev.skew.observe.exporter.MachineClock;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -139,7 +139,7 @@ final class ChronyExporter implements Exporter {
 
   @Override
   public void collect(MetricSink sink) {
-    Page page = new Page(sink);
+    MetricWriter page = new MetricWriter(sink);
     page.flag(UP, daemon.isRunning());
     if (daemon.isRunning()) {
       collectTracking(page, daemon.tracking());
@@ -155,7 +155,7 @@ final class ChronyExporter implements Exporter {
         .toList();
   }
 
-  private void collectTracking(Page page, Tracking tracking) {
+  private void collectTracking(MetricWriter page, Tracking tracking) {
     NtpServer reference = tracking.reference();
     page.count(TRACKING_INFO, reference == null ? NO_REFERENCE : labelsOf(reference).tracking(), 1);
     page.value(LAST_OFFSET, tracking.lastOffset());
@@ -172,7 +172,7 @@ final class ChronyExporter implements Exporter {
     page.count(STRATUM, tracking.stratum());
   }
 
-  private void collectSource(Page page, SourceStatus status) {
+  private void collectSource(MetricWriter page, SourceStatus status) {
     SourceLabels all = labelsOf(status.server());
     Labels source = all.source();
     SourceStatus.Sample last = status.last();

@@ -1,6 +1,6 @@
 package dev.skew.system.host;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
@@ -31,7 +31,7 @@ record Chronyc(Hosts hosts) implements Tool {
           "add",
           "delete");
 
-  /** Commands that the real tool has. */
+  /** Commands of the real tool that are not simulated. */
   private static final List<String> UNSUPPORTED =
       List.of(
           "authdata",
@@ -52,7 +52,7 @@ record Chronyc(Hosts hosts) implements Tool {
           "settime",
           "shutdown");
 
-  /** All but {@code -n} and {@code -c} leave the rows of the reports as they are. */
+  /** Only {@code -n} and {@code -c} affect the reports. */
   private static final Options OPTIONS =
       Options.gnu("chronyc").flags("-n", "-N", "-a", "-v", "-c").unsupported("-h -p -m -d -4 -6");
 
@@ -60,9 +60,10 @@ record Chronyc(Hosts hosts) implements Tool {
   private static final String NO_DAEMON = "506 Cannot talk to daemon";
 
   /** The operands of {@code waitsync}. A limit of 0 means none. */
-  private record Goal(int tries, double maxCorrection, double maxSkewPpm, Duration interval) {
+  private record SyncCriteria(
+      int tries, double maxCorrection, double maxSkewPpm, Duration interval) {
 
-    static Goal of(Arguments args, List<String> words) throws OptionException {
+    static SyncCriteria of(Arguments args, List<String> words) throws OptionException {
       double[] values = {0, 0, 0, 10};
       for (int i = 1; i < words.size(); i++) {
         if (i > values.length || !words.get(i).matches("\\d{1,6}(\\.\\d+)?|\\.\\d+")) {
@@ -70,7 +71,7 @@ record Chronyc(Hosts hosts) implements Tool {
         }
         values[i - 1] = Double.parseDouble(words.get(i));
       }
-      return new Goal(
+      return new SyncCriteria(
           (int) values[0],
           values[1],
           values[2],
@@ -100,7 +101,7 @@ record Chronyc(Hosts hosts) implements Tool {
       return unsupported(verb.isEmpty() ? "interactive use" : verb, COMMANDS);
     }
     if (!COMMANDS.contains(verb)) {
-      return Turn.fail(1, "Unrecognized command" + Nearest.hint(verb, COMMANDS));
+      return Turn.fail(1, "Unrecognized command" + Suggestions.hint(verb, COMMANDS));
     }
     TimeDaemon daemon = hosts.machine(host).timeDaemon();
     if (daemon == null || !daemon.isRunning()) {
@@ -113,7 +114,7 @@ record Chronyc(Hosts hosts) implements Tool {
       case "sources" -> report(daemon, text.sources(daemon.sourceStatus()));
       case "sourcestats" -> report(daemon, text.sourceStats(daemon.sourceStatus()));
       case "activity" -> report(daemon, text.activity(daemon.sourceStatus().size()));
-      case "waitsync" -> waitSync(daemon, Goal.of(args, words), text, 1);
+      case "waitsync" -> waitSync(daemon, SyncCriteria.of(args, words), text, 1);
       case "makestep" -> makeStep(words, daemon, host);
       case "add" -> add(words, daemon, host);
       default -> delete(words, daemon, host);
@@ -130,18 +131,20 @@ record Chronyc(Hosts hosts) implements Tool {
         .andThen(answer -> Turn.done(answer.then(new ShellAnswer("", hint, 0))));
   }
 
-  private static Turn waitSync(TimeDaemon daemon, Goal goal, ChronyText text, int attempt) {
+  private static Turn waitSync(
+      TimeDaemon daemon, SyncCriteria criteria, ChronyText text, int attempt) {
     if (!daemon.isRunning()) {
       return Turn.fail(1, NO_DAEMON);
     }
     Tracking tracking = daemon.tracking();
-    boolean isMet = goal.isMetBy(tracking);
+    boolean isMet = criteria.isMetBy(tracking);
     return new Turn.Output(
         ShellAnswer.of(text.attempt(attempt, tracking)),
         () ->
-            isMet || attempt == goal.tries()
+            isMet || attempt == criteria.tries()
                 ? Turn.fail(isMet ? 0 : 1, "")
-                : new Turn.Sleep(goal.interval(), () -> waitSync(daemon, goal, text, attempt + 1)));
+                : new Turn.Sleep(
+                    criteria.interval(), () -> waitSync(daemon, criteria, text, attempt + 1)));
   }
 
   private static Turn report(TimeDaemon daemon, String text) {
@@ -152,7 +155,7 @@ record Chronyc(Hosts hosts) implements Tool {
     if (words.size() > 1) {
       return unsupported("makestep with a threshold and limit", List.of("makestep"));
     }
-    return act(daemon.isChrony() ? "makestep" : "ntp --state sync", host);
+    return runChaos(daemon.isChrony() ? "makestep" : "ntp --state sync", host);
   }
 
   private static Turn add(List<String> words, TimeDaemon daemon, NodeId host) {
@@ -166,7 +169,7 @@ record Chronyc(Hosts hosts) implements Tool {
     }
     return daemon.polls(words.get(2))
         ? Turn.fail(1, "511 Source already present")
-        : act("add-source --temporary --name " + words.get(2), host);
+        : runChaos("add-source --temporary --name " + words.get(2), host);
   }
 
   private static Turn delete(List<String> words, TimeDaemon daemon, NodeId host) {
@@ -174,16 +177,16 @@ record Chronyc(Hosts hosts) implements Tool {
       return Turn.fail(1, "Invalid syntax for delete command");
     }
     return daemon.polls(words.get(1))
-        ? act("remove-source --temporary --name " + words.get(1), host)
+        ? runChaos("remove-source --temporary --name " + words.get(1), host)
         : Turn.fail(1, "503 No such source");
   }
 
-  private static Turn act(String command, NodeId host) {
+  private static Turn runChaos(String command, NodeId host) {
     return Acts.of("chaos time " + command + " --nodes " + host, OK, "chronyc: ");
   }
 
-  private static Turn unsupported(String what, List<String> supported) {
+  private static Turn unsupported(String feature, List<String> supported) {
     return Turn.fail(
-        1, "chronyc: " + what + " is not supported; expected " + String.join(", ", supported));
+        1, "chronyc: " + feature + " is not supported; expected " + String.join(", ", supported));
   }
 }

@@ -1,7 +1,7 @@
 package dev.skew.system.host;
 
 import dev.skew.observe.exporter.MachineClock;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -14,13 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * node_exporter's view of a machine's clock: its collectors time, timex and ntp.
+ * node_exporter's time, timex and ntp collectors.
  *
- * <p>The timex collector knows what the kernel does, and that is never how wrong the clock is. The
- * ntp collector, which is off by default and deprecated, is taken to be pointed at the machine's
- * first time server, which answers it while the machine's own time daemon is stopped. Its series
- * are missing if there is no such server, or it does not answer. On a machine that runs chrony, the
- * series of {@link ChronyExporter} follow.
+ * <p>The timex collector reports kernel state, never the clock's true error. The ntp collector
+ * (deprecated, and off by default) queries the machine's first time server even while the NTP
+ * daemon is stopped, and has no series without a response. Machines that run chrony also export the
+ * series of {@link ChronyExporter}.
  */
 final class ClockCollectors implements Exporter {
 
@@ -139,7 +138,7 @@ final class ClockCollectors implements Exporter {
   /** The default of {@code --collector.ntp.local-offset-tolerance}. */
   private static final long OFFSET_TOLERANCE_NANOS = 1_000_000;
 
-  private static final double NANOS = 1e-9;
+  private static final double SECONDS_PER_NANO = 1e-9;
 
   private final NodeHandle handle;
   private final MachineClock clock;
@@ -147,9 +146,9 @@ final class ClockCollectors implements Exporter {
   private final @Nullable ChronyExporter chrony;
 
   /**
-   * An exporter beside a machine's process.
+   * Creates the collectors of a machine.
    *
-   * @param daemon null where the machine has no time server
+   * @param daemon null if the machine has no time server
    */
   public ClockCollectors(NodeHandle handle, MachineClock clock, @Nullable TimeDaemon daemon) {
     this.handle = handle;
@@ -160,19 +159,19 @@ final class ClockCollectors implements Exporter {
 
   @Override
   public void collect(MetricSink sink) {
-    Page page = new Page(sink);
+    MetricWriter page = new MetricWriter(sink);
     page.value(TIME, clock.wallSeconds());
     page.count(BOOT_TIME, clock.dateOfSeconds(handle.poweredNanos()));
     page.count(TIME_ZONE, UTC, 0);
     page.count(CLOCKSOURCE_AVAILABLE, TSC, 1);
     page.count(CLOCKSOURCE_CURRENT, TSC, 1);
     collectTimex(page, daemon == null ? NO_DAEMON : daemon.timex());
-    NodeSources.Answer answer =
+    NodeSources.Answer response =
         daemon == null ? null : daemon.sources().queryFirst(clock.virtualNanos()).orElse(null);
-    if (answer != null) {
-      collectNtp(page, answer);
+    if (response != null) {
+      collectNtp(page, response);
     }
-    page.flag(COLLECTOR_SUCCESS, NTP_COLLECTOR, answer != null);
+    page.flag(COLLECTOR_SUCCESS, NTP_COLLECTOR, response != null);
     page.flag(COLLECTOR_SUCCESS, TIME_COLLECTOR, true);
     page.flag(COLLECTOR_SUCCESS, TIMEX_COLLECTOR, true);
     if (chrony != null) {
@@ -180,11 +179,11 @@ final class ClockCollectors implements Exporter {
     }
   }
 
-  private static void collectTimex(Page page, Timex timex) {
-    page.value(TIMEX_OFFSET, timex.offsetNanos() * NANOS);
-    page.value(TIMEX_MAXERROR, timex.maxErrorNanos() * NANOS);
-    page.value(TIMEX_ESTERROR, timex.estimatedErrorNanos() * NANOS);
-    page.value(TIMEX_FREQUENCY, 1 + timex.frequencyPpb() * NANOS);
+  private static void collectTimex(MetricWriter page, Timex timex) {
+    page.value(TIMEX_OFFSET, timex.offsetNanos() * SECONDS_PER_NANO);
+    page.value(TIMEX_MAXERROR, timex.maxErrorNanos() * SECONDS_PER_NANO);
+    page.value(TIMEX_ESTERROR, timex.estimatedErrorNanos() * SECONDS_PER_NANO);
+    page.value(TIMEX_FREQUENCY, 1 + timex.frequencyPpb() * SECONDS_PER_NANO);
     page.count(TIMEX_STATUS, timex.status());
     page.count(TIMEX_CONSTANT, timex.loop().timeConstant());
     page.value(TIMEX_TICK, timex.loop().tickMicros() / 1e6);
@@ -197,16 +196,16 @@ final class ClockCollectors implements Exporter {
    * The sanity check fails when the timestamps violate causality: the reply seems to arrive before
    * it was sent, or the request does. The servers claim to be exact, so its other checks pass.
    */
-  private void collectNtp(Page page, NodeSources.Answer answer) {
-    page.value(NTP_OFFSET, answer.offsetNanos() * NANOS);
-    page.value(NTP_RTT, 2 * NodeSources.PATH_NANOS * NANOS);
-    page.count(NTP_STRATUM, answer.server().stratum());
+  private void collectNtp(MetricWriter page, NodeSources.Answer response) {
+    page.value(NTP_OFFSET, response.offsetNanos() * SECONDS_PER_NANO);
+    page.value(NTP_RTT, 2 * NodeSources.PATH_NANOS * SECONDS_PER_NANO);
+    page.count(NTP_STRATUM, response.server().stratum());
     page.count(NTP_LEAP, 0);
-    page.value(NTP_REFERENCE_TIME, clock.wallSeconds() + answer.offsetNanos() * NANOS);
+    page.value(NTP_REFERENCE_TIME, clock.wallSeconds() + response.offsetNanos() * SECONDS_PER_NANO);
     page.count(NTP_ROOT_DELAY, 0);
     page.count(NTP_ROOT_DISPERSION, 0);
     page.flag(
         NTP_SANITY,
-        Math.abs(answer.offsetNanos()) - NodeSources.PATH_NANOS <= OFFSET_TOLERANCE_NANOS);
+        Math.abs(response.offsetNanos()) - NodeSources.PATH_NANOS <= OFFSET_TOLERANCE_NANOS);
   }
 }

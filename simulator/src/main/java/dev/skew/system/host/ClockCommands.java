@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code date -s}, {@code ntpdate} and {@code systemctl} on the time daemon. */
+/** {@code date -s}, {@code ntpdate} and {@code systemctl} on the NTP daemon. */
 final class ClockCommands {
 
   private static final Pattern RELATIVE =
@@ -19,7 +19,7 @@ final class ClockCommands {
   private static final List<String> DAEMONS =
       List.of("ntp", "ntpd", "ntpsec", "chrony", "chronyd", "systemd-timesyncd");
 
-  /** What {@code systemctl restart ntp} stands for. */
+  /** The faults that implement {@code systemctl restart ntp}. */
   private static final List<Fault> RESTART =
       List.of(
           new TimeFault.Ntp(NtpState.ON, Duration.ZERO),
@@ -29,9 +29,9 @@ final class ClockCommands {
 
   /** {@code date -s '+30 seconds'}, as GNU date reads relative items. */
   static List<Fault> date(Words words) {
-    String form = "expected a relative time such as date -s '+30 seconds'";
+    String usage = "expected a relative time such as date -s '+30 seconds'";
     if (!words.skip("-s") && !words.skip("--set") && !isJoined(words)) {
-      throw new IllegalArgumentException(form);
+      throw new IllegalArgumentException(usage);
     }
     StringBuilder text = new StringBuilder();
     while (words.hasNext()) {
@@ -40,7 +40,7 @@ final class ClockCommands {
     String relative = text.toString().replaceFirst("^(-s|--set=)", "").strip();
     Matcher matcher = RELATIVE.matcher(relative.toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
-      throw new IllegalArgumentException(form + ", got " + relative);
+      throw new IllegalArgumentException(usage + ", got " + relative);
     }
     Duration size = unit(matcher.group(3)).multipliedBy(Long.parseLong(matcher.group(2)));
     boolean back = matcher.group(1).equals("-") != (matcher.group(4) != null);
@@ -66,10 +66,10 @@ final class ClockCommands {
   /** {@code ntpdate -b pool.ntp.org}; without {@code -b} a small offset would be slewed. */
   static List<Fault> ntpdate(Words words) {
     boolean steps = false;
-    boolean named = false;
+    boolean hasServer = false;
     while (words.hasNext()) {
       String word = words.next().text();
-      // Where it asks from (-u) and how much it says (-v) make no difference here.
+      // The source port (-u) and verbosity (-v) have no effect here.
       if (word.startsWith("-") && !List.of("-b", "-u", "-v").contains(word)) {
         throw new IllegalArgumentException(
             "unsupported option \""
@@ -77,9 +77,9 @@ final class ClockCommands {
                 + "\"; expected -b, -u or -v, as in ntpdate -b pool.ntp.org");
       }
       steps |= word.equals("-b");
-      named |= !word.startsWith("-");
+      hasServer |= !word.startsWith("-");
     }
-    if (!steps || !named) {
+    if (!steps || !hasServer) {
       throw new IllegalArgumentException(
           "requires -b (step the clock) and a server, as in ntpdate -b pool.ntp.org");
     }
@@ -88,20 +88,20 @@ final class ClockCommands {
 
   /** {@code systemctl stop|start|restart ntp}. */
   static List<Fault> systemctl(Words words) {
-    String form = "expected stop, start or restart of ntp or chronyd, as in systemctl restart ntp";
+    String usage = "expected stop, start or restart of ntp or chronyd, as in systemctl restart ntp";
     if (!words.hasNext()) {
-      throw new IllegalArgumentException(form);
+      throw new IllegalArgumentException(usage);
     }
-    String act = words.next().text();
+    String verb = words.next().text();
     String unit = words.hasNext() ? words.next().text().replaceFirst("\\.service$", "") : "";
     if (!DAEMONS.contains(unit) || words.hasNext()) {
-      throw new IllegalArgumentException(form);
+      throw new IllegalArgumentException(usage);
     }
-    return switch (act) {
+    return switch (verb) {
       case "stop" -> List.of(new TimeFault.Ntp(NtpState.OFF, Duration.ZERO));
       case "start" -> List.of(new TimeFault.Ntp(NtpState.ON, Duration.ZERO));
       case "restart" -> RESTART;
-      default -> throw new IllegalArgumentException(form + ", got " + act);
+      default -> throw new IllegalArgumentException(usage + ", got " + verb);
     };
   }
 }

@@ -14,7 +14,7 @@ import dev.skew.world.host.Team;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Which faults another team can fix, what evidence it needs, and what it replies. */
+/** The faults that other teams can fix, with the evidence that they need and their replies. */
 final class Defects {
 
   private static final Pattern LINK =

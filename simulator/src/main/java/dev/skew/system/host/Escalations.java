@@ -99,13 +99,13 @@ final class Escalations {
 
   /** A fault of a service selects no nodes; it is located on those that run the service. */
   private List<NodeId> nodesOf(ActiveFault<Fault> active) {
-    String place = FaultTypes.of(active.fault()).placeOf(active.fault());
-    if (place.isEmpty() && !active.nodes().isEmpty()) {
+    String service = FaultTypes.of(active.fault()).placeOf(active.fault());
+    if (service.isEmpty() && !active.nodes().isEmpty()) {
       return active.nodes();
     }
     return cluster.members().stream()
         .map(FaultTargets.Member::id)
-        .filter(node -> place.isEmpty() || node.name().matches(Pattern.quote(place) + "-\\d+"))
+        .filter(node -> service.isEmpty() || node.name().matches(Pattern.quote(service) + "-\\d+"))
         .toList();
   }
 

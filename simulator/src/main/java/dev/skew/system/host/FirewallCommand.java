@@ -13,10 +13,13 @@ import dev.skew.world.fault.spi.Words.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code iptables -A INPUT -m statistic --mode random --probability 0.1 -j DROP} and its kin. */
+/**
+ * Parses commands such as {@code iptables -A INPUT -m statistic --mode random --probability 0.1 -j
+ * DROP}.
+ */
 final class FirewallCommand {
 
-  private static final String FORM =
+  private static final String USAGE =
       "usage: iptables -A INPUT|OUTPUT [-s|-d NODES] [-m statistic --mode"
           + " random --probability P] -j DROP, or iptables -F";
 
@@ -33,9 +36,9 @@ final class FirewallCommand {
   static List<Fault> parse(Words words) {
     if (words.skip("-F") || words.skip("--flush")) {
       if (words.hasNext()) {
-        throw new IllegalArgumentException(FORM);
+        throw new IllegalArgumentException(USAGE);
       }
-      return List.of(new NetworkActs.Flush(NetworkActs.Chains.ALL));
+      return List.of(new NetworkActions.Flush(NetworkActions.Chains.ALL));
     }
     FirewallCommand command = new FirewallCommand(words);
     while (words.hasNext()) {
@@ -56,22 +59,22 @@ final class FirewallCommand {
         drops = true;
       }
       default ->
-          throw new IllegalArgumentException("unknown option \"" + option.text() + "\"; " + FORM);
+          throw new IllegalArgumentException("unknown option \"" + option.text() + "\"; " + USAGE);
     }
   }
 
   private String value(Word option) {
     if (!words.hasNext()) {
-      throw new IllegalArgumentException(option.text() + " requires a value; " + FORM);
+      throw new IllegalArgumentException(option.text() + " requires a value; " + USAGE);
     }
     return words.next().text();
   }
 
-  private void expect(Word option, String only) {
+  private void expect(Word option, String expected) {
     String value = value(option);
-    if (!value.equals(only)) {
+    if (!value.equals(expected)) {
       throw new IllegalArgumentException(
-          option.text() + " must be " + only + ", got " + value + "; " + FORM);
+          option.text() + " must be " + expected + ", got " + value + "; " + USAGE);
     }
   }
 
@@ -79,13 +82,13 @@ final class FirewallCommand {
     return switch (name) {
       case "INPUT" -> Direction.INBOUND;
       case "OUTPUT" -> Direction.OUTBOUND;
-      default -> throw new IllegalArgumentException("unknown chain \"" + name + "\"; " + FORM);
+      default -> throw new IllegalArgumentException("unknown chain \"" + name + "\"; " + USAGE);
     };
   }
 
   private Fault fault() {
     if (direction == null || !drops) {
-      throw new IllegalArgumentException(FORM);
+      throw new IllegalArgumentException(USAGE);
     }
     if (probability != null) {
       Cause cause = direction == Direction.INBOUND ? Cause.AUTO : Cause.FIREWALL;

@@ -91,68 +91,82 @@ final class HostFaults {
 
   static final List<FaultType<?>> ALL =
       List.of(
-          runs(FaultType.of("host", "cpu-hog", CpuHog.class)
-                  .with(THREADS, CpuHog::threads)
-                  .with(CPU_PROCESS, CpuHog::process)
-                  .make(
-                      "start a process that keeps the CPUs busy",
-                      args -> new CpuHog(args.get(CPU_PROCESS), args.get(THREADS))))
+          startsProcess(
+                  FaultType.of("host", "cpu-hog", CpuHog.class)
+                      .with(THREADS, CpuHog::threads)
+                      .with(CPU_PROCESS, CpuHog::process)
+                      .make(
+                          "start a process that keeps the CPUs busy",
+                          args -> new CpuHog(args.get(CPU_PROCESS), args.get(THREADS))))
               .drill(FaultClass.SLOW_NODE),
-          runs(FaultType.of("host", "io-hog", IoHog.class)
-                  .with(DEPTH, IoHog::depth)
-                  .with(IO_PROCESS, IoHog::process)
-                  .make(
-                      "start a process that saturates the disk",
-                      args -> new IoHog(args.get(IO_PROCESS), args.get(DEPTH))))
+          startsProcess(
+                  FaultType.of("host", "io-hog", IoHog.class)
+                      .with(DEPTH, IoHog::depth)
+                      .with(IO_PROCESS, IoHog::process)
+                      .make(
+                          "start a process that saturates the disk",
+                          args -> new IoHog(args.get(IO_PROCESS), args.get(DEPTH))))
               .drill(FaultClass.DISK),
-          runs(FaultType.of("host", "memory-leak", MemoryLeak.class)
-                  .with(BYTE_RATE, MemoryLeak::perSecond)
-                  .with(BYTE_LIMIT, MemoryLeak::limit)
-                  .with(MEMORY_PROCESS, MemoryLeak::process)
-                  .make(
-                      "leak memory until the OOM killer acts",
-                      args ->
-                          new MemoryLeak(
-                              args.get(MEMORY_PROCESS), args.get(BYTE_RATE), args.get(BYTE_LIMIT))))
+          startsProcess(
+                  FaultType.of("host", "memory-leak", MemoryLeak.class)
+                      .with(BYTE_RATE, MemoryLeak::perSecond)
+                      .with(BYTE_LIMIT, MemoryLeak::limit)
+                      .with(MEMORY_PROCESS, MemoryLeak::process)
+                      .make(
+                          "leak memory until the OOM killer acts",
+                          args ->
+                              new MemoryLeak(
+                                  args.get(MEMORY_PROCESS),
+                                  args.get(BYTE_RATE),
+                                  args.get(BYTE_LIMIT))))
               .drill(MEMORY),
-          runs(FaultType.of("host", "log-growth", LogGrowth.class)
-                  .with(BYTE_RATE, LogGrowth::perSecond)
-                  .with(BYTE_LIMIT, LogGrowth::limit)
-                  .with(LOG_PROCESS, LogGrowth::process)
-                  .make(
-                      "fill the root filesystem with a log file",
-                      args ->
-                          new LogGrowth(
-                              args.get(LOG_PROCESS), args.get(BYTE_RATE), args.get(BYTE_LIMIT))))
+          startsProcess(
+                  FaultType.of("host", "log-growth", LogGrowth.class)
+                      .with(BYTE_RATE, LogGrowth::perSecond)
+                      .with(BYTE_LIMIT, LogGrowth::limit)
+                      .with(LOG_PROCESS, LogGrowth::process)
+                      .make(
+                          "fill the root filesystem with a log file",
+                          args ->
+                              new LogGrowth(
+                                  args.get(LOG_PROCESS),
+                                  args.get(BYTE_RATE),
+                                  args.get(BYTE_LIMIT))))
               .drill(FaultClass.DISK),
-          runs(FaultType.of("host", "inode-leak", InodeLeak.class)
-                  .with(COUNT_RATE, InodeLeak::perSecond)
-                  .with(COUNT_LIMIT, HostFaults::countLimit)
-                  .with(INODE_PROCESS, InodeLeak::process)
-                  .make(
-                      "use up the inodes of the root filesystem",
-                      args ->
-                          new InodeLeak(
-                              args.get(INODE_PROCESS),
-                              args.get(COUNT_RATE),
-                              args.get(COUNT_LIMIT))))
+          startsProcess(
+                  FaultType.of("host", "inode-leak", InodeLeak.class)
+                      .with(COUNT_RATE, InodeLeak::perSecond)
+                      .with(COUNT_LIMIT, HostFaults::countLimit)
+                      .with(INODE_PROCESS, InodeLeak::process)
+                      .make(
+                          "use up the inodes of the root filesystem",
+                          args ->
+                              new InodeLeak(
+                                  args.get(INODE_PROCESS),
+                                  args.get(COUNT_RATE),
+                                  args.get(COUNT_LIMIT))))
               .drill(FaultClass.DISK),
-          runs(FaultType.of("host", "fd-leak", DescriptorLeak.class)
-                  .with(COUNT_RATE, DescriptorLeak::perSecond)
-                  .with(COUNT_LIMIT, HostFaults::countLimit)
-                  .with(FD_PROCESS, DescriptorLeak::process)
-                  .make(
-                      "leak file descriptors",
-                      args ->
-                          new DescriptorLeak(
-                              args.get(FD_PROCESS), args.get(COUNT_RATE), args.get(COUNT_LIMIT))))
+          startsProcess(
+                  FaultType.of("host", "fd-leak", DescriptorLeak.class)
+                      .with(COUNT_RATE, DescriptorLeak::perSecond)
+                      .with(COUNT_LIMIT, HostFaults::countLimit)
+                      .with(FD_PROCESS, DescriptorLeak::process)
+                      .make(
+                          "leak file descriptors",
+                          args ->
+                              new DescriptorLeak(
+                                  args.get(FD_PROCESS),
+                                  args.get(COUNT_RATE),
+                                  args.get(COUNT_LIMIT))))
               .drill(DESCRIPTORS),
-          runs(FaultType.of("host", "connection-flood", ConnectionFlood.class)
-                  .with(COUNT_RATE, ConnectionFlood::perSecond)
-                  .with(FLOOD_PROCESS, ConnectionFlood::process)
-                  .make(
-                      "fill the connection tracking table",
-                      args -> new ConnectionFlood(args.get(FLOOD_PROCESS), args.get(COUNT_RATE))))
+          startsProcess(
+                  FaultType.of("host", "connection-flood", ConnectionFlood.class)
+                      .with(COUNT_RATE, ConnectionFlood::perSecond)
+                      .with(FLOOD_PROCESS, ConnectionFlood::process)
+                      .make(
+                          "fill the connection tracking table",
+                          args ->
+                              new ConnectionFlood(args.get(FLOOD_PROCESS), args.get(COUNT_RATE))))
               .drill(CONNTRACK));
 
   private HostFaults() {}
@@ -161,20 +175,21 @@ final class HostFaults {
     return active.get(Cluster.class).operatingSystem(node);
   }
 
-  private static Flag<String> process(String fallback, String more) {
-    return Flag.name("process", "name of the process" + more).withDefault(fallback);
+  private static Flag<String> process(String fallback, String helpSuffix) {
+    return Flag.name("process", "name of the process" + helpSuffix).withDefault(fallback);
   }
 
   private static int countLimit(HostFault.Growth fault) {
     return (int) fault.limit();
   }
 
-  private static <F extends HostFault> FaultType<F> runs(FaultType<F> type) {
-    return type.refuse(active -> NodeFaults.refuseClients(active).or(() -> refuseTwin(active)))
+  private static <F extends HostFault> FaultType<F> startsProcess(FaultType<F> type) {
+    return type.refuse(
+            active -> NodeFaults.refuseClients(active).or(() -> refuseDuplicateProcess(active)))
         .apply(HostFaults::start);
   }
 
-  private static Optional<Reason> refuseTwin(ActiveFault<? extends HostFault> active) {
+  private static Optional<Reason> refuseDuplicateProcess(ActiveFault<? extends HostFault> active) {
     String name = active.fault().process();
     for (NodeId node : active.nodes()) {
       OperatingSystem host = host(active, node);

@@ -37,7 +37,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Machines, links and clocks. It has no servers of its own, so it implements only some facets. */
+/**
+ * Machines, links and clocks; it has no servers of its own, so it implements only some system
+ * interfaces.
+ */
 public final class HostSystem
     implements FaultProvider, MachineExporter, LogSource, TableSource, ToolProvider, TuningSupport {
 
@@ -56,12 +59,12 @@ public final class HostSystem
     return Stream.<List<FaultType<?>>>of(
             NetworkFaults.ALL,
             NodeFaults.ALL,
-            List.of(LieFault.TYPE),
+            List.of(ByzantineFault.TYPE),
             HostFaults.ALL,
             NicFaults.ALL,
             HostRepairs.ALL,
-            NetworkActs.ALL,
-            UnitActs.ALL,
+            NetworkActions.ALL,
+            UnitActions.ALL,
             List.of(WriteFile.TYPE, Escalations.TYPE),
             TimeFaults.ALL)
         .flatMap(List::stream)
@@ -91,7 +94,7 @@ public final class HostSystem
 
   @Override
   public Optional<LogLine> logLine(TraceEvent event) {
-    return HostLines.of(event);
+    return HostLogLines.of(event);
   }
 
   @Override

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Keeps the effect of a network fault in step with the rules or qdiscs that cause it. */
+/** Keeps the effect of a network fault consistent with the rules or qdiscs that cause it. */
 final class Impairment {
 
   private final ActiveFault<?> active;
@@ -40,7 +40,7 @@ final class Impairment {
   /** Applies a {@code chaos network} fault, and installs its cause on the selected hosts. */
   static void start(ActiveFault<? extends NetworkFault> active) {
     NetworkFault fault = active.fault();
-    Links links = LinkChoice.of(fault, active.nodes(), active.choices());
+    Links links = LinkSelection.of(fault, active.nodes(), active.choices());
     List<NodeId> peers = fault.reach().direction() == Direction.INBOUND ? links.from() : links.to();
     Impairment impairment = new Impairment(active, fault);
     active.nodes().forEach(node -> impairment.install(node, peers));
@@ -118,7 +118,10 @@ final class Impairment {
         .anyMatch(each -> each.rule().target() == Firewall.Target.ACCEPT);
   }
 
-  /** Follows a change on a host. The fault ends on a node once nothing of its cause is left. */
+  /**
+   * Updates the effect after a change on a host; the fault ends on a node once its cause is fully
+   * removed.
+   */
   private void refresh() {
     if (!isLive) {
       return;

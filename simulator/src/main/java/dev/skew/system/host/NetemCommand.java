@@ -1,6 +1,6 @@
 package dev.skew.system.host;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.world.fault.Direction;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.NetworkFault;
@@ -17,12 +17,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code tc qdisc add dev eth0 root netem ...}: what a node sends through its interface, in the
- * options of tc-netem(8).
+ * Parses {@code tc qdisc add dev eth0 root netem ...}, which impairs a node's outbound traffic,
+ * with the options of tc-netem(8).
  */
 final class NetemCommand {
 
-  private static final String FORM =
+  private static final String USAGE =
       "usage: tc qdisc add dev eth0 root netem with any of delay TIME [JITTER"
           + " [CORRELATION]] [distribution NAME], loss P, loss gemodel P R, duplicate"
           + " P, corrupt P, reorder P [gap N], rate RATE; or tc qdisc del dev eth0"
@@ -50,20 +50,20 @@ final class NetemCommand {
 
   static List<Fault> parse(Words words) {
     if (!words.skip("qdisc") || !words.hasNext()) {
-      throw new IllegalArgumentException(FORM);
+      throw new IllegalArgumentException(USAGE);
     }
-    String act = words.next().text();
+    String verb = words.next().text();
     if (!words.skip("dev") || !words.hasNext()) {
-      throw new IllegalArgumentException("missing device; " + FORM);
+      throw new IllegalArgumentException("missing device; " + USAGE);
     }
-    words.next(); // a node has one interface, whatever it is called
+    words.next(); // a node has one interface, so the name is ignored
     boolean root = words.skip("root");
     boolean netem = words.skip("netem");
-    if (act.equals("del") && root) {
-      return List.of(new NetworkActs.DeleteQdisc());
+    if (verb.equals("del") && root) {
+      return List.of(new NetworkActions.DeleteQdisc());
     }
-    if (!act.equals("add") || !root || !netem) {
-      throw new IllegalArgumentException(FORM);
+    if (!verb.equals("add") || !root || !netem) {
+      throw new IllegalArgumentException(USAGE);
     }
     NetemCommand command = new NetemCommand(words);
     while (words.hasNext()) {
@@ -77,9 +77,9 @@ final class NetemCommand {
       case "delay", "latency" -> delay();
       case "loss" -> loss();
       case "duplicate" ->
-          others.add(new NetworkFault.Duplicate(share("duplicate"), correlation(), EGRESS));
+          others.add(new NetworkFault.Duplicate(fraction("duplicate"), correlation(), EGRESS));
       case "corrupt" ->
-          others.add(new NetworkFault.Corrupt(share("corrupt"), correlation(), EGRESS));
+          others.add(new NetworkFault.Corrupt(fraction("corrupt"), correlation(), EGRESS));
       case "reorder" -> reorder();
       case "rate" -> others.add(new NetworkFault.Bandwidth(rate(), EGRESS));
       default ->
@@ -87,9 +87,9 @@ final class NetemCommand {
               "unsupported netem option \""
                   + name
                   + "\""
-                  + Nearest.hint(name, OPTIONS)
+                  + Suggestions.hint(name, OPTIONS)
                   + " ("
-                  + FORM
+                  + USAGE
                   + ")");
     }
   }
@@ -102,7 +102,7 @@ final class NetemCommand {
     }
     correlation = correlation();
     if (words.skip("distribution")) {
-      spread = distribution(word("distribution"));
+      spread = distribution(requireValue("distribution"));
     }
   }
 
@@ -119,12 +119,13 @@ final class NetemCommand {
   private void loss() {
     if (!words.skip("gemodel")) {
       words.skip("random");
-      others.add(new NetworkFault.Loss(share("loss"), correlation(), 1, EGRESS));
+      others.add(new NetworkFault.Loss(fraction("loss"), correlation(), 1, EGRESS));
       return;
     }
-    // Gilbert's model: good to bad with p, bad to good with r; in the bad state all is lost.
-    double p = share("gemodel P");
-    double r = share("gemodel R");
+    // Gilbert model: good to bad with probability p, bad to good with r; the bad state drops all
+    // packets.
+    double p = fraction("gemodel P");
+    double r = fraction("gemodel R");
     if (!(p > 0 && r > 0)) {
       throw new IllegalArgumentException("gemodel requires P and R above 0%");
     }
@@ -133,10 +134,10 @@ final class NetemCommand {
 
   private void reorder() {
     reorders = true;
-    double probability = share("reorder");
-    double follows = correlation();
-    int gap = words.skip("gap") ? gap(word("gap")) : 1;
-    others.add(new NetworkFault.Reorder(probability, follows, gap, EGRESS));
+    double probability = fraction("reorder");
+    double reorderCorrelation = correlation();
+    int gap = words.skip("gap") ? gap(requireValue("gap")) : 1;
+    others.add(new NetworkFault.Reorder(probability, reorderCorrelation, gap, EGRESS));
   }
 
   private static int gap(String text) {
@@ -146,10 +147,10 @@ final class NetemCommand {
     return Integer.parseInt(text);
   }
 
-  /** Most options may be followed by a share: how much a packet's fate follows the last one's. */
+  /** The optional percentage after most options: the correlation with the previous packet. */
   private double correlation() {
-    boolean there = words.hasNext() && words.peek().text().endsWith("%");
-    return there ? share("correlation") : 0;
+    boolean isPresent = words.hasNext() && words.peek().text().endsWith("%");
+    return isPresent ? fraction("correlation") : 0;
   }
 
   private List<Fault> faults() {
@@ -163,33 +164,33 @@ final class NetemCommand {
           "reorder requires delay: netem reorders by sending some packets immediately");
     }
     if (faults.isEmpty()) {
-      throw new IllegalArgumentException(FORM);
+      throw new IllegalArgumentException(USAGE);
     }
     return faults;
   }
 
-  private String word(String what) {
+  private String requireValue(String option) {
     if (!words.hasNext()) {
-      throw new IllegalArgumentException(what + " requires a value; " + FORM);
+      throw new IllegalArgumentException(option + " requires a value; " + USAGE);
     }
     return words.next().text();
   }
 
-  private double share(String what) {
-    String text = word(what);
+  private double fraction(String option) {
+    String text = requireValue(option);
     try {
       return Quantities.share(text);
-    } catch (IllegalArgumentException wrong) {
-      throw new IllegalArgumentException(what + " " + wrong.getMessage(), wrong);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(option + " " + e.getMessage(), e);
     }
   }
 
-  /** As tc has it, a bare number is in microseconds. */
-  private Duration time(String what) {
-    String text = word(what);
+  /** As in tc, a bare number is in microseconds. */
+  private Duration time(String option) {
+    String text = requireValue(option);
     Matcher matcher = TIME.matcher(text);
     if (!matcher.matches()) {
-      throw new IllegalArgumentException(what + " must be a duration such as 100ms, got " + text);
+      throw new IllegalArgumentException(option + " must be a duration such as 100ms, got " + text);
     }
     String unit = matcher.group(2);
     String name = unit.isEmpty() || unit.startsWith("u") ? "us" : unit.startsWith("m") ? "ms" : "s";
@@ -197,7 +198,7 @@ final class NetemCommand {
   }
 
   private long rate() {
-    String text = word("rate").toLowerCase(Locale.ROOT);
+    String text = requireValue("rate").toLowerCase(Locale.ROOT);
     Matcher matcher = RATE.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException("rate must be a bandwidth such as 1mbit, got " + text);

@@ -208,8 +208,8 @@ final class NetworkFaults {
             (fault, nodes, choices) ->
                 Choices.dependsOnLeader(fault.reach().peers())
                     ? Optional.empty()
-                    : LinkChoice.refusal(fault, nodes, choices))
-        .refuse(active -> LinkChoice.refusal(active.fault(), active.nodes(), active.choices()))
+                    : LinkSelection.refusal(fault, nodes, choices))
+        .refuse(active -> LinkSelection.refusal(active.fault(), active.nodes(), active.choices()))
         .apply(Impairment::start);
   }
 
@@ -225,7 +225,7 @@ final class NetworkFaults {
   private static void heal(ActiveFault<Heal> heal) {
     for (ActiveFault<Fault> fault : heal.active(Fault.class)) {
       if (!(fault.fault() instanceof NetworkFault
-          || fault.fault() instanceof NetworkActs.AddRule)) {
+          || fault.fault() instanceof NetworkActions.AddRule)) {
         continue;
       }
       List<NodeId> rest = fault.nodesExcept(heal.nodes());

@@ -35,9 +35,9 @@ final class NodeFaults {
           "data left on disk: all writes, synced writes only, or a torn last record");
   private static final Flag<Duration> DOWN =
       Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart");
-  private static final Flag<Double> SLOWNESS =
+  private static final Flag<Double> SLOWDOWN =
       Flag.number("factor", null, "processing time multiplier");
-  private static final Flag<NodeFault.DiskTrouble> TROUBLE =
+  private static final Flag<NodeFault.DiskTrouble> FAILURE_MODE =
       Flag.choice(
           "fault",
           NodeFault.DiskTrouble.values(),
@@ -55,7 +55,7 @@ final class NodeFaults {
                   args -> new Crash(args.get(CRASH_KIND)))
               .refuse(NodeFaults::refuseClients)
               .apply(NodeFaults::crash)
-              .undo(NodeFaults::revive)
+              .undo(NodeFaults::restartAfterFault)
               .drill(FaultClass.CRASH)
               .search(SearchEntry.perRole("crash", "--kind kill", "--kind power", "--kind torn")),
           FaultType.of("node", "restart", Restart.class)
@@ -64,7 +64,7 @@ final class NodeFaults {
               .make("restart nodes", args -> new Restart(args.get(DOWN)))
               .refuse(NodeFaults::refuseClients)
               .apply(NodeFaults::restart)
-              .undo(NodeFaults::revive)
+              .undo(NodeFaults::restartAfterFault)
               .drill(FaultClass.CRASH),
           FaultType.of("node", "pause", Pause.class)
               .make("pause nodes (SIGSTOP)", args -> new Pause())
@@ -74,8 +74,8 @@ final class NodeFaults {
               .drill(FaultClass.PAUSE, FaultClass.SLOW_NODE)
               .search(SearchEntry.perRole("pause", "")),
           FaultType.of("node", "slow", Slow.class)
-              .with(SLOWNESS, Slow::factor)
-              .make("slow down CPUs", args -> new Slow(args.get(SLOWNESS)))
+              .with(SLOWDOWN, Slow::factor)
+              .make("slow down CPUs", args -> new Slow(args.get(SLOWDOWN)))
               .refuse(NodeFaults::refuseClients)
               .reconcile(NodeFaults::slow)
               .drill(FaultClass.SLOW_NODE)
@@ -87,11 +87,11 @@ final class NodeFaults {
                       "--factor 1000",
                       "--factor 10000")),
           FaultType.of("node", "disk", Disk.class)
-              .with(TROUBLE, Disk::trouble)
+              .with(FAILURE_MODE, Disk::trouble)
               .with(SYNC_LATENCY, Disk::latency)
               .make(
                   "inject a disk fault",
-                  args -> new Disk(args.get(TROUBLE), args.get(SYNC_LATENCY)))
+                  args -> new Disk(args.get(FAILURE_MODE), args.get(SYNC_LATENCY)))
               .refuse(active -> refuseClients(active).or(() -> refuseDiskless(active)))
               .reconcile(active -> disk(active, active.nodes()))
               .drill(FaultClass.DISK)
@@ -159,7 +159,7 @@ final class NodeFaults {
     }
   }
 
-  private static void revive(ActiveFault<?> ended) {
+  private static void restartAfterFault(ActiveFault<?> ended) {
     ended.nodes().forEach(ended::restartUnlessHeld);
   }
 

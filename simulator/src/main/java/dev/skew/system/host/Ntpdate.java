@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** {@code ntpdate -b} and {@code ntpdate -q}. Neither needs the time daemon to be running. */
+/** {@code ntpdate -b} and {@code ntpdate -q}, neither of which needs a running NTP daemon. */
 record Ntpdate(Hosts hosts) implements Tool {
 
   private static final Options OPTIONS =
@@ -51,8 +51,8 @@ record Ntpdate(Hosts hosts) implements Tool {
 
   private boolean wouldSlew(NodeId host, String server) {
     return Optional.ofNullable(hosts.machine(host).timeDaemon())
-        .flatMap(daemon -> ask(daemon, server))
-        .filter(answer -> Math.abs(answer.offsetNanos()) < STEP_THRESHOLD_NANOS)
+        .flatMap(daemon -> querySource(daemon, server))
+        .filter(response -> Math.abs(response.offsetNanos()) < STEP_THRESHOLD_NANOS)
         .isPresent();
   }
 
@@ -61,31 +61,31 @@ record Ntpdate(Hosts hosts) implements Tool {
     if (daemon == null) {
       return Turn.fail(1, "ntpdate: -q is not supported on a node with NTP disabled");
     }
-    NodeSources.Answer answer = ask(daemon, server).orElse(null);
-    if (answer == null) {
+    NodeSources.Answer response = querySource(daemon, server).orElse(null);
+    if (response == null) {
       return noServer(host);
     }
-    String verb = Math.abs(answer.offsetNanos()) < STEP_THRESHOLD_NANOS ? "adjust" : "step";
+    String verb = Math.abs(response.offsetNanos()) < STEP_THRESHOLD_NANOS ? "adjust" : "step";
     return Turn.print(
         String.format(
                 Locale.ROOT,
                 "server %s, stratum %d, offset %+.6f, delay %.5f\n",
-                answer.server().addressText(),
-                answer.server().stratum(),
-                answer.offsetNanos() / 1e9,
+                response.server().addressText(),
+                response.server().stratum(),
+                response.offsetNanos() / 1e9,
                 2 * NodeSources.PATH_NANOS / 1e9)
-            + result(host, verb, server, answer.offsetNanos()));
+            + result(host, verb, server, response.offsetNanos()));
   }
 
   private Turn step(NodeId host, String server) {
     TimeDaemon daemon = hosts.machine(host).timeDaemon();
     boolean isPlain = daemon != null && isPlainSync(daemon, server);
-    boolean hasNoAnswer = daemon != null && ask(daemon, server).isEmpty();
+    boolean hasNoResponse = daemon != null && querySource(daemon, server).isEmpty();
     long beforeNanos = skewNanos(host);
     return Acts.of(
         "chaos time ntp --state sync" + (isPlain ? "" : " --source " + server) + " --nodes " + host,
         outcome -> {
-          if (hasNoAnswer) {
+          if (hasNoResponse) {
             return noServer(host);
           }
           long afterNanos = skewNanos(host);
@@ -108,7 +108,7 @@ record Ntpdate(Hosts hosts) implements Tool {
     return hosts.premises().dateNanos(host) - hosts.premises().dateNanos(null);
   }
 
-  private Optional<NodeSources.Answer> ask(TimeDaemon daemon, String server) {
+  private Optional<NodeSources.Answer> querySource(TimeDaemon daemon, String server) {
     return daemon.isCutOff()
         ? Optional.empty()
         : daemon.sources().query(hosts.premises().nowNanos(), server);

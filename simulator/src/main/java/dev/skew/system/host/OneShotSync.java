@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** {@code chronyd -q}, {@code chronyd -Q} and {@code ntpd -gq}, which ask one server and exit. */
+/** {@code chronyd -q}, {@code chronyd -Q} and {@code ntpd -gq}, which query one server and exit. */
 record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
 
   private static final Options CHRONYD =
@@ -38,8 +38,8 @@ record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
   }
 
   private Turn run(NodeId host, Arguments args) throws OptionException {
-    boolean onlyAsks = isChrony && args.has("-Q");
-    if (!onlyAsks && !(args.has("-q") && (isChrony || args.has("-g")))) {
+    boolean isQueryOnly = isChrony && args.has("-Q");
+    if (!isQueryOnly && !(args.has("-q") && (isChrony || args.has("-g")))) {
       throw args.error(
           "only "
               + (isChrony ? "-q and -Q are" : "-gq is")
@@ -49,20 +49,20 @@ record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
     if (daemon == null) {
       throw args.error("not supported on a node with NTP disabled");
     }
-    if (daemon.isRunning() && !onlyAsks) {
+    if (daemon.isRunning() && !isQueryOnly) {
       throw args.error("another time daemon is running; stop it first");
     }
     String server = server(daemon, args);
-    Optional<NodeSources.Answer> answer =
+    Optional<NodeSources.Answer> response =
         daemon.isCutOff()
             ? Optional.empty()
             : daemon.sources().query(hosts.premises().nowNanos(), server);
     String date = Dates.format(hosts.premises().dateNanos(host), "%FT%TZ ");
-    if (answer.isEmpty()) {
+    if (response.isEmpty()) {
       return Turn.fail(
           1, isChrony ? date + "No suitable source for synchronisation" : "ntpd: no servers found");
     }
-    double offset = (double) answer.get().offsetNanos() / 1e9;
+    double offset = (double) response.get().offsetNanos() / 1e9;
     if (!isChrony && Math.abs(offset) <= STEP_THRESHOLD_SECONDS) {
       throw args.error("slewing an offset below 0.128 s is not supported; start the daemon");
     }
@@ -75,9 +75,9 @@ record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
                     "%sSystem clock wrong by %.6f seconds (%s)",
                     date,
                     offset,
-                    onlyAsks ? "ignored" : "step"))
+                    isQueryOnly ? "ignored" : "step"))
             : Turn.print(String.format(Locale.ROOT, "ntpd: time set %+.6fs", offset));
-    return onlyAsks
+    return isQueryOnly
         ? report
         : Acts.of(
             "chaos time ntp --state sync --source " + server + " --nodes " + host,

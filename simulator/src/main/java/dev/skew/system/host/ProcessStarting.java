@@ -4,7 +4,7 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
-/** The first line of a process. */
+/** The first log line of a process. */
 record ProcessStarting(NodeId node) implements TraceEvent {
 
   @Override

@@ -16,7 +16,7 @@ import dev.skew.world.clock.TimeProgram;
 import dev.skew.world.node.TimeDaemon;
 import java.util.List;
 
-/** Fills {@code ntp_metrics}: what {@code ntpq -p} says on each machine. */
+/** Fills {@code ntp_metrics} with each machine's {@code ntpq -p} status. */
 final class TimeAgent implements TableAgent {
 
   private static final TableSchema SCHEMA =
@@ -52,7 +52,7 @@ final class TimeAgent implements TableAgent {
     if (peers.isEmpty()) {
       return;
     }
-    NtpPeerStatus peer = followed(peers);
+    NtpPeerStatus peer = selectedPeer(peers);
     int stratum = daemon.program().stratum();
     rows.time(nowNanos)
         .text(machine.id().name())
@@ -67,7 +67,7 @@ final class TimeAgent implements TableAgent {
         .endRow();
   }
 
-  private static NtpPeerStatus followed(List<NtpPeerStatus> peers) {
+  private static NtpPeerStatus selectedPeer(List<NtpPeerStatus> peers) {
     return peers.stream().filter(peer -> peer.tally() == '*').findFirst().orElse(peers.get(0));
   }
 }

@@ -181,7 +181,7 @@ final class TimeFaults {
     }
   }
 
-  /** The last fault that concerns the daemon counts, and the last that concerns its server. */
+  /** The last daemon fault and the last server fault take effect. */
   private static FaultTargets.NtpCondition condition(List<Ntp> faults) {
     boolean reachable = true;
     Duration error = Duration.ZERO;

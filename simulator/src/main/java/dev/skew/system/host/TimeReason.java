@@ -2,7 +2,7 @@ package dev.skew.system.host;
 
 import dev.skew.kernel.ReasonCode;
 
-/** Why a command on a time daemon or its sources was refused. */
+/** Errors of the commands for NTP daemons and their sources. */
 enum TimeReason implements ReasonCode {
   NO_TIME_DAEMON("{0} has no time daemon; set clocks.default.ntp.enabled"),
   TIME_DAEMON_STOPPED("the time daemon of {0} is not running; start it first"),

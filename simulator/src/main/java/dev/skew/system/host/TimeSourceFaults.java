@@ -66,7 +66,7 @@ final class TimeSourceFaults {
           .make(
               "make nodes poll another NTP server",
               args -> new AddSource(args.get(NAME), args.get(TEMPORARY)))
-          .select((act, selector, choices) -> withClients(selector, choices))
+          .select((action, selector, choices) -> withClients(selector, choices))
           .refuse(TimeSourceFaults::refuseAdd)
           .apply(
               active -> change(active, active.fault().name(), true, active.fault().isTemporary()));
@@ -80,7 +80,7 @@ final class TimeSourceFaults {
           .make(
               "make nodes stop polling an NTP server",
               args -> new RemoveSource(args.get(NAME), args.get(TEMPORARY)))
-          .select((act, selector, choices) -> withClients(selector, choices))
+          .select((action, selector, choices) -> withClients(selector, choices))
           .refuse(TimeSourceFaults::refuseRemove)
           .apply(
               active -> change(active, active.fault().name(), false, active.fault().isTemporary()));
@@ -185,30 +185,31 @@ final class TimeSourceFaults {
   }
 
   private static Optional<Reason> refuseAdd(ActiveFault<AddSource> active) {
-    AddSource act = active.fault();
+    AddSource action = active.fault();
     ClusterClocks clocks = clocks(active);
     List<String> names = clocks.sources().names();
-    if (names.size() >= TimeSources.MAX_NAMES && !names.contains(act.name())) {
-      return Optional.of(TimeReason.TOO_MANY_TIME_SOURCES.with(act.name(), TimeSources.MAX_NAMES));
+    if (names.size() >= TimeSources.MAX_NAMES && !names.contains(action.name())) {
+      return Optional.of(
+          TimeReason.TOO_MANY_TIME_SOURCES.with(action.name(), TimeSources.MAX_NAMES));
     }
     return active.nodes().stream()
-            .allMatch(node -> uses(clocks, node, act.name(), act.isTemporary()))
-        ? Optional.of(TimeReason.TIME_SOURCE_PRESENT.with(act.name()))
+            .allMatch(node -> uses(clocks, node, action.name(), action.isTemporary()))
+        ? Optional.of(TimeReason.TIME_SOURCE_PRESENT.with(action.name()))
         : Optional.empty();
   }
 
   private static Optional<Reason> refuseRemove(ActiveFault<RemoveSource> active) {
-    RemoveSource act = active.fault();
+    RemoveSource action = active.fault();
     ClusterClocks clocks = clocks(active);
     boolean isUsed =
         active.nodes().stream()
             .anyMatch(
                 node ->
-                    uses(clocks, node, act.name(), true)
-                        || uses(clocks, node, act.name(), act.isTemporary()));
+                    uses(clocks, node, action.name(), true)
+                        || uses(clocks, node, action.name(), action.isTemporary()));
     return isUsed
         ? Optional.empty()
-        : Optional.of(TimeReason.TIME_SOURCE_NOT_USED.with(act.name()));
+        : Optional.of(TimeReason.TIME_SOURCE_NOT_USED.with(action.name()));
   }
 
   /** Whether a node's daemon polls a source or, if not {@code byDaemon}, its file lists it. */

@@ -43,7 +43,7 @@ record TimeTools(Hosts hosts) {
     }
     TimeDaemon daemon = hosts.machine(host).timeDaemon();
     if (daemon == null || !daemon.isRunning()) {
-      return Turn.fail(0, "ntpq: read: Connection refused"); // with 0, as ntpq 4.2.8 does
+      return Turn.fail(0, "ntpq: read: Connection refused"); // exit code 0, as in ntpq 4.2.8
     }
     StringBuilder lines = new StringBuilder(NTPQ_HEAD);
     boolean isNumeric = args.has("-n");
@@ -53,14 +53,14 @@ record TimeTools(Hosts hosts) {
 
   /** The format of ntp 4.2.8 ({@code doprintpeers}). */
   private static String ntpqLine(NtpPeerStatus peer, boolean isNumeric) {
-    boolean isHeard = peer.whenSeconds() >= 0;
+    boolean hasResponded = peer.whenSeconds() >= 0;
     return String.format(
         Locale.ROOT,
         "%c%-15.15s %-15.15s %2d u %4.4s %4.4s  %3s  %7.7s %8.7s %7.7s\n",
         peer.tally(),
         isNumeric ? peer.server().addressText() : peer.server().name(),
-        isHeard ? peer.server().referenceId() : ".INIT.",
-        isHeard ? peer.server().stratum() : TimeProgram.UNSYNCHRONIZED_STRATUM,
+        hasResponded ? peer.server().referenceId() : ".INIT.",
+        hasResponded ? peer.server().stratum() : TimeProgram.UNSYNCHRONIZED_STRATUM,
         interval(peer.whenSeconds()),
         interval(peer.pollSeconds()),
         peer.reachOctal(),

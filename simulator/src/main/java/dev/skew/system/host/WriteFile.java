@@ -29,9 +29,11 @@ record WriteFile(String path, String text) implements Fault {
               args -> new WriteFile(args.get(PATH), args.get(TEXT)))
           .refuse(WriteFile::refuse)
           .apply(
-              act ->
-                  act.nodes()
-                      .forEach(node -> file(act, node).orElseThrow().setText(act.fault().text())));
+              active ->
+                  active
+                      .nodes()
+                      .forEach(
+                          node -> file(active, node).orElseThrow().setText(active.fault().text())));
 
   @Override
   public boolean isRemedy() {
@@ -48,24 +50,26 @@ record WriteFile(String path, String text) implements Fault {
         help);
   }
 
-  private static Optional<Reason> refuse(ActiveFault<WriteFile> act) {
-    return NodeFaults.refuseClients(act)
-        .or(() -> act.nodes().stream().flatMap(node -> refuse(act, node).stream()).findFirst());
+  private static Optional<Reason> refuse(ActiveFault<WriteFile> active) {
+    return NodeFaults.refuseClients(active)
+        .or(
+            () ->
+                active.nodes().stream().flatMap(node -> refuse(active, node).stream()).findFirst());
   }
 
-  private static Optional<Reason> refuse(ActiveFault<WriteFile> act, NodeId node) {
-    if (act.isMachineDown(node)) {
+  private static Optional<Reason> refuse(ActiveFault<WriteFile> active, NodeId node) {
+    if (active.isMachineDown(node)) {
       return Optional.of(HostReason.MACHINE_DOWN.with(node));
     }
-    Optional<ConfigFile> file = file(act, node);
+    Optional<ConfigFile> file = file(active, node);
     return file.isEmpty()
-        ? Optional.of(HostReason.NO_CONFIG_FILE.with(node, act.fault().path()))
-        : file.get().unsupported(act.fault().text()).map(HostReason.UNSUPPORTED_SETTING::with);
+        ? Optional.of(HostReason.NO_CONFIG_FILE.with(node, active.fault().path()))
+        : file.get().unsupported(active.fault().text()).map(HostReason.UNSUPPORTED_SETTING::with);
   }
 
-  private static Optional<ConfigFile> file(ActiveFault<WriteFile> act, NodeId node) {
-    return act.get(Cluster.class).software(node).configFiles().stream()
-        .filter(each -> each.path().equals(act.fault().path()))
+  private static Optional<ConfigFile> file(ActiveFault<WriteFile> active, NodeId node) {
+    return active.get(Cluster.class).software(node).configFiles().stream()
+        .filter(each -> each.path().equals(active.fault().path()))
         .findFirst();
   }
 }

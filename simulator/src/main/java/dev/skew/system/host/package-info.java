@@ -1,4 +1,4 @@
-/** What runs under every server: machines, links and clocks, with their faults and tools. */
+/** The machines, links and clocks under every server, with their faults and tools. */
 @NullMarked
 package dev.skew.system.host;
 

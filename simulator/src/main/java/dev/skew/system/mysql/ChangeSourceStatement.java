@@ -20,7 +20,7 @@ record ChangeSourceStatement(Hosts hosts, ClientSession session) {
    * An option of the statement.
    *
    * @param flag of {@code chaos mysql change-source}; empty if the option has none
-   * @param values those that are simulated
+   * @param values a pattern for the simulated values
    */
   private record Option(String name, String flag, String values) {}
 
@@ -39,12 +39,14 @@ record ChangeSourceStatement(Hosts hosts, ClientSession session) {
           new Option("source_port", "", "3306"),
           new Option("source_retry_count", "", String.valueOf(ReplicaColumns.RETRY_COUNT)));
 
-  /** What has no effect where the configuration is managed, because replication always logs in. */
+  /**
+   * The options that have no effect with a managed configuration, where replication always logs in.
+   */
   private static final String MANAGED =
       "source_(user|password|ssl|retry_count)|get_source_public_key";
 
-  Turn run(Matcher typed, ServerReport server) {
-    Map<String, String> given = options(typed.group(1), server);
+  Turn run(Matcher match, ServerReport server) {
+    Map<String, String> given = options(match.group(1), server);
     String delay = given.get("source_delay");
     if (given.containsKey("source_auto_position") && SourceFaults.isRunning(server.status())) {
       return Turn.fail(1, SourceFaults.RUNNING);
@@ -71,7 +73,7 @@ record ChangeSourceStatement(Hosts hosts, ClientSession session) {
       session.note(1759, "Sending passwords in plain text without SSL/TLS is extremely insecure.");
       session.note(1760, ErrorLog.STORED_PASSWORD);
     }
-    return MysqlActs.all(commands, server);
+    return MysqlActions.runAll(commands, server);
   }
 
   /** A password is never recorded. */
@@ -89,11 +91,12 @@ record ChangeSourceStatement(Hosts hosts, ClientSession session) {
     Map<String, String> options = new TreeMap<>();
     for (String item : SqlScript.items(list)) {
       Matcher option = ASSIGNMENT.matcher(item);
-      String typed = option.matches() ? option.group(1).toLowerCase(Locale.ROOT) : "";
-      if (typed.isEmpty() || (typed.contains("master") && server.config().isAtLeast84())) {
+      String optionName = option.matches() ? option.group(1).toLowerCase(Locale.ROOT) : "";
+      if (optionName.isEmpty()
+          || (optionName.contains("master") && server.config().isAtLeast84())) {
         throw StatementException.syntax(item);
       }
-      options.put(typed.replace("master", "source"), SqlScript.unquote(option.group(2)));
+      options.put(optionName.replace("master", "source"), SqlScript.unquote(option.group(2)));
     }
     boolean isAuto = server.view().channel().autoPosition();
     if (options.getOrDefault("source_auto_position", isAuto ? "1" : "0").equals("1")

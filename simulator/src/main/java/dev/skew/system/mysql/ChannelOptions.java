@@ -26,11 +26,10 @@ record ChannelOptions(
     Optional<Integer> logFile,
     Optional<Integer> logOffset) {
 
-  /** The first event of a file follows its magic number. */
   static final String POSITION_WITH_AUTO =
       "ERROR 1776 (HY000): Parameters SOURCE_LOG_FILE, SOURCE_LOG_POS, RELAY_LOG_FILE and RELAY_LOG_POS cannot be set when SOURCE_AUTO_POSITION is active.";
 
-  private static final int FIRST_OFFSET = 4;
+  private static final int FIRST_OFFSET = 4; // the first event follows the magic number
 
   private static final Flag<Optional<String>> USER =
       optional(Flag.name("user", ""), "SOURCE_USER; only repl may replicate");
@@ -127,7 +126,7 @@ record ChannelOptions(
         retry.map(Duration::toNanos).orElse(channel.retryNanos()));
   }
 
-  /** The position that they set, given how far the receiver has read; null for none. */
+  /** The position that the options set, given the receiver's read position; null for none. */
   @Nullable LogPosition position(LogPosition read) {
     return logFile.isEmpty() && logOffset.isEmpty()
         ? null

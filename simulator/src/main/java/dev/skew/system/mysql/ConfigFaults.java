@@ -2,8 +2,8 @@ package dev.skew.system.mysql;
 
 import static dev.skew.system.mysql.ServerFaults.command;
 import static dev.skew.system.mysql.ServerFaults.errorIf;
-import static dev.skew.system.mysql.ServerFaults.order;
 import static dev.skew.system.mysql.ServerFaults.refuse;
+import static dev.skew.system.mysql.ServerFaults.sendCommand;
 
 import dev.skew.kernel.Reason;
 import dev.skew.system.mysql.ServerFault.InstallPlugin;
@@ -50,13 +50,16 @@ final class ConfigFaults {
               "change a variable (SET GLOBAL, SET PERSIST)",
               args -> new SetGlobal(args.get(VARIABLE), args.get(VALUE), args.get(SCOPE)))
           .select(ServerFaults::select)
-          .refuse(act -> refuse(act, (node, view) -> refuseSet(act.fault().variable(), view)))
+          .refuse(
+              active -> refuse(active, (node, view) -> refuseSet(active.fault().variable(), view)))
           .apply(
-              act ->
-                  order(
-                      act,
+              active ->
+                  sendCommand(
+                      active,
                       new ServerOrder.SetVariable(
-                          act.fault().variable(), act.fault().value(), act.fault().scope())))
+                          active.fault().variable(),
+                          active.fault().value(),
+                          active.fault().scope())))
           .drillIf(SetGlobal::disablesLogExpiry, FaultClass.DISK);
 
   static final List<FaultType<?>> OTHERS =
@@ -68,13 +71,14 @@ final class ConfigFaults {
                   "remove persisted variables (RESET PERSIST)",
                   args -> new ResetPersist(args.get(RESET_VARIABLE)))
               .select(ServerFaults::select)
-              .refuse(act -> refuse(act, (node, view) -> refuseReset(act.fault(), view)))
+              .refuse(active -> refuse(active, (node, view) -> refuseReset(active.fault(), view)))
               .apply(
-                  act ->
-                      order(
-                          act,
+                  active ->
+                      sendCommand(
+                          active,
                           new ServerOrder.ResetPersist(
-                              act.fault()
+                              active
+                                  .fault()
                                   .variable()
                                   .map(List::of)
                                   .orElse(List.of(ServerVariable.values()))))),
@@ -86,13 +90,13 @@ final class ConfigFaults {
                   "install a plugin for semisynchronous replication (INSTALL PLUGIN)",
                   args -> new InstallPlugin(args.get(PLUGIN), !args.get(OFF)))
               .select(ServerFaults::select)
-              .refuse(act -> refuse(act, (node, view) -> refuseInstall(act.fault(), view)))
+              .refuse(active -> refuse(active, (node, view) -> refuseInstall(active.fault(), view)))
               .apply(
-                  act ->
-                      order(
-                          act,
+                  active ->
+                      sendCommand(
+                          active,
                           new ServerOrder.SetPlugin(
-                              act.fault().plugin(), act.fault().isInstalled()))));
+                              active.fault().plugin(), active.fault().isInstalled()))));
 
   private ConfigFaults() {}
 

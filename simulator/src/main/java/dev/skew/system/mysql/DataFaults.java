@@ -2,8 +2,8 @@ package dev.skew.system.mysql;
 
 import static dev.skew.system.mysql.ServerFaults.command;
 import static dev.skew.system.mysql.ServerFaults.errorIf;
-import static dev.skew.system.mysql.ServerFaults.order;
 import static dev.skew.system.mysql.ServerFaults.refuse;
+import static dev.skew.system.mysql.ServerFaults.sendCommand;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
@@ -79,7 +79,7 @@ final class DataFaults {
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseMetadataLock)
               .apply(DataFaults::blockTable)
-              .undo(act -> order(act, new ServerOrder.EndTransaction()))
+              .undo(active -> sendCommand(active, new ServerOrder.EndTransaction()))
               .byApplication()
               .drill(METADATA_LOCK)
               .search(SearchEntry.onEachNode("metadata lock", MysqlSystem.ROLE, "")),
@@ -98,7 +98,8 @@ final class DataFaults {
                           args.get(VALUE),
                           !args.get(NO_BINLOG)))
               .select(MysqlFaults::select)
-              .refuse(act -> MysqlFaults.refuse(act, node -> refuseErrant(act.fault(), node)))
+              .refuse(
+                  active -> MysqlFaults.refuse(active, node -> refuseErrant(active.fault(), node)))
               .apply(DataFaults::writeErrant)
               .drill(ERRANT_WRITE),
           command("write", Write.class)
@@ -117,7 +118,7 @@ final class DataFaults {
                           !args.get(NO_BINLOG)))
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
-              .apply(act -> execute(act, act.fault().statement())),
+              .apply(active -> execute(active, active.fault().statement())),
           command("delete-heartbeat", DeleteHeartbeat.class)
               .atOnce()
               .with(SERVER_ID, DeleteHeartbeat::serverId)
@@ -130,7 +131,7 @@ final class DataFaults {
                           args.get(SERVER_ID), args.get(OTHERS), !args.get(NO_BINLOG)))
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
-              .apply(act -> execute(act, act.fault().statement())),
+              .apply(active -> execute(active, active.fault().statement())),
           command("commit-empty", CommitEmpty.class)
               .atOnce()
               .with(GTID, CommitEmpty::gtid)
@@ -140,7 +141,8 @@ final class DataFaults {
               .select(ServerFaults::select)
               .validate((empty, scope) -> SourceFaults.checkServer(empty.gtid().server(), scope))
               .refuse(ServerFaults::refuseIfDown)
-              .apply(act -> execute(act, new AdminStatement.CommitEmpty(act.fault().gtid()))),
+              .apply(
+                  active -> execute(active, new AdminStatement.CommitEmpty(active.fault().gtid()))),
           command("alter-table", AlterTable.class)
               .atOnce()
               .with(LOCK_WAIT, AlterTable::lockWait)
@@ -150,9 +152,10 @@ final class DataFaults {
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
               .apply(
-                  act ->
+                  active ->
                       execute(
-                          act, new AdminStatement.AlterTable(act.fault().lockWait().toNanos()))));
+                          active,
+                          new AdminStatement.AlterTable(active.fault().lockWait().toNanos()))));
 
   private DataFaults() {}
 
@@ -176,28 +179,29 @@ final class DataFaults {
     return new Gtid(text.substring(0, colon), Long.parseLong(text.substring(colon + 1)));
   }
 
-  private static Optional<Reason> refuseIfReadOnly(ActiveFault<?> act) {
+  private static Optional<Reason> refuseIfReadOnly(ActiveFault<?> active) {
     return refuse(
-        act, (node, view) -> errorIf(view.isSuperReadOnly(), SourceFaults.SUPER_READ_ONLY));
+        active, (node, view) -> errorIf(view.isSuperReadOnly(), SourceFaults.SUPER_READ_ONLY));
   }
 
-  private static void execute(ActiveFault<?> act, AdminStatement statement) {
-    order(act, new ServerOrder.Execute(statement));
+  private static void execute(ActiveFault<?> active, AdminStatement statement) {
+    sendCommand(active, new ServerOrder.Execute(statement));
   }
 
-  private static Optional<Reason> refuseMetadataLock(ActiveFault<?> act) {
-    ReplicationObservation servers = act.get(MysqlDeployment.class).servers();
+  private static Optional<Reason> refuseMetadataLock(ActiveFault<?> active) {
+    ReplicationObservation servers = active.get(MysqlDeployment.class).servers();
     return servers.writable().contains(servers.primary())
-        ? refuse(act, (node, view) -> ServerFaults.refuseTransaction(act, node, view))
+        ? refuse(active, (node, view) -> ServerFaults.refuseTransaction(active, node, view))
         : Optional.of(MysqlReason.PRIMARY_UNAVAILABLE.with(servers.primary().name()));
   }
 
-  /** On a replica it is the applier that waits, once the statement has been replicated. */
-  private static void blockTable(ActiveFault<MetadataLock> act) {
-    MysqlDeployment mysql = act.get(MysqlDeployment.class);
-    mysql.causes().watch(act);
-    order(act, new ServerOrder.BeginTransaction(0));
-    act.get(Cluster.class)
+  /** On a replica, the applier waits once the statement has been replicated. */
+  private static void blockTable(ActiveFault<MetadataLock> active) {
+    MysqlDeployment mysql = active.get(MysqlDeployment.class);
+    mysql.causes().watch(active);
+    sendCommand(active, new ServerOrder.BeginTransaction(0));
+    active
+        .get(Cluster.class)
         .deliverLocally(
             mysql.servers().primary(), new ServerOrder.Execute(new AdminStatement.AlterTable(0)));
   }
@@ -205,15 +209,15 @@ final class DataFaults {
   /** A fault that would change nothing is refused. */
   private static Optional<Reason> refuseErrant(ErrantWrite write, MysqlNode node) {
     String key = keyOf(write, node);
-    boolean isThere = node.rows().containsKey(key);
-    if (write.verb() == Verb.INSERT && isThere) {
+    boolean exists = node.rows().containsKey(key);
+    if (write.verb() == Verb.INSERT && exists) {
       return Optional.of(MysqlReason.ROW_EXISTS.with(node.self().name(), key));
     }
     if (write.verb() != Verb.DELETE && write.value().equals(node.rows().get(key))) {
       return Optional.of(MysqlReason.ROW_UNCHANGED.with(node.self().name(), key));
     }
     boolean needsRow = key.isEmpty() || write.verb() == Verb.UPDATE || write.verb() == Verb.DELETE;
-    return needsRow && !isThere
+    return needsRow && !exists
         ? Optional.of(MysqlReason.NO_SUCH_ROW.with(node.self().name()))
         : MysqlAdmin.requireReplica(node);
   }
@@ -224,14 +228,14 @@ final class DataFaults {
         : write.key();
   }
 
-  private static void writeErrant(ActiveFault<ErrantWrite> act) {
-    ErrantWrite write = act.fault();
-    for (NodeId id : act.nodes()) {
-      MysqlNode node = Objects.requireNonNull(act.get(MysqlDeployment.class).servers().node(id));
+  private static void writeErrant(ActiveFault<ErrantWrite> active) {
+    ErrantWrite write = active.fault();
+    for (NodeId id : active.nodes()) {
+      MysqlNode node = Objects.requireNonNull(active.get(MysqlDeployment.class).servers().node(id));
       AdminStatement statement =
           new AdminStatement.Write(
               write.verb(), keyOf(write, node), write.value(), write.isLogged(), true);
-      act.get(Cluster.class).deliverLocally(id, new ServerOrder.Execute(statement));
+      active.get(Cluster.class).deliverLocally(id, new ServerOrder.Execute(statement));
     }
   }
 }

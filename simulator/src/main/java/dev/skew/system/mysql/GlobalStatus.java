@@ -47,8 +47,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * {@code SHOW GLOBAL STATUS}. The counts per statement are those of MySQL 8.0 and 8.4 for one row
- * by primary key, with the binary log on. The session that asks counts as one running thread.
+ * {@code SHOW GLOBAL STATUS}, with the per-statement counts of MySQL 8.0 and 8.4 for one row by
+ * primary key and the binary log on. The querying session counts as one running thread.
  */
 final class GlobalStatus {
 
@@ -80,14 +80,14 @@ final class GlobalStatus {
           Metric.gauge(PREFIX + "buffer_pool_pages", "Buffer pool pages by state."),
           "state");
 
-  /** All that exist without a plugin. */
-  static final List<Reading> ALL =
+  /** The counters that exist without a plugin. */
+  static final List<StatusField> ALL =
       Stream.of(connections(), statements(), handlers(), tables(), innodb(), locks())
           .flatMap(List::stream)
           .toList();
 
-  static final PluginReadings READINGS =
-      new PluginReadings(
+  static final PluginStatusFields FIELDS =
+      new PluginStatusFields(
           ALL,
           semiSyncSource(),
           List.of(
@@ -99,14 +99,14 @@ final class GlobalStatus {
   /** Counters with a common prefix, which the exporter turns into one metric with a label. */
   private record Family(String prefix, Metric metric, String label) {
 
-    Reading of(String member, ToLongFunction<ServerReport> value) {
-      return new Reading(prefix + member, metric, Labels.of(label, member), value::applyAsLong);
+    StatusField of(String member, ToLongFunction<ServerReport> value) {
+      return new StatusField(prefix + member, metric, Labels.of(label, member), value::applyAsLong);
     }
   }
 
   private GlobalStatus() {}
 
-  private static List<Reading> connections() {
+  private static List<StatusField> connections() {
     return List.of(
         of(
             "Uptime",
@@ -142,7 +142,7 @@ final class GlobalStatus {
   }
 
   /** Clients use autocommit. Only the applier runs BEGIN and COMMIT. */
-  private static List<Reading> statements() {
+  private static List<StatusField> statements() {
     return List.of(
         of("Questions", "Statements from clients.", GlobalStatus::questions),
         of(
@@ -160,7 +160,7 @@ final class GlobalStatus {
   }
 
   /** The applier also updates its position in a system table with each transaction. */
-  private static List<Reading> handlers() {
+  private static List<StatusField> handlers() {
     return List.of(
         HANDLERS.of("write", sum(ROWS_INSERTED, APPLIED_INSERTS)),
         HANDLERS.of("update", r -> r.sum(ROWS_UPDATED, APPLIED_UPDATES) + applied(r)),
@@ -174,7 +174,7 @@ final class GlobalStatus {
         HANDLERS.of("rollback", sum(ROLLBACKS)));
   }
 
-  private static List<Reading> tables() {
+  private static List<StatusField> tables() {
     return List.of(
         of(
             "Open_tables",
@@ -192,7 +192,7 @@ final class GlobalStatus {
         of("Open_files", "Open binary and relay log files.", ServerResources::openLogFiles));
   }
 
-  private static List<Reading> innodb() {
+  private static List<StatusField> innodb() {
     return List.of(
         ROWS.of("read", sum(ROWS_READ, APPLIED_UPDATES, APPLIED_DELETES)),
         ROWS.of("inserted", sum(ROWS_INSERTED, APPLIED_INSERTS)),
@@ -222,7 +222,7 @@ final class GlobalStatus {
             r -> r.view().isSyncing() && !FullDisk.blocksLog(r) ? 1 : 0));
   }
 
-  private static List<Reading> locks() {
+  private static List<StatusField> locks() {
     return List.of(
         of(
             "Innodb_row_lock_current_waits",
@@ -243,7 +243,7 @@ final class GlobalStatus {
             sum(MAX_LOCK_WAIT_MILLIS)));
   }
 
-  private static List<Reading> semiSyncSource() {
+  private static List<StatusField> semiSyncSource() {
     String prefix = "Rpl_semi_sync_source_";
     return List.of(
         flag(
@@ -271,16 +271,17 @@ final class GlobalStatus {
         of(prefix + "wait_pos_backtraverse", "Waits that began out of order; always 0.", r -> 0));
   }
 
-  private static Reading flag(String name, String help, Predicate<ServerReport> isOn) {
-    return new Reading(name, metric(name, help), Labels.EMPTY, r -> isOn.test(r) ? "ON" : "OFF");
+  private static StatusField flag(String name, String help, Predicate<ServerReport> isOn) {
+    return new StatusField(
+        name, metric(name, help), Labels.EMPTY, r -> isOn.test(r) ? "ON" : "OFF");
   }
 
   private static Metric metric(String name, String help) {
     return Metric.untyped(PREFIX + name.toLowerCase(Locale.ROOT), help);
   }
 
-  private static Reading of(String name, String help, ToLongFunction<ServerReport> value) {
-    return new Reading(name, metric(name, help), Labels.EMPTY, value::applyAsLong);
+  private static StatusField of(String name, String help, ToLongFunction<ServerReport> value) {
+    return new StatusField(name, metric(name, help), Labels.EMPTY, value::applyAsLong);
   }
 
   private static ToLongFunction<ServerReport> sum(ServerCounter... counters) {

@@ -10,16 +10,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code SHOW GLOBAL VARIABLES}. What has no scenario setting has MySQL's default. */
+/** {@code SHOW GLOBAL VARIABLES}; variables without a scenario setting have MySQL's default. */
 final class GlobalVariables {
 
   static final long TABLE_OPEN_CACHE = 4_000;
 
-  /** All that exist without a plugin. */
-  static final List<Reading> ALL =
+  /** The variables that exist without a plugin. */
+  static final List<StatusField> ALL =
       Stream.of(sessions(), replication(), storage(), identity()).flatMap(List::stream).toList();
 
-  private static final List<Reading> OF_SOURCE_PLUGIN =
+  private static final List<StatusField> OF_SOURCE_PLUGIN =
       List.of(
           of(ServerVariable.RPL_SEMI_SYNC_SOURCE_ENABLED, "Whether commits wait for a replica."),
           of(ServerVariable.RPL_SEMI_SYNC_SOURCE_TIMEOUT, "Milliseconds that a commit waits."),
@@ -28,16 +28,16 @@ final class GlobalVariables {
               "rpl_semi_sync_source_wait_no_replica",
               "Whether commits wait while no replica is connected.",
               r -> "ON"),
-          Reading.text("rpl_semi_sync_source_wait_point", r -> "AFTER_SYNC"));
+          StatusField.text("rpl_semi_sync_source_wait_point", r -> "AFTER_SYNC"));
 
-  private static final List<Reading> OF_REPLICA_PLUGIN =
+  private static final List<StatusField> OF_REPLICA_PLUGIN =
       List.of(
           of(
               ServerVariable.RPL_SEMI_SYNC_REPLICA_ENABLED,
               "Whether the I/O thread acknowledges transactions, from its next start."));
 
-  static final PluginReadings READINGS =
-      new PluginReadings(ALL, OF_SOURCE_PLUGIN, OF_REPLICA_PLUGIN);
+  static final PluginStatusFields FIELDS =
+      new PluginStatusFields(ALL, OF_SOURCE_PLUGIN, OF_REPLICA_PLUGIN);
 
   private GlobalVariables() {}
 
@@ -45,7 +45,7 @@ final class GlobalVariables {
     return variable.plugin().map(view::hasPlugin).orElse(true);
   }
 
-  private static List<Reading> sessions() {
+  private static List<StatusField> sessions() {
     return List.of(
         of("max_connections", "Connection limit.", GlobalVariables::maxConnections),
         of(ServerVariable.WAIT_TIMEOUT, "Seconds after which an idle connection is closed."),
@@ -62,7 +62,7 @@ final class GlobalVariables {
         of("open_files_limit", "File descriptor limit.", r -> r.config().maxFiles()));
   }
 
-  private static List<Reading> replication() {
+  private static List<StatusField> replication() {
     return List.of(
         of("read_only", "Whether the server is read-only.", GlobalVariables::readOnly),
         of(
@@ -86,7 +86,7 @@ final class GlobalVariables {
             r -> r.view().settings().connection().netTimeoutNanos() / SimTime.SECOND));
   }
 
-  private static List<Reading> storage() {
+  private static List<StatusField> storage() {
     return List.of(
         of(
             "innodb_buffer_pool_size",
@@ -102,20 +102,20 @@ final class GlobalVariables {
         of("key_buffer_size", "MyISAM key buffer size in bytes.", r -> 8 << 20));
   }
 
-  private static List<Reading> identity() {
+  private static List<StatusField> identity() {
     return List.of(
-        Reading.text("version", r -> r.config().versionText()),
-        Reading.text(
+        StatusField.text("version", r -> r.config().versionText()),
+        StatusField.text(
             "lock_wait_timeout", r -> (long) r.view().variable(ServerVariable.LOCK_WAIT_TIMEOUT)),
-        Reading.text("port", r -> 3306),
-        Reading.text("datadir", r -> "/var/lib/mysql/"),
-        Reading.text("binlog_format", r -> "ROW"),
-        Reading.text("clone_valid_donor_list", r -> r.view().donors()),
-        Reading.text("clone_max_data_bandwidth", r -> SourceFaults.CLONE_MIB_PER_SECOND),
-        Reading.text("hostname", r -> r.node().self().name()),
-        Reading.text("server_uuid", r -> r.node().self().name()),
-        Reading.text("gtid_executed", r -> ReplicaColumns.text(r.node().executed())),
-        Reading.text("gtid_purged", r -> ReplicaColumns.text(r.node().purged())));
+        StatusField.text("port", r -> 3306),
+        StatusField.text("datadir", r -> "/var/lib/mysql/"),
+        StatusField.text("binlog_format", r -> "ROW"),
+        StatusField.text("clone_valid_donor_list", r -> r.view().donors()),
+        StatusField.text("clone_max_data_bandwidth", r -> SourceFaults.CLONE_MIB_PER_SECOND),
+        StatusField.text("hostname", r -> r.node().self().name()),
+        StatusField.text("server_uuid", r -> r.node().self().name()),
+        StatusField.text("gtid_executed", r -> ReplicaColumns.text(r.node().executed())),
+        StatusField.text("gtid_purged", r -> ReplicaColumns.text(r.node().purged())));
   }
 
   /** A server without a limit shows the highest that MySQL accepts. */
@@ -128,7 +128,7 @@ final class GlobalVariables {
     return report.node().isReadOnly() ? "ON" : "OFF";
   }
 
-  private static Reading of(ServerVariable variable, String help) {
+  private static StatusField of(ServerVariable variable, String help) {
     return of(
         variable.label(),
         help,
@@ -141,9 +141,9 @@ final class GlobalVariables {
         });
   }
 
-  private static Reading of(
+  private static StatusField of(
       String name, String help, Function<ServerReport, @Nullable Object> value) {
-    return new Reading(
+    return new StatusField(
         name, Metric.gauge("mysql_global_variables_" + name, help), Labels.EMPTY, value);
   }
 }

@@ -8,9 +8,8 @@ import dev.skew.world.topology.NodeId;
 import java.util.Optional;
 
 /**
- * An estimate of pt-heartbeat's table, for runs in which nothing writes heartbeats. A replica has
- * the newest row if it is connected and has all that its source has, and otherwise one as old as
- * its last transaction.
+ * Estimates pt-heartbeat's table for runs without a heartbeat writer. A replica that is connected
+ * and caught up has the latest row; any other has a row as old as its last transaction.
  */
 record HeartbeatTable(Cluster cluster, ReplicationObservation servers) {
 
@@ -31,7 +30,7 @@ record HeartbeatTable(Cluster cluster, ReplicationObservation servers) {
     if (source == null) {
       return Optional.of(row(node.self(), wallNanos(node.self())));
     }
-    if (hasAllOf(source, node)) {
+    if (isCaughtUpWith(source, node)) {
       return Optional.of(row(source, wallNanos(source)));
     }
     return node.executedSourceNanos() == 0
@@ -39,7 +38,7 @@ record HeartbeatTable(Cluster cluster, ReplicationObservation servers) {
         : Optional.of(row(source, node.executedSourceNanos()));
   }
 
-  private boolean hasAllOf(NodeId source, MysqlNode node) {
+  private boolean isCaughtUpWith(NodeId source, MysqlNode node) {
 
     MysqlNode writer = servers.node(source);
     return writer != null

@@ -91,7 +91,7 @@ record InnodbStatus(ServerReport server) {
 
   private String status(String name) {
     return String.valueOf(
-        GlobalStatus.READINGS.find(name, server).orElseThrow().value().apply(server));
+        GlobalStatus.FIELDS.find(name, server).orElseThrow().value().apply(server));
   }
 
   private static String title(String name) {

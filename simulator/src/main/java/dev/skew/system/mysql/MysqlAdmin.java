@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators do to MySQL servers, with a tool that looks before it acts, as MySQL Shell's
- * AdminAPI does; its refusals are in the words of the Shell and of the server.
+ * Validates operator actions on MySQL servers as MySQL Shell's AdminAPI does, with the error
+ * messages of the Shell and the server.
  */
 record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
 
@@ -44,13 +44,13 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
   Optional<Reason> refusePromotion(MysqlNode node, boolean isForced) {
     NodeId source = node.source().orElse(null);
     if (source == null) {
-      return Optional.of(whyNoReplica(node));
+      return Optional.of(notReplicaReason(node));
     }
     if (node.isRebuilding()) {
       return Optional.of(MysqlReason.REPLICA_REBUILDING.with(node.self().name()));
     }
     if (isForced) {
-      return refuseForcing(node);
+      return refuseForcedPromotion(node);
     }
     if (!source.equals(servers.primary())) {
       return Optional.of(
@@ -60,16 +60,16 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
     if (!isReachable(node.self(), source)) {
       return Optional.of(MysqlReason.SWITCHOVER_NEEDS_PRIMARY.with(source.name()));
     }
-    Stream<NodeId> cutOff =
+    Stream<NodeId> unreachable =
         servers.replicas().stream()
             .filter(each -> !each.equals(node.self()) && !isReachable(node.self(), each));
-    return Stream.concat(servers.missing().stream(), cutOff)
+    return Stream.concat(servers.missing().stream(), unreachable)
         .map(each -> MysqlReason.SWITCHOVER_NEEDS_REPLICA.with(each.name()))
         .findFirst()
-        .or(this::standstill);
+        .or(this::refuseIfNotReplicating);
   }
 
-  private Reason whyNoReplica(MysqlNode node) {
+  private Reason notReplicaReason(MysqlNode node) {
     String name = node.self().name();
     NodeId primary = servers.primary();
     if (node.self().equals(primary)) {
@@ -80,8 +80,8 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
         : MysqlReason.NOT_IN_REPLICASET.with(name);
   }
 
-  /** It must execute what it has received, and the Shell starts no applier. */
-  private Optional<Reason> refuseForcing(MysqlNode node) {
+  /** The replica must apply what it has received, and the Shell does not start the applier. */
+  private Optional<Reason> refuseForcedPromotion(MysqlNode node) {
     ReplicaStatus status = node.status(cluster.queue().nowNanos());
     if (status.sqlRunning()) {
       return Optional.empty();
@@ -94,12 +94,14 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
                 : "Replication applier error at " + name + ": " + status.lastSqlError().text()));
   }
 
-  /** A switchover synchronizes all replicas, so that each of them has to replicate. */
-  private Optional<Reason> standstill() {
-    return servers.replicas().stream().flatMap(each -> standstill(each).stream()).findFirst();
+  /** A switchover synchronizes all replicas, so each must be replicating. */
+  private Optional<Reason> refuseIfNotReplicating() {
+    return servers.replicas().stream()
+        .flatMap(each -> refuseIfNotReplicating(each).stream())
+        .findFirst();
   }
 
-  private Optional<Reason> standstill(NodeId replica) {
+  private Optional<Reason> refuseIfNotReplicating(NodeId replica) {
     MysqlNode node = servers.node(replica);
     ReplicaStatus status = node == null ? null : node.status(cluster.queue().nowNanos());
     if (status == null
@@ -113,22 +115,22 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
 
   Optional<Reason> refuseFollowing(MysqlNode node, ReplicationFault.Follow follow) {
     NodeId source = named(follow.source());
-    MysqlNode of = source == null ? null : servers.node(source);
-    if (of == null) {
+    MysqlNode sourceNode = source == null ? null : servers.node(source);
+    if (sourceNode == null) {
       return cannotConnect(follow.source());
     }
-    if (of == node) {
+    if (sourceNode == node) {
       return Optional.of(MysqlReason.OWN_SOURCE.with());
     }
-    long errant = node.executed().countOutside(of.executed());
-    boolean isAhead = errant > 0 && of.source().isEmpty();
-    Reason copy =
+    long errant = node.executed().countOutside(sourceNode.executed());
+    boolean isAhead = errant > 0 && sourceNode.source().isEmpty();
+    Reason advice =
         node.source().isPresent()
             ? MysqlReason.ADVISE_REBUILD.with()
             : MysqlReason.ADVISE_CLONE.with();
     return isAhead && !follow.force()
         ? Optional.of(
-            MysqlReason.ERRANT_ON_FOLLOW.with(node.self().name(), errant, follow.source(), copy))
+            MysqlReason.ERRANT_ON_FOLLOW.with(node.self().name(), errant, follow.source(), advice))
         : Optional.empty();
   }
 
@@ -149,25 +151,25 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
     if (errant > 0) {
       return Optional.of(MysqlReason.ERRANT_ON_ADD.with(name, errant, primary.name()));
     }
-    return recovery == ReplicationFault.Recovery.AUTO || hasAllThat(node, source)
+    return recovery == ReplicationFault.Recovery.AUTO || canCatchUpFromLog(node, source)
         ? Optional.empty()
         : Optional.of(MysqlReason.TRANSACTIONS_PURGED.with(name, primary.name()));
   }
 
   /** Whether the source's log still has everything that the server lacks. */
-  private static boolean hasAllThat(MysqlNode node, MysqlNode source) {
+  private static boolean canCatchUpFromLog(MysqlNode node, MysqlNode source) {
     return node.executed().containsAll(source.purged());
   }
 
-  /** As MySQL Shell chooses: a copy where the log would not do. */
+  /** Chooses the recovery method as MySQL Shell does: a clone if the log is incomplete. */
   ReplicaOrder join(NodeId id, ReplicationFault.Recovery recovery) {
     NodeId primary = servers.primary();
     MysqlNode source = Objects.requireNonNull(servers.node(primary));
     MysqlNode node = Objects.requireNonNull(servers.node(id));
-    boolean copied =
+    boolean usesClone =
         recovery == ReplicationFault.Recovery.CLONE
-            || (recovery == ReplicationFault.Recovery.AUTO && !hasAllThat(node, source));
-    return new ReplicaOrder.Join(primary, copied);
+            || (recovery == ReplicationFault.Recovery.AUTO && !canCatchUpFromLog(node, source));
+    return new ReplicaOrder.Join(primary, usesClone);
   }
 
   ReplicaOrder follow(String source) {

@@ -152,7 +152,7 @@ record MysqlAdminClient(Hosts hosts, MysqlClient client) implements Tool {
   }
 
   private static long counter(String name, ServerReport server) {
-    return GlobalStatus.READINGS.find(name, server).stream()
+    return GlobalStatus.FIELDS.find(name, server).stream()
         .mapToLong(
             each -> each.value().apply(server) instanceof Number number ? number.longValue() : 0)
         .sum();

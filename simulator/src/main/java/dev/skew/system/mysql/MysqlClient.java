@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The MySQL client, as an administrator. Statements about a server go to the one that {@code -h}
- * names or on which they are typed. Other queries read the operational tables.
+ * The MySQL client, logged in as an administrator. Server statements go to the {@code -h} host or
+ * the local server; other queries read the operational tables.
  */
 record MysqlClient(Hosts hosts, Queries queries) implements Tool {
 
@@ -49,7 +49,7 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
   private static final Pattern ADDED_IN_84 =
       Pattern.compile("(?i)show\\s+binary\\s+(log\\s+status)");
 
-  /** What the operational tables can answer. */
+  /** The statements that can query the operational tables. */
   private static final Pattern QUERY =
       Pattern.compile("(?is)(?:select|with|describe|desc|show\\s+tables)\\b.*");
 
@@ -127,9 +127,10 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
       if (!statement.text().matches("(?i)show\\s+warnings")) {
         session.clearWarnings();
       }
-      ResultFormat chosen = statement.isVertical() ? format.vertical(!args.has("-N")) : format;
+      ResultFormat statementFormat =
+          statement.isVertical() ? format.vertical(!args.has("-N")) : format;
       return StatementException.attempt(
-          () -> client.execute(statement.text(), connection, session, chosen));
+          () -> client.execute(statement.text(), connection, session, statementFormat));
     }
 
     private ShellAnswer withWarnings(ShellAnswer answer) {
@@ -160,15 +161,15 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
     if (connection.isEmpty()
         && (ReplicationAgent.queryFor(statement).isPresent()
             || statement.matches("(?i)show\\s+tables"))) {
-      return show.ask(statement);
+      return show.runQuery(statement);
     }
     connection.ifPresent(each -> checkVersion(statement, each.report().config()));
     for (StatementForm form : forms(server, session, show)) {
-      Matcher typed = form.pattern().matcher(statement);
-      if (typed.matches()) {
+      Matcher match = form.pattern().matcher(statement);
+      if (match.matches()) {
         return connection.isEmpty()
             ? Turn.fail(1, "ERROR: no server specified; use -h NODE, or run mysql on the node")
-            : form.answer().apply(typed, server.report());
+            : form.handler().apply(match, server.report());
       }
     }
     return fallback(statement, show, connection);
@@ -180,7 +181,7 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
     WriteStatements writes = new WriteStatements(server, session);
     Stream<StatementForm> changes =
         Stream.of(
-                new MysqlActs(server, session).forms(),
+                new MysqlActions(server, session).forms(),
                 source.forms(),
                 writes.forms(),
                 PluginStatements.FORMS)
@@ -205,8 +206,8 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
             "no table " + table.group() + "; man mysql lists the tables");
       }
       return connection.isEmpty()
-          ? show.ask(statement)
-          : show.ask(statement, connection.get().report());
+          ? show.runQuery(statement)
+          : show.runQuery(statement, connection.get().report());
     }
     throw SQL.matcher(statement).matches()
         ? StatementException.unsupported("man mysql lists the statements")

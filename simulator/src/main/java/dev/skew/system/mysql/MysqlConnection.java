@@ -27,7 +27,7 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
 
   private static final long GREETING_SECONDS = 10;
 
-  static final Duration POLL = Duration.ofMillis(250);
+  static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   /** Waits end after this many polls, which is 10 minutes. */
   static final int MAX_POLLS = 2_400;
@@ -75,7 +75,7 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
     return client.name().equals(host) ? "localhost" : client.name();
   }
 
-  /** Why the server cannot be reached, in the client's words. */
+  /** The client's error if the server is unreachable. */
   Optional<String> failure() {
     Optional<Machine> machine = hosts.named(host);
     if (machine.isEmpty()) {
@@ -105,7 +105,8 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
    */
   Turn afterGreeting(Arguments args, Supplier<Turn> next) throws OptionException {
     long seconds = Math.min(600, args.number("--connect-timeout", 0));
-    return afterGreeting((seconds > 0 ? seconds : GREETING_SECONDS) * 1000 / POLL.toMillis(), next);
+    return afterGreeting(
+        (seconds > 0 ? seconds : GREETING_SECONDS) * 1000 / POLL_INTERVAL.toMillis(), next);
   }
 
   private Turn afterGreeting(long polls, Supplier<Turn> next) {
@@ -114,7 +115,7 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
                 instanceof MysqlServer server
             && !server.report().config().settings().legacyProtocol();
     return isWaiting && polls > 0 && port == PORT
-        ? new Turn.Sleep(POLL, () -> afterGreeting(polls - 1, next))
+        ? new Turn.Sleep(POLL_INTERVAL, () -> afterGreeting(polls - 1, next))
         : next.get();
   }
 
@@ -129,7 +130,8 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
   }
 
   /**
-   * The same for a login. The accounts of applications can be locked or find no free connection.
+   * The client's error if a login fails; application accounts can also be locked or hit the
+   * connection limit.
    */
   Optional<String> loginFailure(Arguments args) {
     String user = args.value("-u", "");
@@ -164,24 +166,24 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
   }
 
   /**
-   * Waits until the process that received a statement has an answer.
+   * Waits until the process that received a statement has a result.
    *
    * @param sent the state of the server when the statement was sent
    */
-  Turn await(ServerReport sent, Function<ServerReport, Optional<Turn>> answer) {
-    return await(sent, answer, 0);
+  Turn await(ServerReport sent, Function<ServerReport, Optional<Turn>> result) {
+    return await(sent, result, 0);
   }
 
-  private Turn await(ServerReport sent, Function<ServerReport, Optional<Turn>> answer, int polls) {
+  private Turn await(ServerReport sent, Function<ServerReport, Optional<Turn>> result, int polls) {
     if (!(hosts.named(host).orElseThrow().process() instanceof MysqlServer server)
         || server.node() != sent.node()) {
       return Turn.fail(1, LOST);
     }
-    Optional<Turn> done = failure().isEmpty() ? answer.apply(server.report()) : Optional.empty();
+    Optional<Turn> done = failure().isEmpty() ? result.apply(server.report()) : Optional.empty();
     return done.orElseGet(
         () ->
             polls == MAX_POLLS
                 ? Turn.fail(1, "ERROR: still waiting after 10 minutes; see SHOW PROCESSLIST")
-                : new Turn.Sleep(POLL, () -> await(sent, answer, polls + 1)));
+                : new Turn.Sleep(POLL_INTERVAL, () -> await(sent, result, polls + 1)));
   }
 }

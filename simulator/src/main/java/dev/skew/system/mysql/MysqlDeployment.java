@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class MysqlDeployment extends Deployment {
 
   private final ReplicationObservation servers;
-  private final CauseWatch causes;
+  private final FaultCauseTracker causes;
 
   MysqlDeployment(MysqlSystem system, Cluster cluster) {
     super(system, cluster);
     servers = new ReplicationObservation(members(), cluster);
     servers.listenTo(cluster.trace());
-    causes = new CauseWatch(cluster);
+    causes = new FaultCauseTracker(cluster);
     cluster.trace().on(MachineChanged.class, (atNanos, event) -> joinIfSpare(event.node()));
     long heartbeatNanos =
         cluster.scenario().machinery().replication().server().heartbeatInterval().toNanos();
@@ -54,7 +54,7 @@ final class MysqlDeployment extends Deployment {
     }
   }
 
-  CauseWatch causes() {
+  FaultCauseTracker causes() {
     return causes;
   }
 
@@ -174,7 +174,7 @@ final class MysqlDeployment extends Deployment {
         .on(
             ReplicaEvent.class,
             (atNanos, event) ->
-                ReplicaSentences.of(event)
+                ReplicaTimeline.of(event)
                     .ifPresent(line -> timeline.add(atNanos, line.level(), line.text())));
   }
 

@@ -1,8 +1,8 @@
 package dev.skew.system.mysql;
 
-import dev.skew.observe.exporter.LabelsOnce;
+import dev.skew.observe.exporter.LabelsCache;
 import dev.skew.observe.exporter.MachineClock;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -18,15 +18,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * mysqld_exporter beside a MySQL server, with the collectors {@code global_status}, {@code
- * global_variables}, {@code slave_status}, {@code binlog_size}, {@code heartbeat} and {@code
- * info_schema.processlist}.
+ * A mysqld_exporter sidecar with the collectors {@code global_status}, {@code global_variables},
+ * {@code slave_status}, {@code binlog_size}, {@code heartbeat} and {@code info_schema.processlist}.
  *
- * <p>It connects for each scrape, without administrative privileges. So it reports only {@code
- * mysql_up 0} for a server that is down, frozen or out of connections.
+ * <p>It connects for each scrape without administrative privileges, so it reports only {@code
+ * mysql_up 0} for a server that is down, paused or out of connections.
  *
- * <p>A column that is NULL has no series. So the lag vanishes when the SQL thread stops, and it
- * reads 0 while the connection is cut and nobody has noticed. The heartbeat table shows both.
+ * <p>A NULL column has no series, so the lag is absent while the SQL thread is stopped; it reads 0
+ * during an undetected partition. The heartbeat table reveals both cases.
  */
 final class MysqlExporter implements Exporter {
 
@@ -59,10 +58,10 @@ final class MysqlExporter implements Exporter {
   private final MachineClock clock;
   private final Function<MysqlNode, Optional<Heartbeat>> heartbeats;
   private final ProcessListCollector processList = new ProcessListCollector();
-  private final LabelsOnce<String> sources = new LabelsOnce<>(MysqlExporter::ofSource);
-  private final LabelsOnce<Integer> writers =
-      new LabelsOnce<>(id -> Labels.of("server_id", id.toString()));
-  private final LabelsOnce<ServerConfig> versions = new LabelsOnce<>(MysqlExporter::ofVersion);
+  private final LabelsCache<String> sources = new LabelsCache<>(MysqlExporter::ofSource);
+  private final LabelsCache<Integer> writers =
+      new LabelsCache<>(id -> Labels.of("server_id", id.toString()));
+  private final LabelsCache<ServerConfig> versions = new LabelsCache<>(MysqlExporter::ofVersion);
 
   /**
    * @param heartbeats the estimate for a server that has no heartbeat table
@@ -76,7 +75,7 @@ final class MysqlExporter implements Exporter {
 
   @Override
   public void collect(MetricSink sink) {
-    Page page = new Page(sink);
+    MetricWriter page = new MetricWriter(sink);
     MysqlServer server = connect(handle, clock);
     page.flag(UP, server != null);
     if (server != null) {
@@ -91,7 +90,7 @@ final class MysqlExporter implements Exporter {
       Long lag =
           server == null ? null : server.node().status(clock.virtualNanos()).secondsBehindSource();
       if (lag != null) {
-        new Page(sink).count(LAG, lag);
+        new MetricWriter(sink).count(LAG, lag);
       }
     };
   }
@@ -104,10 +103,10 @@ final class MysqlExporter implements Exporter {
         : null;
   }
 
-  private void collectServer(Page page, ServerReport report) {
+  private void collectServer(MetricWriter page, ServerReport report) {
     page.count(VERSION, versions.of(report.config()), 1);
-    GlobalStatus.READINGS.of(report).forEach(each -> each.collect(page, report));
-    GlobalVariables.READINGS.of(report).forEach(each -> each.collect(page, report));
+    GlobalStatus.FIELDS.of(report).forEach(each -> each.collect(page, report));
+    GlobalVariables.FIELDS.of(report).forEach(each -> each.collect(page, report));
     ServerView view = report.view();
     if (!FullDisk.blocksLog(report)) {
       page.count(BINLOG_SIZE, view.logBytes());
@@ -132,13 +131,13 @@ final class MysqlExporter implements Exporter {
     }
   }
 
-  private void collectHeartbeat(Page page, int serverId, double writtenSeconds) {
+  private void collectHeartbeat(MetricWriter page, int serverId, double writtenSeconds) {
     Labels writer = writers.of(serverId);
     page.value(HEARTBEAT_NOW, writer, clock.wallSeconds());
     page.value(HEARTBEAT_STORED, writer, writtenSeconds);
   }
 
-  private static Stream<Reading> replicaColumns(ServerConfig config) {
+  private static Stream<StatusField> replicaColumns(ServerConfig config) {
     if (!config.isAtLeast84()) {
       return ReplicaColumns.LEGACY.stream();
     }
@@ -150,7 +149,7 @@ final class MysqlExporter implements Exporter {
   /** The series that need MySQL 8.4 or a plugin. */
   static List<Labels> optionalSeries(String source) {
     Stream<Labels> ofPlugins =
-        Stream.concat(GlobalStatus.READINGS.ofPlugins(), GlobalVariables.READINGS.ofPlugins())
+        Stream.concat(GlobalStatus.FIELDS.ofPlugins(), GlobalVariables.FIELDS.ofPlugins())
             .flatMap(each -> Stream.ofNullable(each.metric()))
             .map(metric -> Labels.of(Labels.NAME, metric.name()));
     return Stream.concat(series(ReplicaColumns.RENAMED.stream(), source).stream(), ofPlugins)
@@ -158,7 +157,7 @@ final class MysqlExporter implements Exporter {
   }
 
   /** The series of some columns on a replica of a source. */
-  static List<Labels> series(Stream<Reading> columns, String source) {
+  static List<Labels> series(Stream<StatusField> columns, String source) {
     return columns
         .flatMap(each -> Stream.ofNullable(each.metric()))
         .map(metric -> ofSource(source).with(Labels.NAME, metric.name()))

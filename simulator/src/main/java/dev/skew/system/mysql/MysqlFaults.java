@@ -95,7 +95,7 @@ final class MysqlFaults {
               .with(LATENCY, Throttle::latency)
               .make("delay replication (SOURCE_DELAY)", args -> new Throttle(args.get(LATENCY)))
               .select(MysqlFaults::select)
-              .refuse(act -> refuse(act, MysqlAdmin::requireReplica))
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .reconcile(MysqlFaults::throttle)
               .drill(LAG)
               .search(
@@ -111,9 +111,12 @@ final class MysqlFaults {
               .with(THREAD, Stop::threads)
               .make("stop replication threads", args -> new Stop(args.get(THREAD)))
               .select(MysqlFaults::select)
-              .refuse(act -> refuse(act, MysqlAdmin::requireReplica))
-              .apply(act -> orderThreads(act, act.fault().threads(), ReplicaOrder.Stop::new))
-              .undo(act -> orderThreads(act, act.fault().threads(), ReplicaOrder.Start::new))
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
+              .apply(
+                  active -> sendToThreads(active, active.fault().threads(), ReplicaOrder.Stop::new))
+              .undo(
+                  active ->
+                      sendToThreads(active, active.fault().threads(), ReplicaOrder.Start::new))
               .drill(LAG)
               .search(
                   SearchEntry.at(
@@ -128,7 +131,7 @@ final class MysqlFaults {
               .with(THREAD, Start::threads)
               .make("start replication threads", args -> new Start(args.get(THREAD)))
               .select(MysqlFaults::select)
-              .refuse(act -> refuse(act, MysqlAdmin::requireReplica))
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .apply(MysqlFaults::start),
           FaultType.of("replication", "promote", Promote.class)
               .on(SERVER)
@@ -137,8 +140,12 @@ final class MysqlFaults {
               .make("promote a replica to primary", args -> new Promote(args.get(FORCE)))
               .select(MysqlFaults::select)
               .refuse(
-                  act -> refuse(act, node -> admin(act).refusePromotion(node, act.fault().force())))
-              .apply(act -> order(act, new ReplicaOrder.Promote(act.fault().force())))
+                  active ->
+                      refuse(
+                          active,
+                          node -> admin(active).refusePromotion(node, active.fault().force())))
+              .apply(
+                  active -> sendCommand(active, new ReplicaOrder.Promote(active.fault().force())))
               .drill(FAILOVER),
           FaultType.of("replication", "follow", Follow.class)
               .on(SERVERS)
@@ -150,8 +157,10 @@ final class MysqlFaults {
                   args -> new Follow(args.get(SOURCE), args.get(FOLLOW_FORCE)))
               .select(MysqlFaults::select)
               .preflight((follow, nodes, choices) -> checkSource(follow, choices.scope()))
-              .refuse(act -> refuse(act, node -> admin(act).refuseFollowing(node, act.fault())))
-              .apply(act -> order(act, admin(act).follow(act.fault().source()))),
+              .refuse(
+                  active ->
+                      refuse(active, node -> admin(active).refuseFollowing(node, active.fault())))
+              .apply(active -> sendCommand(active, admin(active).follow(active.fault().source()))),
           FaultType.of("replication", "read-only", ReadOnly.class)
               .on(SERVERS)
               .atOnce()
@@ -160,15 +169,15 @@ final class MysqlFaults {
                   "fence servers by making them read-only (SET PERSIST super_read_only)",
                   args -> new ReadOnly(!args.get(OFF)))
               .select(MysqlFaults::select)
-              .refuse(act -> refuse(act, node -> Optional.empty()))
-              .apply(act -> order(act, new ReplicaOrder.ReadOnly(act.fault().on()))),
+              .refuse(active -> refuse(active, node -> Optional.empty()))
+              .apply(active -> sendCommand(active, new ReplicaOrder.ReadOnly(active.fault().on()))),
           FaultType.of("replication", "rebuild", Rebuild.class)
               .on(SERVERS)
               .atOnce()
               .make("rebuild replicas by cloning their source", args -> new Rebuild())
               .select(MysqlFaults::select)
-              .refuse(act -> refuse(act, MysqlAdmin::requireReplica))
-              .apply(act -> order(act, new ReplicaOrder.Rebuild())),
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
+              .apply(active -> sendCommand(active, new ReplicaOrder.Rebuild())),
           FaultType.of("replication", "add-replica", AddReplica.class)
               .on(SERVER)
               .atOnce()
@@ -178,16 +187,22 @@ final class MysqlFaults {
                   args -> new AddReplica(args.get(RECOVERY)))
               .select(MysqlFaults::select)
               .refuse(
-                  act -> refuse(act, node -> admin(act).refuseAdding(node, act.fault().recovery())))
+                  active ->
+                      refuse(
+                          active,
+                          node -> admin(active).refuseAdding(node, active.fault().recovery())))
               .apply(
-                  act -> order(act, admin(act).join(act.nodes().get(0), act.fault().recovery()))),
+                  active ->
+                      sendCommand(
+                          active,
+                          admin(active).join(active.nodes().get(0), active.fault().recovery()))),
           FaultType.of("replication", "remove-replica", RemoveReplica.class)
               .on(SERVERS)
               .atOnce()
               .make("remove replicas from the replica set", args -> new RemoveReplica())
               .select(MysqlFaults::select)
-              .refuse(act -> refuse(act, MysqlAdmin::requireReplica))
-              .apply(act -> order(act, new ReplicaOrder.Leave())));
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
+              .apply(active -> sendCommand(active, new ReplicaOrder.Leave())));
 
   private MysqlFaults() {}
 
@@ -226,54 +241,56 @@ final class MysqlFaults {
         scope.withRole(MysqlSystem.ROLE).stream().map(each -> each.id().name()).toList());
   }
 
-  /** The first server that is down or fails a check refuses the whole command. */
-  static Optional<Reason> refuse(ActiveFault<?> act, Function<MysqlNode, Optional<Reason>> check) {
-    return act.nodes().stream()
-        .flatMap(node -> admin(act).refusal(node, check).stream())
+  /** Rejects the whole command if any server is down or fails the check. */
+  static Optional<Reason> refuse(
+      ActiveFault<?> active, Function<MysqlNode, Optional<Reason>> check) {
+    return active.nodes().stream()
+        .flatMap(node -> admin(active).refusal(node, check).stream())
         .findFirst();
   }
 
-  /** {@code SOURCE_DELAY} is a setting, so the last throttle counts. */
-  private static void throttle(ActiveFault<Throttle> act) {
-    for (NodeId node : act.nodes()) {
-      ReplicaOrder order = new ReplicaOrder.UsualDelay();
-      for (Throttle each : act.activeOn(node, Throttle.class)) {
-        order = new ReplicaOrder.Delay(each.latency().toNanos());
+  /** {@code SOURCE_DELAY} is a setting, so the last throttle wins. */
+  private static void throttle(ActiveFault<Throttle> active) {
+    for (NodeId node : active.nodes()) {
+      ReplicaOrder command = new ReplicaOrder.UsualDelay();
+      for (Throttle each : active.activeOn(node, Throttle.class)) {
+        command = new ReplicaOrder.Delay(each.latency().toNanos());
       }
-      act.get(Cluster.class).deliverLocally(node, order);
+      active.get(Cluster.class).deliverLocally(node, command);
     }
   }
 
-  private static void start(ActiveFault<Start> act) {
-    orderThreads(act, act.fault().threads(), ReplicaOrder.Start::new);
-    releaseStopped(act);
+  private static void start(ActiveFault<Start> active) {
+    sendToThreads(active, active.fault().threads(), ReplicaOrder.Start::new);
+    releaseStopped(active);
   }
 
-  private static void orderThreads(
-      ActiveFault<?> act, Threads threads, Function<ReplicaThread, ReplicaOrder> order) {
-    for (NodeId node : act.nodes()) {
+  private static void sendToThreads(
+      ActiveFault<?> active, Threads threads, Function<ReplicaThread, ReplicaOrder> command) {
+    for (NodeId node : active.nodes()) {
       if (threads != Threads.SQL) {
-        act.get(Cluster.class).deliverLocally(node, order.apply(ReplicaThread.IO));
+        active.get(Cluster.class).deliverLocally(node, command.apply(ReplicaThread.IO));
       }
       if (threads != Threads.IO) {
-        act.get(Cluster.class).deliverLocally(node, order.apply(ReplicaThread.SQL));
+        active.get(Cluster.class).deliverLocally(node, command.apply(ReplicaThread.SQL));
       }
     }
   }
 
-  private static void order(ActiveFault<? extends ReplicationFault> act, ReplicaOrder order) {
-    act.nodes().forEach(node -> act.get(Cluster.class).deliverLocally(node, order));
-    releaseStopped(act);
+  private static void sendCommand(
+      ActiveFault<? extends ReplicationFault> active, ReplicaOrder command) {
+    active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, command));
+    releaseStopped(active);
   }
 
   /** An action that starts threads ends the faults that stopped them. */
-  private static void releaseStopped(ActiveFault<? extends ReplicationFault> act) {
-    act.active(Stop.class).stream()
-        .filter(stop -> act.fault().starts(stop.fault().threads()))
-        .forEach(stop -> stop.release(act.nodes()));
+  private static void releaseStopped(ActiveFault<? extends ReplicationFault> active) {
+    active.active(Stop.class).stream()
+        .filter(stop -> active.fault().starts(stop.fault().threads()))
+        .forEach(stop -> stop.release(active.nodes()));
   }
 
-  private static MysqlAdmin admin(ActiveFault<?> act) {
-    return new MysqlAdmin(act.get(Cluster.class), act.get(MysqlDeployment.class).servers());
+  private static MysqlAdmin admin(ActiveFault<?> active) {
+    return new MysqlAdmin(active.get(Cluster.class), active.get(MysqlDeployment.class).servers());
   }
 }

@@ -4,8 +4,8 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
-import dev.skew.rehearse.simulation.Problem;
 import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.spi.FaultClass;
@@ -57,9 +57,9 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
   }
 
   @Override
-  public List<Problem> problems(long atNanos) {
-    followPrimary(atNanos);
-    List<Problem> problems = new ArrayList<>();
+  public List<RecoveryProblem> problems(long atNanos) {
+    trackPrimaryLoss(atNanos);
+    List<RecoveryProblem> problems = new ArrayList<>();
     for (NodeId member : servers.members()) {
       MysqlNode node = servers.node(member);
       if (node == null) {
@@ -67,30 +67,33 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
       }
       ServerView view = node.view(atNanos);
       if (view.isOutOfConnections()) {
-        problems.add(Problem.server(member, "refuses clients: too many connections"));
+        problems.add(RecoveryProblem.server(member, "refuses clients: too many connections"));
       }
       if (view.variable(ServerVariable.BINLOG_EXPIRE_LOGS_SECONDS) == 0
           && view.settings().log().retentionNanos() > 0) {
         problems.add(
-            Problem.server(member, "never purges its binary logs").causedBy(FaultClass.DISK));
+            RecoveryProblem.server(member, "never purges its binary logs")
+                .causedBy(FaultClass.DISK));
       }
       if (!view.metadataWaits().isEmpty()) {
         problems.add(
-            Problem.state(member.name() + " has statements that wait for a metadata lock"));
+            RecoveryProblem.state(member.name() + " has statements that wait for a metadata lock"));
       }
       if (!member.equals(servers.primary())) {
-        trouble(node, atNanos).ifPresent(text -> problems.add(replicaProblem(node, text, atNanos)));
+        replicationError(node, atNanos)
+            .ifPresent(text -> problems.add(replicaProblem(node, text, atNanos)));
       } else if (node.isReadOnly()) {
-        problems.add(Problem.measure("the primary, " + member.name() + ", is read-only"));
+        problems.add(RecoveryProblem.measure("the primary, " + member.name() + ", is read-only"));
       } else if (view.settings().server().semiSync() && !view.semiSync().isSourceOn()) {
-        problems.add(Problem.state("semisynchronous replication is off on " + member.name()));
+        problems.add(
+            RecoveryProblem.state("semisynchronous replication is off on " + member.name()));
       }
     }
     return problems;
   }
 
-  /** A replica that only waits for its source is healthy, so restarting it is needless. */
-  private Problem replicaProblem(MysqlNode replica, String text, long atNanos) {
+  /** A replica that only waits for its source is healthy and needs no restart. */
+  private RecoveryProblem replicaProblem(MysqlNode replica, String text, long atNanos) {
     NodeId node = replica.self();
     ReplicaStatus status = replica.status(atNanos);
     boolean isSourceDown =
@@ -102,10 +105,12 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
             && !LOGIN_ERRORS.contains(status.lastIoError().code())
             && servers.initialMembers().contains(node) // a spare still needs its data
             && !servers.isDiverged(replica);
-    return isWaiting ? Problem.state(node.name() + " " + text) : Problem.server(node, text);
+    return isWaiting
+        ? RecoveryProblem.state(node.name() + " " + text)
+        : RecoveryProblem.server(node, text);
   }
 
-  private Optional<String> trouble(MysqlNode replica, long atNanos) {
+  private Optional<String> replicationError(MysqlNode replica, long atNanos) {
     ReplicaStatus status = replica.status(atNanos);
     if (servers.isDiverged(replica)) {
       return Optional.of("has diverged from the primary, " + servers.primary().name());
@@ -141,8 +146,11 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
     return "error " + (error.code() == SOURCE_FATAL_ERROR ? 1236 : error.code());
   }
 
-  /** While the primary is lost, notes the transactions that not even the best replica has. */
-  private void followPrimary(long atNanos) {
+  /**
+   * Records, while the primary is lost, the transactions that even the most up-to-date replica
+   * lacks.
+   */
+  private void trackPrimaryLoss(long atNanos) {
     NodeId primary = servers.primary();
     boolean isServing =
         servers.node(primary) != null

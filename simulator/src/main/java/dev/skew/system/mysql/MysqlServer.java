@@ -25,11 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A MySQL server at work: carries out what its {@link MysqlNode} asks for. */
+/** A MySQL server process, which executes the effects of its {@link MysqlNode}. */
 final class MysqlServer implements NodeProcess {
 
   private static final long STREAM_RETRY_NANOS = SimTime.SECOND / 4;
-  private static final long STREAM_PATIENCE_NANOS = 15 * SimTime.SECOND;
+  private static final long STREAM_TIMEOUT_NANOS = 15 * SimTime.SECOND;
 
   /** A replica's request for the binary log, and when it first arrived. */
   private record DumpAttempt(NodeId replica, ReplicaMessage.DumpRequest request, long atNanos) {}
@@ -39,10 +39,10 @@ final class MysqlServer implements NodeProcess {
   private final WalDisk<Long> disk;
   private final LogSpace space;
 
-  /** The latest request of each replica, and those that are about to be answered again. */
+  /** The latest request of each replica, and the requests that are scheduled for a retry. */
   private final Map<NodeId, DumpAttempt> attempts = new HashMap<>(); // never iterated
 
-  private final Set<DumpAttempt> repeated = new HashSet<>(); // never iterated
+  private final Set<DumpAttempt> retrying = new HashSet<>(); // never iterated
 
   private final ServerConfig config;
   private final long leakIntervalNanos;
@@ -65,7 +65,7 @@ final class MysqlServer implements NodeProcess {
     this.space = space;
   }
 
-  /** What the server holds, as those see it who see everything. */
+  /** The server's full state, for external observers. */
   public MysqlNode node() {
     return node;
   }
@@ -110,20 +110,20 @@ final class MysqlServer implements NodeProcess {
       step(new ReplicaInput.Asked(from, request));
     } else if (message instanceof CancelRequest cancel) {
       step(new ReplicaInput.Cancelled(from, cancel.id()));
-    } else if (message instanceof ReplicaOrder order) {
-      step(new ReplicaInput.Ordered(order));
-    } else if (message instanceof ServerOrder order) {
-      step(new ReplicaInput.Administered(order));
+    } else if (message instanceof ReplicaOrder command) {
+      step(new ReplicaInput.Ordered(command));
+    } else if (message instanceof ServerOrder command) {
+      step(new ReplicaInput.Administered(command));
     }
   }
 
   @Override
   public void onTerminate() {
-    noteShutdown();
+    traceShutdown();
     context.exit();
   }
 
-  private void noteShutdown() {
+  private void traceShutdown() {
     if (!config.settings().legacyProtocol()) {
       context.trace(new ShutDown(node.self()));
     }
@@ -134,7 +134,7 @@ final class MysqlServer implements NodeProcess {
     if (token instanceof ReplicaTimer timer) {
       step(new ReplicaInput.TimerFired(timer));
     } else if (token instanceof DumpAttempt attempt) {
-      repeated.remove(attempt);
+      retrying.remove(attempt);
       if (attempt.equals(attempts.get(attempt.replica()))) {
         step(new ReplicaInput.Received(attempt.replica(), attempt.request()));
       }
@@ -159,8 +159,8 @@ final class MysqlServer implements NodeProcess {
   }
 
   /**
-   * The network dials the stream of a log on its own, and so can be a moment later than the request
-   * that MySQL sends on the same connection. The request is then answered again.
+   * The simulated network dials the log stream separately, so it can be ready after the request
+   * that real MySQL sends on the same connection. The request is then retried.
    */
   @Override
   public void onUnreachable(NodeId peer, Channel channel) {
@@ -169,8 +169,8 @@ final class MysqlServer implements NodeProcess {
     } else if (channel == Channel.REPLICATION && !config.settings().legacyProtocol()) {
       DumpAttempt attempt = attempts.get(peer);
       if (attempt != null
-          && context.nowNanos() - attempt.atNanos() < STREAM_PATIENCE_NANOS
-          && repeated.add(attempt)) {
+          && context.nowNanos() - attempt.atNanos() < STREAM_TIMEOUT_NANOS
+          && retrying.add(attempt)) {
         context.setTimer(STREAM_RETRY_NANOS, attempt);
       }
     }
@@ -198,7 +198,7 @@ final class MysqlServer implements NodeProcess {
     } else if (effect instanceof ReplicaEffect.SetTimer timer) {
       context.setTimer(timer.localNanos(), timer.timer());
     } else if (effect instanceof ReplicaEffect.Restart) {
-      noteShutdown();
+      traceShutdown();
       context.restart(SimTime.SECOND);
     } else if (effect instanceof ReplicaEffect.Note noted) {
       context.trace(noted.event());
@@ -215,7 +215,7 @@ final class MysqlServer implements NodeProcess {
     }
   }
 
-  /** A replica's requests are statements like any client's; what a source streams has its own. */
+  /** A replica's requests use the client channel, while a source's stream has its own. */
   private static Channel channelOf(ReplicaMessage message) {
     return message.isStreamed() ? Channel.REPLICATION : Channel.CLIENT_REQUEST;
   }

@@ -25,10 +25,10 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
   private long leakIntervalNanos;
 
   /**
-   * An installation.
+   * Creates an installation.
    *
-   * @param disk makes the disk, which writes to this
-   * @param node the server with nothing on its disk
+   * @param disk creates the disk, which writes to this image
+   * @param node the server with an empty disk
    */
   MysqlSoftware(
       Function<WalDisk.Image<Long>, WalDisk<Long>> disk,
@@ -52,7 +52,7 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
   }
 
   @Override
-  public MysqlServer boot(NodeContext context, int life) {
+  public MysqlServer boot(NodeContext context, int incarnation) {
     MysqlNode former = current;
     MysqlNode node = former == null ? first : former.afterCrash(lastDurable);
     current = node;
@@ -77,7 +77,7 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
         .restartsReadOnly(OptionFile.variables(options.text(), config.version()));
   }
 
-  /** Makes the binary log stop when this many bytes, those free on its filesystem, are used. */
+  /** Stops the binary log once it has used the free bytes of its filesystem. */
   void limitLogTo(LongSupplier freeBytes) {
     availableBytes = freeBytes;
   }
@@ -102,7 +102,7 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
     return disk;
   }
 
-  /** The server, whose durable state can be read also while its process is down. */
+  /** The server, whose durable state is also readable while its process is down. */
   public MysqlNode node() {
     return current == null ? first : current;
   }

@@ -162,7 +162,7 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
     if (event instanceof ShutDown shutDown) {
       return Optional.of(shutDown.line());
     }
-    return event instanceof ReplicaEvent own ? ReplicaLines.of(own) : Optional.empty();
+    return event instanceof ReplicaEvent own ? ReplicaLogLines.of(own) : Optional.empty();
   }
 
   @Override

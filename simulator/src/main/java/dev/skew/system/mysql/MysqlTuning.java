@@ -8,7 +8,7 @@ import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.TuningSupport;
 import java.util.List;
 
-/** How {@code skew tune} exercises MySQL. */
+/** The faults and routine operations that {@code skew tune} runs against MySQL. */
 interface MysqlTuning extends TuningSupport {
 
   @Override

@@ -42,7 +42,7 @@ final class OptionFile {
     return new ConfigFile(PATH, text.toString(), edited -> unsupported(edited, fixed, version));
   }
 
-  /** The variables that a file sets; of several lines for one variable, the last counts. */
+  /** The variables that a file sets; the last line for a variable wins. */
   static Map<ServerVariable, Long> variables(String text, Version version) {
     Map<ServerVariable, Long> variables = new EnumMap<>(ServerVariable.class);
     for (Option option : options(text, version)) {
@@ -97,7 +97,7 @@ final class OptionFile {
         .filter(line -> !line.isEmpty());
   }
 
-  /** The name is case-sensitive, and the value has one spelling for each meaning. */
+  /** An option with a case-sensitive name and a canonical value. */
   private record Option(String name, String value) {
 
     /** A switch without a value is on. */
@@ -114,7 +114,7 @@ final class OptionFile {
       return new Option(name, canonical(name, value.toLowerCase(Locale.ROOT)));
     }
 
-    /** The server takes a word that it does not know, such as {@code yes}, for off. */
+    /** The server treats an unknown word, such as {@code yes}, as off. */
     private static String canonical(String name, String value) {
       if (isSwitch(name)) {
         return value.matches("on|true|1") ? "on" : "off";

@@ -13,13 +13,14 @@ final class PluginStatements {
       List.of(
           StatementForm.of(
               "install plugin clone soname .*",
-              (typed, server) ->
+              (match, server) ->
                   Turn.fail(1, "ERROR 1125 (HY000): Function 'clone' already exists")),
           StatementForm.of(
               "install plugin (\\w+) soname ['\"]([^'\"]*)['\"]", PluginStatements::install),
           StatementForm.of(
               "uninstall plugin (\\w+)",
-              (typed, server) -> MysqlActs.act(command(named(typed.group(1))) + " --off", server)));
+              (match, server) ->
+                  MysqlActions.runChaos(command(named(match.group(1))) + " --off", server)));
 
   private PluginStatements() {}
 
@@ -27,12 +28,12 @@ final class PluginStatements {
     return plugin == Plugin.RPL_SEMI_SYNC_SOURCE ? "semisync_source.so" : "semisync_replica.so";
   }
 
-  private static Turn install(Matcher typed, ServerReport server) {
-    Plugin plugin = named(typed.group(1));
-    if (!typed.group(2).equals(library(plugin))) {
+  private static Turn install(Matcher match, ServerReport server) {
+    Plugin plugin = named(match.group(1));
+    if (!match.group(2).equals(library(plugin))) {
       throw StatementException.unsupported("the library of this plugin is " + library(plugin));
     }
-    return MysqlActs.act(command(plugin), server);
+    return MysqlActions.runChaos(command(plugin), server);
   }
 
   private static String command(Plugin plugin) {

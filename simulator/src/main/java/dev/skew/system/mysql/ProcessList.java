@@ -129,7 +129,7 @@ final class ProcessList {
     return connection + BACKGROUND_THREADS;
   }
 
-  static ServerTable<Entry> table(OwnSession own, ServerReport server) {
+  static ServerTable<Entry> table(CallerSession own, ServerReport server) {
     return new ServerTable<>(with(own, server))
         .number("ID", Entry::id)
         .text("USER", Entry::user)
@@ -141,7 +141,7 @@ final class ProcessList {
         .text("INFO", Entry::info);
   }
 
-  static ServerTable<Entry> threads(OwnSession own, ServerReport server) {
+  static ServerTable<Entry> threads(CallerSession own, ServerReport server) {
     return new ServerTable<>(with(own, server))
         .number("THREAD_ID", each -> threadId(each.id()))
         .text("TYPE", each -> "FOREGROUND")
@@ -155,7 +155,7 @@ final class ProcessList {
         .text("PROCESSLIST_INFO", Entry::info);
   }
 
-  private static List<Entry> with(OwnSession own, ServerReport server) {
+  private static List<Entry> with(CallerSession own, ServerReport server) {
     return Stream.concat(of(server).stream(), Stream.of(own.entry(server))).toList();
   }
 

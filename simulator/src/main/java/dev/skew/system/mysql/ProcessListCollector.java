@@ -1,7 +1,7 @@
 package dev.skew.system.mysql;
 
-import dev.skew.observe.exporter.LabelsOnce;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.LabelsCache;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.replica.Account;
@@ -35,11 +35,11 @@ final class ProcessListCollector {
     }
   }
 
-  private final LabelsOnce<Activity> states = new LabelsOnce<>(Activity::labels);
-  private final LabelsOnce<String> users = new LabelsOnce<>(ProcessListCollector::ofUser);
-  private final LabelsOnce<String> hosts = new LabelsOnce<>(ProcessListCollector::ofHost);
+  private final LabelsCache<Activity> states = new LabelsCache<>(Activity::labels);
+  private final LabelsCache<String> users = new LabelsCache<>(ProcessListCollector::ofUser);
+  private final LabelsCache<String> hosts = new LabelsCache<>(ProcessListCollector::ofHost);
 
-  void collect(Page page, List<ProcessList.Entry> threads) {
+  void collect(MetricWriter page, List<ProcessList.Entry> threads) {
     Map<Activity, LongSummaryStatistics> byState = new LinkedHashMap<>();
     Map<String, Long> byUser = new TreeMap<>();
     Map<String, Long> byHost = new TreeMap<>();

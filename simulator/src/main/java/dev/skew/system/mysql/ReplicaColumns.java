@@ -32,22 +32,22 @@ final class ReplicaColumns {
   private static final long START = 4;
 
   /** The columns of {@code SHOW REPLICA STATUS}, which the exporter reads from MySQL 8.4 on. */
-  static final List<Reading> CURRENT = columns();
+  static final List<StatusField> CURRENT = columns();
 
   /** The columns of {@code SHOW SLAVE STATUS}. */
-  static final List<Reading> LEGACY = CURRENT.stream().map(ReplicaColumns::legacy).toList();
+  static final List<StatusField> LEGACY = CURRENT.stream().map(ReplicaColumns::legacy).toList();
 
   /** Those of {@link #CURRENT} whose names differ from the legacy ones. */
-  static final List<Reading> RENAMED =
+  static final List<StatusField> RENAMED =
       CURRENT.stream().filter(each -> !legacyName(each.name()).equals(each.name())).toList();
 
   private ReplicaColumns() {}
 
-  private static List<Reading> columns() {
-    Map<String, Reading> computed =
+  private static List<StatusField> columns() {
+    Map<String, StatusField> computed =
         Stream.of(positions(), threads(), identity(), details())
             .flatMap(List::stream)
-            .collect(Collectors.toMap(Reading::name, each -> each)); // never iterated
+            .collect(Collectors.toMap(StatusField::name, each -> each)); // never iterated
     return BundledText.read(ReplicaColumns.class, "replica-status.txt")
         .lines()
         .filter(line -> !line.startsWith("#"))
@@ -56,29 +56,29 @@ final class ReplicaColumns {
             parts ->
                 parts.length == 1
                     ? Objects.requireNonNull(computed.get(parts[0]), parts[0])
-                    : Reading.text(parts[0], r -> parts[1]))
+                    : StatusField.text(parts[0], r -> parts[1]))
         .toList();
   }
 
-  private static List<Reading> positions() {
+  private static List<StatusField> positions() {
     return List.of(
-        Reading.text("Replica_IO_State", r -> text(r.progress().receiver())),
-        Reading.text("Source_Host", r -> source(r.status()).name()),
-        Reading.text("Source_User", r -> r.view().channel().user()),
+        StatusField.text("Replica_IO_State", r -> text(r.progress().receiver())),
+        StatusField.text("Source_Host", r -> source(r.status()).name()),
+        StatusField.text("Source_User", r -> r.view().channel().user()),
         of("Source_Port", "Port of the source.", r -> 3306),
         of(
             "Connect_Retry",
             "Seconds between attempts to connect.",
             r -> r.view().channel().retryNanos() / SimTime.SECOND),
-        Reading.text("Source_Log_File", r -> r.progress().read().fileName()),
+        StatusField.text("Source_Log_File", r -> r.progress().read().fileName()),
         of(
             "Read_Source_Log_Pos",
             "Offset in the source's binary log that the I/O thread has read.",
             ReplicaColumns::readOffset),
-        Reading.text("Relay_Source_Log_File", r -> r.progress().executed().fileName()));
+        StatusField.text("Relay_Source_Log_File", r -> r.progress().executed().fileName()));
   }
 
-  private static List<Reading> threads() {
+  private static List<StatusField> threads() {
     return List.of(
         of(
             "Replica_IO_Running",
@@ -89,7 +89,7 @@ final class ReplicaColumns {
             "Whether the SQL thread is running.",
             r -> r.status().sqlRunning() ? "Yes" : "No"),
         of("Last_Errno", "Last error of the SQL thread.", r -> r.status().lastSqlError().code()),
-        Reading.text("Last_Error", r -> r.status().lastSqlError().text()),
+        StatusField.text("Last_Error", r -> r.status().lastSqlError().text()),
         of(
             "Exec_Source_Log_Pos",
             "Offset in the source's binary log that the SQL thread has executed.",
@@ -103,27 +103,27 @@ final class ReplicaColumns {
             "Lag of the SQL thread behind the relay log. Absent while the thread is stopped.",
             r -> r.status().secondsBehindSource()),
         of("Last_IO_Errno", "Last error of the I/O thread.", r -> r.progress().ioError().code()),
-        Reading.text("Last_IO_Error", r -> r.progress().ioError().text()),
+        StatusField.text("Last_IO_Error", r -> r.progress().ioError().text()),
         of(
             "Last_SQL_Errno",
             "Last error of the SQL thread.",
             r -> r.status().lastSqlError().code()),
-        Reading.text("Last_SQL_Error", r -> r.status().lastSqlError().text()));
+        StatusField.text("Last_SQL_Error", r -> r.status().lastSqlError().text()));
   }
 
-  private static List<Reading> identity() {
+  private static List<StatusField> identity() {
     return List.of(
         of(
             "Source_Server_Id",
             "Server ID of the source; 0 until the first connection.",
             r -> r.progress().hasConnected() ? ServerConfig.serverId(source(r.status())) : 0),
-        Reading.text(
+        StatusField.text(
             "Source_UUID", r -> r.progress().hasConnected() ? source(r.status()).name() : ""),
         of("SQL_Delay", "Configured replication delay in seconds.", r -> r.node().delaySeconds()),
         remainingDelay(),
-        Reading.text("Replica_SQL_Running_State", ReplicaColumns::applierState),
-        Reading.text("Retrieved_Gtid_Set", r -> text(r.view().received())),
-        Reading.text("Executed_Gtid_Set", r -> text(r.status().executed())),
+        StatusField.text("Replica_SQL_Running_State", ReplicaColumns::applierState),
+        StatusField.text("Retrieved_Gtid_Set", r -> text(r.view().received())),
+        StatusField.text("Executed_Gtid_Set", r -> text(r.status().executed())),
         of(
             "Auto_Position",
             "Whether GTID auto-positioning is used.",
@@ -131,21 +131,21 @@ final class ReplicaColumns {
   }
 
   /** Relay log files are not simulated, so their names and positions follow the source's log. */
-  private static List<Reading> details() {
+  private static List<StatusField> details() {
     return List.of(
-        Reading.text(
+        StatusField.text(
             "Relay_Log_File",
             r -> String.format(Locale.ROOT, "relay-bin.%06d", r.progress().executed().file() + 1)),
-        Reading.text("Relay_Log_Pos", r -> relayOffset(r.progress().executed())),
-        Reading.text("Source_SSL_Allowed", r -> r.view().channel().usesTls() ? "Yes" : "No"),
-        Reading.text("Source_Retry_Count", r -> RETRY_COUNT),
-        Reading.text(
+        StatusField.text("Relay_Log_Pos", r -> relayOffset(r.progress().executed())),
+        StatusField.text("Source_SSL_Allowed", r -> r.view().channel().usesTls() ? "Yes" : "No"),
+        StatusField.text("Source_Retry_Count", r -> RETRY_COUNT),
+        StatusField.text(
             "Last_IO_Error_Timestamp",
             r -> timestamp(r.progress().ioError(), r.view().ioErrorWallNanos())),
-        Reading.text(
+        StatusField.text(
             "Last_SQL_Error_Timestamp",
             r -> timestamp(r.status().lastSqlError(), r.view().sqlErrorWallNanos())),
-        Reading.text("Get_Source_public_key", r -> r.view().channel().getsPublicKey() ? 1 : 0));
+        StatusField.text("Get_Source_public_key", r -> r.view().channel().getsPublicKey() ? 1 : 0));
   }
 
   private static long readOffset(ServerReport server) {
@@ -178,7 +178,7 @@ final class ReplicaColumns {
   }
 
   /** The only numeric column that a healthy replica leaves NULL. */
-  static Reading remainingDelay() {
+  static StatusField remainingDelay() {
     return of(
         "SQL_Remaining_Delay",
         "Seconds until the next transaction is old enough. Absent unless one waits.",
@@ -192,17 +192,17 @@ final class ReplicaColumns {
     return state == null ? "" : state.text();
   }
 
-  private static Reading of(
+  private static StatusField of(
       String name, String help, Function<ServerReport, @Nullable Object> value) {
     Metric metric = Metric.untyped("mysql_slave_status_" + name.toLowerCase(Locale.ROOT), help);
-    return new Reading(name, metric, Labels.EMPTY, value);
+    return new StatusField(name, metric, Labels.EMPTY, value);
   }
 
-  private static Reading legacy(Reading column) {
+  private static StatusField legacy(StatusField column) {
     String name = legacyName(column.name());
     Metric metric = column.metric();
     return metric == null
-        ? Reading.text(name, column.value())
+        ? StatusField.text(name, column.value())
         : of(name, metric.help(), column.value());
   }
 

@@ -12,11 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a proxy beside a client knows of MySQL servers: it asks each that it can reach whether it is
- * read-only, and sends writes to one that is not (as ProxySQL's {@code
- * mysql_replication_hostgroups}). Where two take writes, the proxy prefers one of its own region,
- * then the one that was promoted last: nobody has told it that the other is no longer meant. After
- * a manual failover, it stays with the promoted server while that is writable.
+ * A client-side proxy that checks which reachable servers are read-only and sends writes to a
+ * writable one (like ProxySQL's {@code mysql_replication_hostgroups}). Among several writable
+ * servers, it prefers a manually promoted primary, then one in its own region, then the last one
+ * promoted.
  */
 final class ReplicaEndpoints implements Endpoints {
 
@@ -36,17 +35,17 @@ final class ReplicaEndpoints implements Endpoints {
 
   @Override
   public List<NodeId> all() {
-    List<NodeId> replicas = answering(servers.replicas());
+    List<NodeId> replicas = reachable(servers.replicas());
     if (!replicas.isEmpty()) {
       return cluster.balanced(replicas);
     }
-    // Without a reader the writer reads as well; without either, it is anybody's turn to say no.
+    // Without a replica, the writer also serves reads; without either, any server gets the request.
     return leader().map(List::of).orElse(servers.members());
   }
 
   @Override
   public Optional<NodeId> leader() {
-    List<NodeId> writable = answering(servers.writable());
+    List<NodeId> writable = reachable(servers.writable());
     if (writable.size() == 1) {
       return Optional.of(writable.get(0));
     }
@@ -70,14 +69,14 @@ final class ReplicaEndpoints implements Endpoints {
     return client.region().equals(regions.get(node));
   }
 
-  /** Asked for each request, so without streams. */
-  private List<NodeId> answering(List<NodeId> nodes) {
-    List<NodeId> answering = new ArrayList<>(nodes.size());
+  /** Called for each request, so it avoids streams. */
+  private List<NodeId> reachable(List<NodeId> nodes) {
+    List<NodeId> reachable = new ArrayList<>(nodes.size());
     for (NodeId node : nodes) {
       if (cluster.isLinked(client.id(), node)) {
-        answering.add(node);
+        reachable.add(node);
       }
     }
-    return answering;
+    return reachable;
   }
 }

@@ -15,10 +15,10 @@ import dev.skew.world.workload.Invocation;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Measures of asynchronous replicas: how far behind, by whose word, and how they differ. */
+/** Meters for asynchronous replicas: actual lag, reported lag and divergence. */
 record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int exactSamples) {
 
-  private static final double NANOS = 1e-9;
+  private static final double SECONDS_PER_NANO = 1e-9;
 
   @Nullable Meter of(Measure measure) {
     return switch (measure) {
@@ -26,7 +26,7 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
       case REPLICA_LAG_P99 -> sampled(0.99, (node, at) -> replication.lagNanos(node, at));
       case REPORTED_LAG_MAX -> sampled(1, ReplicaMeters::reportedNanos);
       case HIDDEN_LAG_MAX -> sampled(1, this::hiddenNanos);
-      case STALE_READ_SHARE -> staleReadShare();
+      case STALE_READ_SHARE -> staleReadFraction();
       case TRANSACTIONS_LOST -> atNanos -> replication.transactionsLost();
       case ERRANT_TRANSACTIONS -> atNanos -> errant();
       case DIVERGED_REPLICAS -> atNanos -> count(replication::isDiverged);
@@ -36,9 +36,9 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
     };
   }
 
-  /** What is looked at of a replica: nanoseconds, or null where there is nothing to see. */
+  /** A per-replica measurement in nanoseconds, or null if there is no value. */
   @FunctionalInterface
-  private interface Reading {
+  private interface LagSampler {
     @Nullable Long of(MysqlNode node, long atNanos);
   }
 
@@ -47,7 +47,7 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
     return seconds == null ? null : Long.valueOf(seconds * SimTime.SECOND);
   }
 
-  /** NULL hides nothing: it says that something is wrong. */
+  /** A NULL lag hides nothing, because it already signals a problem. */
   private @Nullable Long hiddenNanos(MysqlNode node, long atNanos) {
     Long reported = reportedNanos(node, atNanos);
     return reported == null
@@ -55,7 +55,7 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
         : Long.valueOf(Math.max(0, replication.lagNanos(node, atNanos) - reported));
   }
 
-  private Meter sampled(double quantile, Reading reading) {
+  private Meter sampled(double quantile, LagSampler sampler) {
     return new Meter() {
       private final Quantiles values = new Quantiles(exactSamples);
 
@@ -63,7 +63,7 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
       public void onSample(long atNanos) {
         for (NodeId replica : replication.replicas()) {
           MysqlNode node = replication.node(replica);
-          Long nanos = node == null ? null : reading.of(node, atNanos);
+          Long nanos = node == null ? null : sampler.of(node, atNanos);
           if (nanos != null) {
             values.add(nanos);
           }
@@ -72,12 +72,12 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
 
       @Override
       public double value(long atNanos) {
-        return values.at(quantile) * NANOS;
+        return values.at(quantile) * SECONDS_PER_NANO;
       }
 
       @Override
       public double uncertainty() {
-        return values.uncertainty(quantile) * NANOS;
+        return values.uncertainty(quantile) * SECONDS_PER_NANO;
       }
 
       @Override
@@ -87,7 +87,7 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
     };
   }
 
-  private Meter staleReadShare() {
+  private Meter staleReadFraction() {
     return new Meter.OfCompletions() {
       private long stale;
       private long reads;
@@ -121,11 +121,11 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
     return sum;
   }
 
-  private double count(Predicate<MysqlNode> choice) {
+  private double count(Predicate<MysqlNode> filter) {
     int count = 0;
     for (NodeId member : replication.members()) {
       MysqlNode node = replication.node(member);
-      count += node != null && choice.test(node) ? 1 : 0;
+      count += node != null && filter.test(node) ? 1 : 0;
     }
     return count;
   }

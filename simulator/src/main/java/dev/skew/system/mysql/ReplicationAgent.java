@@ -22,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Fills {@code replication_status}: what a check of all replicas finds. */
+/** Fills {@code replication_status} with the status of each replica. */
 final class ReplicationAgent implements TableAgent {
 
   private static final TableSchema SCHEMA =
@@ -91,8 +91,8 @@ final class ReplicationAgent implements TableAgent {
   }
 
   /**
-   * The query that {@code SHOW REPLICA STATUS} is short for: what the replicas said when they were
-   * last asked, one row each, since no one of them is connected to.
+   * The query for {@code SHOW REPLICA STATUS} without a connection: the last polled status of each
+   * replica.
    */
   static Optional<String> queryFor(String statement) {
     Matcher status = SHOW_STATUS.matcher(statement);

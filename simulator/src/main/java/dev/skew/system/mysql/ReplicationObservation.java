@@ -28,33 +28,34 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primary and its replicas as an outsider sees them who sees everything. The primary is whoever
- * was promoted last, or told to take writes after that: what it holds is what there is, whoever
- * else takes writes.
+ * An external observer's view of the primary and its replicas. The primary is the server that was
+ * last promoted or made writable, and its data is authoritative even if other servers accept
+ * writes.
  */
 final class ReplicationObservation implements StoreView, HealthCheck, TraceListener {
 
-  /** A replica that is further behind does not keep up. */
-  private static final long LATE_SECONDS = 5;
+  /** The lag beyond which a replica is not keeping up. */
+  private static final long MAX_LAG_SECONDS = 5;
 
-  /** The fewest commits between two compactions. */
+  /** The minimum number of commits between two compactions. */
   private static final int COMPACTION_STEP = 1_000;
 
-  /** A commit of some primary, in the order in which they happened. */
+  /** A commit on any primary; the list is in commit order. */
   private record Commit(Gtid gtid, long atNanos) {}
 
   private final List<NodeId> members;
   private final Cluster cluster;
   private final List<Commit> commits = new ArrayList<>();
-  private final Map<String, Long> numbered = new HashMap<>(); // the highest of each server
+  private final Map<String, Long> highestNumbers =
+      new HashMap<>(); // the highest GTID number of each server
 
-  /** Commits whose GTID another commit has by now. */
+  /** The commits whose GTID has been reused by another commit. */
   private final BitSet superseded = new BitSet();
 
   private final Map<NodeId, Integer> executedUpTo = new HashMap<>(); // never iterated
   private NodeId primary;
 
-  /** What each replica has skipped, and would lose if it were promoted. */
+  /** The transactions that each replica has skipped, which its promotion would lose. */
   private final Map<NodeId, List<Gtid>> skipped = new HashMap<>(); // never iterated
 
   /** The servers whose source an administrator has removed, as in a manual failover. */
@@ -68,13 +69,16 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
   /** Whether rows can differ without an errant transaction, which takes longer to check. */
   private boolean isEdited;
 
-  /** Who was removed, or was the primary and made way by force: nobody waits for them. */
+  /**
+   * The servers that were removed or replaced by a forced failover, which a switchover does not
+   * wait for.
+   */
   private final Set<NodeId> invalidated = new HashSet<>(); // never iterated
 
   /**
-   * What a cluster begins with.
+   * Creates the view of a new cluster.
    *
-   * @param members at least one; the first that is no spare is the primary
+   * @param members at least one; the first that is not a spare is the primary
    */
   ReplicationObservation(List<NodeId> members, Cluster cluster) {
     this.members = List.copyOf(members);
@@ -102,7 +106,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     return members;
   }
 
-  /** Whose history counts. */
+  /** The server whose history is authoritative. */
   NodeId primary() {
     return primary;
   }
@@ -128,7 +132,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     return replicas;
   }
 
-  /** Servers that are down though the others count on them. */
+  /** The servers that are down but still belong to the replica set. */
   List<NodeId> missing() {
     return members.stream()
         .filter(member -> node(member) == null && !invalidated.contains(member))
@@ -177,7 +181,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     return status.ioRunning() == ReplicaStatus.IoState.YES
         && status.sqlRunning()
         && errant(node) == 0
-        && lagNanos(node, atNanos) <= (node.delaySeconds() + LATE_SECONDS) * SimTime.SECOND;
+        && lagNanos(node, atNanos) <= (node.delaySeconds() + MAX_LAG_SECONDS) * SimTime.SECOND;
   }
 
   /** Servers that are up and take writes. */
@@ -192,7 +196,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     return writable;
   }
 
-  /** The age of the oldest commit of the primary that a server lacks, 0 where it lacks none. */
+  /** The age of the oldest primary commit that a server lacks, or 0 if it lacks none. */
   long lagNanos(MysqlNode node, long atNanos) {
     MysqlNode source = node(primary);
     int at = executedUpTo.getOrDefault(node.self(), 0);
@@ -204,16 +208,16 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     return at == commits.size() ? 0 : atNanos - commits.get(at).atNanos();
   }
 
-  /** What the primary never got, or dropped, counts for nobody's lag. */
+  /** A commit that the primary never received or has dropped does not count as lag. */
   private static boolean isMissing(Gtid gtid, MysqlNode node, @Nullable MysqlNode source) {
     return !node.executed().contains(gtid) && (source == null || source.executed().contains(gtid));
   }
 
   /**
-   * Commits of any primary that the present one lacks; none while it is down.
+   * The commits of any primary that the current one lacks; 0 while it is down.
    *
-   * <p>A server numbers on from what it holds: made a copy of another and promoted again it gives
-   * the numbers of what it has lost to something else. Who has that has not the first.
+   * <p>A server that is cloned and promoted again reuses the GTIDs of the commits that it lost, so
+   * those count as lost even if the primary has their GTIDs.
    */
   long transactionsLost() {
     MysqlNode source = node(primary);
@@ -230,7 +234,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     return source == null ? 0 : node.executed().countOutside(source.synced());
   }
 
-  /** Whether a server has what the primary lacks, or other rows after the same transactions. */
+  /** Whether a server has errant transactions, or different rows after the same transactions. */
   boolean isDiverged(MysqlNode node) {
     MysqlNode source = node(primary);
     if (source == null) {
@@ -247,7 +251,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
     if (event instanceof ReplicaEvent.Committed committed) {
-      number(committed.gtid());
+      recordGtid(committed.gtid());
       commits.add(new Commit(committed.gtid(), atNanos));
     } else if (event instanceof ReplicaEvent.AdminCommitted committed) {
       onAdminCommit(committed.node(), committed.gtid());
@@ -258,17 +262,17 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
         invalidated.add(primary);
       }
       invalidated.remove(promoted.node());
-      primaryIs(promoted.node());
+      setPrimary(promoted.node());
     } else if (event instanceof ReplicaEvent.Left left) {
       invalidated.add(left.node());
     } else if (event instanceof ReplicaEvent.Followed followed) {
       invalidated.remove(followed.node());
     } else if (event instanceof ReplicaEvent.ReadOnlySet set && !set.isOn()) {
-      takesWrites(set.node());
+      onWritable(set.node());
     } else if (event instanceof ReplicaEvent.SourceReset reset) {
       detached.add(reset.node());
       if (writable().contains(reset.node())) {
-        takesWrites(reset.node());
+        onWritable(reset.node());
       }
     } else if (event instanceof ReplicaEvent.Rebuilt rebuilt) {
       executedUpTo.remove(rebuilt.node());
@@ -280,7 +284,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
   private void onAdminCommit(NodeId node, Gtid gtid) {
     otherCommits++;
     if (gtid.server().equals(node.name())) {
-      number(gtid);
+      recordGtid(gtid);
     } else if (node.equals(primary)) {
       supersede(gtid);
     } else {
@@ -288,28 +292,28 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     }
   }
 
-  private void number(Gtid gtid) {
-    if (gtid.number() > numbered.getOrDefault(gtid.server(), 0L)) {
-      numbered.put(gtid.server(), gtid.number());
+  private void recordGtid(Gtid gtid) {
+    if (gtid.number() > highestNumbers.getOrDefault(gtid.server(), 0L)) {
+      highestNumbers.put(gtid.server(), gtid.number());
     } else {
       supersede(gtid);
     }
   }
 
-  /** Whether enough was committed since the last compaction to pay for another. */
+  /** Whether there have been enough commits since the last compaction to justify another. */
   boolean isCompactionDue() {
     return commits.size() + otherCommits >= compactAtSize;
   }
 
   /**
-   * Drops the transactions that every server has executed. They can be neither lost nor late.
+   * Drops the transactions that every server has executed, which can be neither lost nor late.
    *
-   * @param servers all of them, including those that are down or removed
-   * @param keep transactions that each binary log keeps in any case
+   * @param servers all servers, including those that are down or removed
+   * @param keep the minimum number of transactions that each binary log retains
    */
   void compact(List<MysqlNode> servers, int keep) {
     if (servers.stream().anyMatch(MysqlNode::isRebuilding)) {
-      return; // a copy in flight may be older than what any server has now
+      return; // a clone in flight may be older than every server's current data
     }
     GtidSet replicated =
         servers.stream().map(MysqlNode::executed).reduce(GtidSet::intersection).orElseThrow();
@@ -340,18 +344,18 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     }
   }
 
-  private void primaryIs(NodeId node) {
+  private void setPrimary(NodeId node) {
     primary = node;
     executedUpTo.clear();
     skipped.getOrDefault(node, List.of()).forEach(this::supersede);
     skipped.remove(node);
   }
 
-  /** A replica that takes writes is a replica all the same. */
-  private void takesWrites(NodeId node) {
+  /** A writable replica does not become the primary. */
+  private void onWritable(NodeId node) {
     MysqlNode server = node(node);
     if (server != null && server.source().isEmpty()) {
-      primaryIs(node);
+      setPrimary(node);
     }
   }
 

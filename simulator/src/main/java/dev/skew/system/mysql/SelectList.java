@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 record SelectList(ServerReport server, ClientSession session, long wallNanos) {
 
-  /** What only a MySQL server can evaluate; other selects go to the shell's SQL engine. */
-  static final String OWN =
+  /**
+   * The expressions that only a MySQL server can evaluate; other selects go to the shell's SQL
+   * engine.
+   */
+  static final String SERVER_EXPRESSION =
       "(?:@@|\\b(?:version|connection_id|now|user|current_user|database|unix_timestamp|utc_timestamp|gtid_subset|gtid_subtract)\\s*\\()";
 
   private static final int MAX_DEPTH = 16;
@@ -84,8 +87,8 @@ record SelectList(ServerReport server, ClientSession session, long wallNanos) {
   }
 
   private @Nullable Object variable(String name) {
-    Reading variable =
-        GlobalVariables.READINGS.find(name, server).orElseThrow(() -> SetStatement.unknown(name));
+    StatusField variable =
+        GlobalVariables.FIELDS.find(name, server).orElseThrow(() -> SetStatement.unknown(name));
     Object value = variable.value().apply(server);
     boolean isBoolean =
         ("ON".equals(value) || "OFF".equals(value)) && !name.equalsIgnoreCase("gtid_mode");

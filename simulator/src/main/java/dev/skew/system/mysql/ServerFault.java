@@ -11,7 +11,7 @@ import dev.skew.world.replica.ServerVariable;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Faults of one MySQL server, and the administrative statements that deal with them. */
+/** Faults of one MySQL server, and the administrative statements that repair them. */
 sealed interface ServerFault extends Fault {
 
   /** An administrative statement. */

@@ -83,7 +83,7 @@ final class ServerFaults {
                   "start a client that opens connections and never closes them",
                   args -> new ConnectionLeak(args.get(RATE)))
               .select(ServerFaults::select)
-              .refuse(act -> refuse(act, ServerFaults::refuseLeak))
+              .refuse(active -> refuse(active, ServerFaults::refuseLeak))
               .reconcile(ServerFaults::updateLeak)
               .byApplication()
               .drill(CONNECTIONS),
@@ -93,9 +93,10 @@ final class ServerFaults {
                   "leave a transaction open that holds row locks",
                   args -> new LongTransaction(args.get(ROWS)))
               .select(ServerFaults::select)
-              .refuse(act -> refuse(act, (node, view) -> refuseTransaction(act, node, view)))
+              .refuse(
+                  active -> refuse(active, (node, view) -> refuseTransaction(active, node, view)))
               .apply(ServerFaults::beginTransaction)
-              .undo(act -> order(act, new ServerOrder.EndTransaction()))
+              .undo(active -> sendCommand(active, new ServerOrder.EndTransaction()))
               .byApplication()
               .drill(LOCKS)
               .search(
@@ -113,8 +114,8 @@ final class ServerFaults {
               .validate(
                   (kill, scope) ->
                       kill.user().isEmpty() ? Optional.empty() : checkUser(kill.user()))
-              .refuse(act -> refuse(act, (node, view) -> refuseKill(act.fault(), view)))
-              .apply(act -> order(act, killOrder(act.fault()))),
+              .refuse(active -> refuse(active, (node, view) -> refuseKill(active.fault(), view)))
+              .apply(active -> sendCommand(active, killCommand(active.fault()))),
           command("lock-account", LockAccount.class)
               .atOnce()
               .with(USER, LockAccount::user)
@@ -126,18 +127,18 @@ final class ServerFaults {
               .validate((lock, scope) -> checkUser(lock.user()))
               .refuse(ServerFaults::refuseIfDown)
               .apply(
-                  act ->
-                      order(
-                          act,
+                  active ->
+                      sendCommand(
+                          active,
                           new ServerOrder.LockAccount(
-                              account(act.fault().user()), act.fault().isLocked()))),
+                              account(active.fault().user()), active.fault().isLocked()))),
           ConfigFaults.SET,
           command("flush-binlogs", FlushBinlogs.class)
               .atOnce()
               .make("start a new binary log file (FLUSH BINARY LOGS)", args -> new FlushBinlogs())
               .select(ServerFaults::select)
               .refuse(ServerFaults::refuseIfDown)
-              .apply(act -> order(act, new ServerOrder.FlushLogs())),
+              .apply(active -> sendCommand(active, new ServerOrder.FlushLogs())),
           command("purge-binlogs", PurgeBinlogs.class)
               .atOnce()
               .with(TO, PurgeBinlogs::before)
@@ -146,8 +147,8 @@ final class ServerFaults {
                   "delete old binary log files (PURGE BINARY LOGS)",
                   args -> new PurgeBinlogs(args.get(TO), args.get(OLDER_THAN)))
               .select(ServerFaults::select)
-              .refuse(act -> refuse(act, (node, view) -> refusePurge(act.fault(), view)))
-              .apply(act -> order(act, purgeOrder(act.fault()))));
+              .refuse(active -> refuse(active, (node, view) -> refusePurge(active.fault(), view)))
+              .apply(active -> sendCommand(active, purgeCommand(active.fault()))));
 
   private ServerFaults() {}
 
@@ -159,7 +160,7 @@ final class ServerFaults {
     return choices.ofRole(MysqlSystem.ROLE, selector);
   }
 
-  /** The same flag without a default, so that its absence can be told. */
+  /** The same flag without a default, so that its absence can be detected. */
   static <T> Flag<Optional<T>> optional(Flag<T> flag, String help) {
     return new Flag<>(
         flag.name(),
@@ -182,14 +183,14 @@ final class ServerFaults {
     return Account.valueOf(user.toUpperCase(Locale.ROOT));
   }
 
-  static Optional<Reason> refuseIfDown(ActiveFault<?> act) {
-    return refuse(act, (node, view) -> Optional.empty());
+  static Optional<Reason> refuseIfDown(ActiveFault<?> active) {
+    return refuse(active, (node, view) -> Optional.empty());
   }
 
   static Optional<Reason> refuse(
-      ActiveFault<?> act, BiFunction<NodeId, ServerView, Optional<Reason>> check) {
-    long nowNanos = act.get(Cluster.class).queue().nowNanos();
-    return MysqlFaults.refuse(act, node -> check.apply(node.self(), node.view(nowNanos)));
+      ActiveFault<?> active, BiFunction<NodeId, ServerView, Optional<Reason>> check) {
+    long nowNanos = active.get(Cluster.class).queue().nowNanos();
+    return MysqlFaults.refuse(active, node -> check.apply(node.self(), node.view(nowNanos)));
   }
 
   private static Optional<Reason> refuseLeak(NodeId node, ServerView view) {
@@ -198,9 +199,9 @@ final class ServerFaults {
         : refuseIfLocked(Account.REPORTS, node, view);
   }
 
-  static Optional<Reason> refuseTransaction(ActiveFault<?> act, NodeId node, ServerView view) {
-    if (!act.activeOn(node, LongTransaction.class).isEmpty()
-        || !act.activeOn(node, ServerFault.MetadataLock.class).isEmpty()) {
+  static Optional<Reason> refuseTransaction(ActiveFault<?> active, NodeId node, ServerView view) {
+    if (!active.activeOn(node, LongTransaction.class).isEmpty()
+        || !active.activeOn(node, ServerFault.MetadataLock.class).isEmpty()) {
       return Optional.of(MysqlReason.TRANSACTION_ALREADY_OPEN.with(node.name()));
     }
     return view.isOutOfConnections()
@@ -221,7 +222,7 @@ final class ServerFaults {
         : Optional.of(Reason.verbatim("ERROR 1094 (HY000): Unknown thread id: " + kill.thread()));
   }
 
-  private static ServerOrder killOrder(Kill kill) {
+  private static ServerOrder killCommand(Kill kill) {
     return kill.thread() == 0
         ? new ServerOrder.KillAll(account(kill.user()), kill.isQueryOnly())
         : new ServerOrder.Kill(kill.thread(), kill.isQueryOnly());
@@ -231,10 +232,10 @@ final class ServerFaults {
     return purge.before().isEmpty()
             || view.logFiles().stream().map(LogPosition::fileName).anyMatch(purge.before()::equals)
         ? Optional.empty()
-        : Optional.of(Reason.verbatim(MysqlActs.LOG_NOT_FOUND));
+        : Optional.of(Reason.verbatim(MysqlActions.LOG_NOT_FOUND));
   }
 
-  private static ServerOrder purgeOrder(PurgeBinlogs purge) {
+  private static ServerOrder purgeCommand(PurgeBinlogs purge) {
     String name = purge.before();
     int file =
         name.isEmpty()
@@ -244,12 +245,12 @@ final class ServerFaults {
   }
 
   /** The rates of several leaks add up. */
-  private static void updateLeak(ActiveFault<ConnectionLeak> act) {
-    Cluster cluster = act.get(Cluster.class);
-    act.get(MysqlDeployment.class).causes().watch(act);
-    for (NodeId node : act.nodes()) {
+  private static void updateLeak(ActiveFault<ConnectionLeak> active) {
+    Cluster cluster = active.get(Cluster.class);
+    active.get(MysqlDeployment.class).causes().watch(active);
+    for (NodeId node : active.nodes()) {
       double perSecond = 0;
-      for (ConnectionLeak leak : act.activeOn(node, ConnectionLeak.class)) {
+      for (ConnectionLeak leak : active.activeOn(node, ConnectionLeak.class)) {
         perSecond += leak.perSecond();
       }
       long intervalNanos = perSecond == 0 ? 0 : Math.round(SimTime.SECOND / perSecond);
@@ -258,12 +259,12 @@ final class ServerFaults {
     }
   }
 
-  private static void beginTransaction(ActiveFault<LongTransaction> act) {
-    act.get(MysqlDeployment.class).causes().watch(act);
-    order(act, new ServerOrder.BeginTransaction(act.fault().rowRatio()));
+  private static void beginTransaction(ActiveFault<LongTransaction> active) {
+    active.get(MysqlDeployment.class).causes().watch(active);
+    sendCommand(active, new ServerOrder.BeginTransaction(active.fault().rowRatio()));
   }
 
-  static void order(ActiveFault<?> act, ServerOrder order) {
-    act.nodes().forEach(node -> act.get(Cluster.class).deliverLocally(node, order));
+  static void sendCommand(ActiveFault<?> active, ServerOrder command) {
+    active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, command));
   }
 }

@@ -59,7 +59,8 @@ record ServerFiles(Hosts hosts) implements FileSource {
           "Operation not supported (Skew can delete only the oldest binary log, and never the current one)");
     }
     return Optional.of(
-        MysqlActs.act("mysql purge-binlogs --to " + logs.get(1).fileName(), server.report()));
+        MysqlActions.runChaos(
+            "mysql purge-binlogs --to " + logs.get(1).fileName(), server.report()));
   }
 
   private String errorLog(NodeId host, ServerConfig config) {

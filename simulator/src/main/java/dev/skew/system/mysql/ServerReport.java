@@ -8,7 +8,7 @@ import dev.skew.world.replica.ServerThread;
 import dev.skew.world.replica.ServerView;
 import java.util.List;
 
-/** What a server tells its exporter or an administrator at one instant. */
+/** A snapshot of the state that a server reports to its exporter or an administrator. */
 record ServerReport(
     ServerConfig config,
     MysqlNode node,

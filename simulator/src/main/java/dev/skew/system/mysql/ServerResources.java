@@ -28,7 +28,9 @@ final class ServerResources {
   /** The pages of an empty tablespace. */
   private static final long EMPTY_TABLE_PAGES = 7;
 
-  /** More binary logs count as one entry, because the list is made at every scrape. */
+  /**
+   * Beyond this, binary logs are listed as one entry, because the list is built at every scrape.
+   */
   private static final int MAX_LISTED_LOGS = 1_000;
 
   private ServerResources() {}
@@ -60,7 +62,7 @@ final class ServerResources {
     return files;
   }
 
-  /** What a clone transfers: everything but the binary and relay logs. */
+  /** The size of a clone: everything but the binary and relay logs. */
   static long clonedBytes(ServerView view) {
     return SYSTEM_FILES.bytes() + REDO_BYTES + pages(view.peakTableBytes()) * PAGE_BYTES;
   }

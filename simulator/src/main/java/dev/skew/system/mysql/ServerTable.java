@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of a server: its rows, and the columns that are simulated.
+ * A table of a server, with its rows and simulated columns.
  *
- * @param <T> what a row describes
+ * @param <T> the row type
  */
 final class ServerTable<T> {
 
@@ -52,9 +52,9 @@ final class ServerTable<T> {
     return contents(columns);
   }
 
-  private List<List<@Nullable Object>> contents(List<Column<T>> chosen) {
+  private List<List<@Nullable Object>> contents(List<Column<T>> selected) {
     return rows.stream()
-        .map(row -> ShowStatements.row(chosen.stream().map(c -> c.value().apply(row)).toArray()))
+        .map(row -> ShowStatements.row(selected.stream().map(c -> c.value().apply(row)).toArray()))
         .toList();
   }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param wallNanos the server's clock
  */
-record ServerTables(OwnSession own, ServerReport server, long wallNanos) {
+record ServerTables(CallerSession own, ServerReport server, long wallNanos) {
 
   private static final String PS = "performance_schema.";
 
@@ -36,10 +36,10 @@ record ServerTables(OwnSession own, ServerReport server, long wallNanos) {
               table(PS + "metadata_locks", t -> new MetadataLocks(t.server).metadataLocks()),
               table(
                   PS + "global_status",
-                  t -> t.variables().readings(GlobalStatus.READINGS.of(t.server))),
+                  t -> t.variables().fields(GlobalStatus.FIELDS.of(t.server))),
               table(
                   PS + "global_variables",
-                  t -> t.variables().readings(GlobalVariables.READINGS.of(t.server))),
+                  t -> t.variables().fields(GlobalVariables.FIELDS.of(t.server))),
               table(PS + "persisted_variables", t -> t.variables().persisted()),
               table(PS + "variables_info", t -> t.variables().info()),
               table(PS + "clone_status", t -> t.replication().cloneStatus()),

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code SET}, of one or more variables. No global one is set unless all are valid. */
+/** {@code SET} for one or more variables; no global variable is set unless all are valid. */
 record SetStatement(Hosts hosts, ClientSession session) {
 
   private static final String SCOPE = "(global|persist|persist_only|session|local)";
@@ -27,47 +27,48 @@ record SetStatement(Hosts hosts, ClientSession session) {
           + (DONORS + "|" + SKIP_COUNTER);
   private static final String SWITCH = "(?i)on|off|true|false|[01]";
 
-  Turn run(Matcher typed, ServerReport server) {
+  Turn run(Matcher match, ServerReport server) {
     List<String> commands = new ArrayList<>();
     String scope = "session";
     boolean isManaged = server.config().settings().managedConfiguration();
     boolean isReadOnly = server.node().isReadOnly();
-    for (String item : SqlScript.items(typed.group(1))) {
+    for (String item : SqlScript.items(match.group(1))) {
       Matcher set = ASSIGNMENT.matcher(item);
       if (!set.matches()) {
         throw StatementException.unsupported("use SET GLOBAL NAME = VALUE");
       }
       scope = set.group(1) == null ? scope : set.group(1);
-      String own = (set.group(2) == null ? scope : set.group(2)).toLowerCase(Locale.ROOT);
+      String itemScope = (set.group(2) == null ? scope : set.group(2)).toLowerCase(Locale.ROOT);
       String name = set.group(3).toLowerCase(Locale.ROOT);
       String value = SqlScript.unquote(set.group(4));
-      if (own.matches("session|local")) {
+      if (itemScope.matches("session|local")) {
         setSession(name, value);
-      } else if (isManaged && name.matches("(super_)?read_only") && !own.endsWith("only")) {
+      } else if (isManaged && name.matches("(super_)?read_only") && !itemScope.endsWith("only")) {
         boolean isOn = isOn(name, value);
         commands.addAll(readOnly(name, isOn, isReadOnly));
         isReadOnly = isOn || (isReadOnly && name.startsWith("super"));
       } else {
-        commands.addAll(global(own, name, value, server));
+        commands.addAll(global(itemScope, name, value, server));
       }
     }
-    return MysqlActs.all(commands, server);
+    return MysqlActions.runAll(commands, server);
   }
 
   /** {@code RESET PERSIST [[IF EXISTS] NAME]}. */
-  Turn reset(Matcher typed, ServerReport server) {
+  Turn reset(Matcher match, ServerReport server) {
     checkCanPersist(server);
-    String name = typed.group(2);
+    String name = match.group(2);
     if (name == null) {
-      return MysqlActs.act("mysql reset-persist", server);
+      return MysqlActions.runChaos("mysql reset-persist", server);
     }
     Optional<ServerVariable> variable =
         ServerVariable.named(name).filter(server.view().persisted()::containsKey);
     if (variable.isPresent()) {
-      return MysqlActs.act("mysql reset-persist --variable " + variable.get().label(), server);
+      return MysqlActions.runChaos(
+          "mysql reset-persist --variable " + variable.get().label(), server);
     }
     String missing = "Variable " + name + " does not exist in persisted config file";
-    if (typed.group(1) == null) {
+    if (match.group(1) == null) {
       throw StatementException.error(3615, missing);
     }
     session.warn(3615, missing);
@@ -159,7 +160,7 @@ record SetStatement(Hosts hosts, ClientSession session) {
 
   /** The error for a variable that a server does not have. Most are missing only in Skew. */
   static StatementException unknown(String name) {
-    return GlobalVariables.READINGS.ofPlugins().anyMatch(each -> each.name().equalsIgnoreCase(name))
+    return GlobalVariables.FIELDS.ofPlugins().anyMatch(each -> each.name().equalsIgnoreCase(name))
         ? StatementException.error(1193, "Unknown system variable '" + name + "'")
         : StatementException.unsupported("SHOW VARIABLES lists the variables, and has no " + name);
   }
@@ -220,7 +221,7 @@ record SetStatement(Hosts hosts, ClientSession session) {
     return number;
   }
 
-  /** MySQL moves a value that is out of range to the nearest bound. */
+  /** MySQL clamps a value that is out of range. */
   static Optional<Long> parse(ServerVariable variable, String value) {
     if (!value.matches(variable.isSwitch() ? SWITCH : "-?\\d+")) {
       return Optional.empty();
@@ -228,7 +229,7 @@ record SetStatement(Hosts hosts, ClientSession session) {
     return Optional.of(
         variable.isSwitch()
             ? (isOn(variable.label(), value) ? 1L : 0L)
-            : MysqlActs.clamp(
-                value, variable.min(), Math.min(variable.max(), MysqlActs.MAX_COUNT)));
+            : MysqlActions.clamp(
+                value, variable.min(), Math.min(variable.max(), MysqlActions.MAX_COUNT)));
   }
 }

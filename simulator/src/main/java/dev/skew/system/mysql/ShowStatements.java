@@ -33,43 +33,45 @@ record ShowStatements(
         StatementForm.of(
             "show (replica|slave) status" + SourceStatements.CHANNEL, this::replicaStatus),
         StatementForm.of("show (?:full )?processlist", this::processList),
-        StatementForm.of("show warnings", (typed, server) -> warnings()),
-        StatementForm.of("show plugins", (typed, server) -> plugins(server)),
-        StatementForm.of("show engine innodb status", (typed, server) -> innodbStatus(server)),
+        StatementForm.of("show warnings", (match, server) -> warnings()),
+        StatementForm.of("show plugins", (match, server) -> plugins(server)),
+        StatementForm.of("show engine innodb status", (match, server) -> innodbStatus(server)),
         StatementForm.of(
-            "show (?:binary|master) logs", (typed, server) -> ofLog(server, this::binaryLogs)),
+            "show (?:binary|master) logs",
+            (match, server) -> whenLogAvailable(server, this::binaryLogs)),
         StatementForm.of(
-            "show (?:binary log|master) status", (typed, server) -> ofLog(server, this::logStatus)),
+            "show (?:binary log|master) status",
+            (match, server) -> whenLogAvailable(server, this::logStatus)),
         StatementForm.of(
             "show (?:global )?status" + LIKE,
-            (typed, server) -> list(GlobalStatus.READINGS.of(server), typed.group(1), server)),
+            (match, server) -> list(GlobalStatus.FIELDS.of(server), match.group(1), server)),
         StatementForm.of(
             "show (?:global |session )?variables" + LIKE,
-            (typed, server) -> list(GlobalVariables.READINGS.of(server), typed.group(1), server)),
+            (match, server) -> list(GlobalVariables.FIELDS.of(server), match.group(1), server)),
         StatementForm.of(
             "show (global )?(variables|status) where variable_name (?:in\\s*\\((.*)\\)|=\\s*(\\S+))",
             this::listNamed),
         StatementForm.of("show (?:global )?(variables|status) (where .*)", this::listWhere),
         StatementForm.of("show (?:replicas|slave (hosts))", this::replicas),
-        StatementForm.of("show (?:databases|schemas)", (typed, server) -> databases(server)),
+        StatementForm.of("show (?:databases|schemas)", (match, server) -> databases(server)),
         StatementForm.of(
             "show tables(?: (?:from|in) app)?",
-            (typed, server) -> print(List.of("Tables_in_app"), Stream.of(row("kv")))),
+            (match, server) -> print(List.of("Tables_in_app"), Stream.of(row("kv")))),
         StatementForm.of(
             "desc(?:ribe)? (?:app\\.)?kv",
-            (typed, server) -> MysqlActs.unsupported("app.kv has the columns k and v")),
-        StatementForm.of("use `?(\\w+)`?", (typed, server) -> use(typed.group(1))),
+            (match, server) -> MysqlActions.unsupported("app.kv has the columns k and v")),
+        StatementForm.of("use `?(\\w+)`?", (match, server) -> use(match.group(1))),
         StatementForm.of("select .*" + ServerTables.NAMES.pattern() + ".*", this::select),
         StatementForm.of(
             "select (?=.*"
-                + SelectList.OWN
+                + SelectList.SERVER_EXPRESSION
                 + ")(?!.*\\sfrom\\s(?!dual))(.*?)(?: from dual)?(?: limit 1)?",
             this::selectList));
   }
 
   /** A query of the application's table waits behind a pending {@code ALTER TABLE}. */
-  private Turn select(Matcher typed, ServerReport server) {
-    String query = typed.group();
+  private Turn select(Matcher match, ServerReport server) {
+    String query = match.group();
     if (!ServerTables.readsData(query) || server.view().metadataWaits().isEmpty()) {
       return query(query, server);
     }
@@ -85,21 +87,21 @@ record ShowStatements(
             return Optional.of(StatementException.attempt(() -> query(query, now)));
           }
           return now.view().uptimeNanos() >= deadline
-              ? Optional.of(MysqlActs.failure(SqlError.lockWaitTimeout()))
+              ? Optional.of(MysqlActions.failure(SqlError.lockWaitTimeout()))
               : Optional.empty();
         });
   }
 
   private Turn query(String query, ServerReport server) {
     SelectList values = values(server);
-    OwnSession own = new OwnSession(connection.origin(), query);
-    return ask(new ServerTables(own, server, values.wallNanos()).inline(values), query);
+    CallerSession own = new CallerSession(connection.origin(), query);
+    return runQuery(new ServerTables(own, server, values.wallNanos()).inline(values), query);
   }
 
-  private Turn processList(Matcher typed, ServerReport server) {
+  private Turn processList(Matcher match, ServerReport server) {
     return print(
         List.of("Id", "User", "Host", "db", "Command", "Time", "State", "Info"),
-        ProcessList.table(new OwnSession(connection.origin(), typed.group()), server)
+        ProcessList.table(new CallerSession(connection.origin(), match.group()), server)
             .contents()
             .stream());
   }
@@ -124,14 +126,14 @@ record ShowStatements(
             .map(ShowStatements::row));
   }
 
-  private Turn replicaStatus(Matcher typed, ServerReport server) {
+  private Turn replicaStatus(Matcher match, ServerReport server) {
     if (server.status().source() == null) {
       return print(List.of(), Stream.empty());
     }
-    boolean isLegacy = typed.group(1).equalsIgnoreCase("slave");
+    boolean isLegacy = match.group(1).equalsIgnoreCase("slave");
     List<String> names = new ArrayList<>();
     List<@Nullable Object> row = new ArrayList<>();
-    for (Reading column : isLegacy ? ReplicaColumns.LEGACY : ReplicaColumns.CURRENT) {
+    for (StatusField column : isLegacy ? ReplicaColumns.LEGACY : ReplicaColumns.CURRENT) {
       names.add(column.name());
       row.add(column.value().apply(server));
     }
@@ -147,7 +149,7 @@ record ShowStatements(
     return Turn.done(new ShellAnswer(format.multiline().text(result), InnodbStatus.NOTE, 0));
   }
 
-  private Turn ofLog(ServerReport server, Function<ServerReport, Turn> answer) {
+  private Turn whenLogAvailable(ServerReport server, Function<ServerReport, Turn> answer) {
     return connection.await(
         server, now -> FullDisk.blocksLog(now) ? Optional.empty() : Optional.of(answer.apply(now)));
   }
@@ -171,32 +173,30 @@ record ShowStatements(
                 ReplicaColumns.text(server.node().executed()))));
   }
 
-  private Turn list(List<Reading> readings, @Nullable String like, ServerReport server) {
+  private Turn list(List<StatusField> fields, @Nullable String like, ServerReport server) {
     Pattern names =
         Pattern.compile(
             like == null ? ".*" : like.replace("\\", "").replace('_', '.').replace("%", ".*"),
             Pattern.CASE_INSENSITIVE);
-    if (readings.stream().noneMatch(each -> names.matcher(each.name()).matches())) {
+    if (fields.stream().noneMatch(each -> names.matcher(each.name()).matches())) {
       return Turn.fail(
           0, "note: no simulated variable matches; Skew has only some of MySQL's variables");
     }
     return print(
         List.of("Variable_name", "Value"),
-        readings.stream()
+        fields.stream()
             .filter(each -> names.matcher(each.name()).matches())
-            .sorted(Comparator.comparing(Reading::name))
+            .sorted(Comparator.comparing(StatusField::name))
             .map(each -> row(each.name(), String.valueOf(each.value().apply(server)))));
   }
 
-  private Turn listNamed(Matcher typed, ServerReport server) {
+  private Turn listNamed(Matcher match, ServerReport server) {
     List<String> names =
-        SqlScript.items(typed.group(3) == null ? typed.group(4) : typed.group(3)).stream()
+        SqlScript.items(match.group(3) == null ? match.group(4) : match.group(3)).stream()
             .map(SqlScript::unquote)
             .toList();
-    List<Reading> all =
-        (typed.group(2).equalsIgnoreCase("status")
-                ? GlobalStatus.READINGS
-                : GlobalVariables.READINGS)
+    List<StatusField> all =
+        (match.group(2).equalsIgnoreCase("status") ? GlobalStatus.FIELDS : GlobalVariables.FIELDS)
             .of(server);
     return list(
         all.stream()
@@ -206,21 +206,21 @@ record ShowStatements(
         server);
   }
 
-  private Turn listWhere(Matcher typed, ServerReport server) {
+  private Turn listWhere(Matcher match, ServerReport server) {
     String query =
         "SELECT Variable_name, Value FROM (SELECT variable_name, variable_value AS value FROM performance_schema.global_"
-            + typed.group(1)
+            + match.group(1)
             + ") "
-            + typed.group(2)
+            + match.group(2)
             + " ORDER BY 1";
     return query(query, server);
   }
 
   /** A source knows only the replicas that have a dump thread. */
-  private Turn replicas(Matcher typed, ServerReport server) {
+  private Turn replicas(Matcher match, ServerReport server) {
     int self = ServerConfig.serverId(server.node().self());
     return print(
-        typed.group(1) == null
+        match.group(1) == null
             ? List.of("Server_Id", "Host", "Port", "Source_Id", "Replica_UUID")
             : List.of("Server_id", "Host", "Port", "Master_id", "Slave_UUID"),
         server.threads().stream()
@@ -242,19 +242,19 @@ record ShowStatements(
       return Turn.print("");
     }
     return database.matches("heartbeat|mysql|sys|(information|performance)_schema")
-        ? MysqlActs.unsupported("name the table with its schema, as in sys.innodb_lock_waits")
+        ? MysqlActions.unsupported("name the table with its schema, as in sys.innodb_lock_waits")
         : Turn.fail(1, "ERROR 1049 (42000): Unknown database '" + database + "'");
   }
 
-  private Turn selectList(Matcher typed, ServerReport server) {
-    return SelectList.hasOperators(typed.group(1))
-        ? ask("SELECT " + typed.group(1), server)
-        : print(values(server).evaluate(typed.group(1)));
+  private Turn selectList(Matcher match, ServerReport server) {
+    return SelectList.hasOperators(match.group(1))
+        ? runQuery("SELECT " + match.group(1), server)
+        : print(values(server).evaluate(match.group(1)));
   }
 
   /** Runs a query in MySQL's dialect that names none of the server's tables. */
-  Turn ask(String query, ServerReport server) {
-    return ask(new SqlDialect(values(server)).translate(query), query);
+  Turn runQuery(String query, ServerReport server) {
+    return runQuery(new SqlDialect(values(server)).translate(query), query);
   }
 
   private SelectList values(ServerReport server) {
@@ -263,11 +263,11 @@ record ShowStatements(
   }
 
   /** Runs a query in the shell's SQL engine, and prints the result as the client does. */
-  Turn ask(String query) {
-    return ask(query, query);
+  Turn runQuery(String query) {
+    return runQuery(query, query);
   }
 
-  private Turn ask(String query, String typed) {
+  private Turn runQuery(String query, String originalQuery) {
     if (query.replaceAll("'[^']*'", "").contains("@@")) {
       throw StatementException.unsupported("select variables in a statement without tables");
     }
@@ -287,7 +287,7 @@ record ShowStatements(
               SqlAnswer answer = result.get(0);
               List<String> names =
                   SqlDialect.titles(
-                      typed, answer.columns().stream().map(each -> each.name()).toList());
+                      originalQuery, answer.columns().stream().map(each -> each.name()).toList());
               return Turn.done(
                   new ShellAnswer(
                       format.text(
@@ -298,7 +298,7 @@ record ShowStatements(
             });
   }
 
-  /** What the engine rejects may be valid in MySQL. */
+  /** A hint for an engine error, because the query may be valid in MySQL. */
   private static String note(String error) {
     if (error.contains("unknown column")) {
       return "note: Skew simulates only some columns; SELECT * shows them";

@@ -2,8 +2,8 @@ package dev.skew.system.mysql;
 
 import static dev.skew.system.mysql.ServerFaults.command;
 import static dev.skew.system.mysql.ServerFaults.errorIf;
-import static dev.skew.system.mysql.ServerFaults.order;
 import static dev.skew.system.mysql.ServerFaults.refuse;
+import static dev.skew.system.mysql.ServerFaults.sendCommand;
 
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The statements of a manual failover and of re-seeding. Like the server, they do not check that
- * the result makes sense; {@link MysqlFaults} has the commands that do.
+ * The statements of a manual failover and of re-seeding. Like the server, they do not validate the
+ * resulting topology; the commands of {@link MysqlFaults} do.
  */
 final class SourceFaults {
 
@@ -61,7 +61,7 @@ final class SourceFaults {
   private static final Flag<String> DONOR = MysqlFaults.required("donor", "server to copy");
   private static final Flag<Duration> DELAY =
       Flag.duration("to", null, "minimum age of a transaction before it is applied");
-  private static final Flag<Boolean> EVERYTHING = Flag.toggle("all", "also remove the source");
+  private static final Flag<Boolean> RESET_ALL = Flag.toggle("all", "also remove the source");
   private static final Flag<String> DONORS =
       new Flag<>(
           "donors",
@@ -86,7 +86,7 @@ final class SourceFaults {
                       change.source().isEmpty()
                           ? Optional.empty()
                           : checkServer(change.source(), scope))
-              .refuse(act -> MysqlFaults.refuse(act, node -> refuseChange(act, node)))
+              .refuse(active -> MysqlFaults.refuse(active, node -> refuseChange(active, node)))
               .apply(SourceFaults::changeSource),
           command("change-delay", ChangeDelay.class)
               .atOnce()
@@ -96,21 +96,21 @@ final class SourceFaults {
                   args -> new ChangeDelay(args.get(DELAY)))
               .select(ServerFaults::select)
               .refuse(
-                  act ->
+                  active ->
                       MysqlFaults.refuse(
-                          act, node -> errorIf(status(act, node).sqlRunning(), SQL_RUNNING)))
+                          active, node -> errorIf(status(active, node).sqlRunning(), SQL_RUNNING)))
               .apply(SourceFaults::changeDelay),
           command("reset-replica", ResetReplica.class)
               .atOnce()
-              .with(EVERYTHING, ResetReplica::isAll)
+              .with(RESET_ALL, ResetReplica::isAll)
               .make(
                   "delete the relay log of a stopped replica (RESET REPLICA)",
-                  args -> new ResetReplica(args.get(EVERYTHING)))
+                  args -> new ResetReplica(args.get(RESET_ALL)))
               .select(ServerFaults::select)
               .refuse(
-                  act ->
+                  active ->
                       MysqlFaults.refuse(
-                          act, node -> errorIf(isRunning(status(act, node)), RUNNING)))
+                          active, node -> errorIf(isRunning(status(active, node)), RUNNING)))
               .apply(SourceFaults::reset),
           command("allow-administrators", AllowAdministrators.class)
               .atOnce()
@@ -118,7 +118,7 @@ final class SourceFaults {
                   "turn super_read_only off and keep read_only", args -> new AllowAdministrators())
               .select(ServerFaults::select)
               .refuse(ServerFaults::refuseIfDown)
-              .apply(act -> order(act, new ServerOrder.AllowAdministrators())),
+              .apply(active -> sendCommand(active, new ServerOrder.AllowAdministrators())),
           command("allow-donors", AllowDonors.class)
               .atOnce()
               .with(DONORS, AllowDonors::donors)
@@ -131,11 +131,11 @@ final class SourceFaults {
                       donors(allow).flatMap(each -> checkServer(each, scope).stream()).findFirst())
               .refuse(ServerFaults::refuseIfDown)
               .apply(
-                  act ->
-                      order(
-                          act,
+                  active ->
+                      sendCommand(
+                          active,
                           new ServerOrder.AllowDonors(
-                              donors(act.fault())
+                              donors(active.fault())
                                   .map(each -> each + ":3306")
                                   .collect(Collectors.joining(","))))),
           command("clone", CloneInstance.class)
@@ -146,7 +146,7 @@ final class SourceFaults {
                   args -> new CloneInstance(args.get(DONOR)))
               .select(ServerFaults::select)
               .validate((clone, scope) -> checkServer(clone.donor(), scope))
-              .refuse(act -> refuse(act, (node, view) -> refuseClone(act, node, view)))
+              .refuse(active -> refuse(active, (node, view) -> refuseClone(active, node, view)))
               .apply(SourceFaults::startClone));
 
   private SourceFaults() {}
@@ -166,27 +166,27 @@ final class SourceFaults {
         scope.withRole(MysqlSystem.ROLE).stream().map(each -> each.id().name()).toList());
   }
 
-  private static NodeId named(ActiveFault<?> act, String name) {
-    return act.get(MysqlDeployment.class).members().stream()
+  private static NodeId named(ActiveFault<?> active, String name) {
+    return active.get(MysqlDeployment.class).members().stream()
         .filter(each -> each.name().equals(name))
         .findFirst()
         .orElseThrow();
   }
 
-  private static ReplicaStatus status(ActiveFault<?> act, MysqlNode node) {
-    return node.status(act.get(Cluster.class).queue().nowNanos());
+  private static ReplicaStatus status(ActiveFault<?> active, MysqlNode node) {
+    return node.status(active.get(Cluster.class).queue().nowNanos());
   }
 
-  private static Optional<Reason> refuseChange(ActiveFault<ChangeSource> act, MysqlNode node) {
-    if (node.self().name().equals(act.fault().source())) {
+  private static Optional<Reason> refuseChange(ActiveFault<ChangeSource> active, MysqlNode node) {
+    if (node.self().name().equals(active.fault().source())) {
       return Optional.of(MysqlReason.OWN_SOURCE.with());
     }
     if (node.isRebuilding()) {
       return Optional.of(MysqlReason.REPLICA_REBUILDING.with(node.self().name()));
     }
-    ServerView view = node.view(act.get(Cluster.class).queue().nowNanos());
-    ChannelOptions options = act.fault().options();
-    ReplicaStatus status = status(act, node);
+    ServerView view = node.view(active.get(Cluster.class).queue().nowNanos());
+    ChannelOptions options = active.fault().options();
+    ReplicaStatus status = status(active, node);
     boolean setsAutoPosition = options.autoPosition().isPresent();
     boolean needsApplierStopped =
         setsAutoPosition || view.settings().server().managedConfiguration();
@@ -196,11 +196,12 @@ final class SourceFaults {
         .or(() -> options.refusal(view.channel()));
   }
 
-  private static void changeSource(ActiveFault<ChangeSource> act) {
-    Cluster cluster = act.get(Cluster.class);
-    NodeId source = act.fault().source().isEmpty() ? null : named(act, act.fault().source());
-    ChannelOptions options = act.fault().options();
-    for (NodeId node : act.nodes()) {
+  private static void changeSource(ActiveFault<ChangeSource> active) {
+    Cluster cluster = active.get(Cluster.class);
+    NodeId source =
+        active.fault().source().isEmpty() ? null : named(active, active.fault().source());
+    ChannelOptions options = active.fault().options();
+    for (NodeId node : active.nodes()) {
       ServerView view =
           ((MysqlSoftware) cluster.software(node)).node().view(cluster.queue().nowNanos());
       cluster.deliverLocally(
@@ -210,27 +211,27 @@ final class SourceFaults {
     }
   }
 
-  private static void changeDelay(ActiveFault<ChangeDelay> act) {
-    release(act, ReplicationFault.Throttle.class);
-    ReplicaOrder order = new ReplicaOrder.Delay(act.fault().delay().toNanos());
-    act.nodes().forEach(node -> act.get(Cluster.class).deliverLocally(node, order));
+  private static void changeDelay(ActiveFault<ChangeDelay> active) {
+    release(active, ReplicationFault.Throttle.class);
+    ReplicaOrder command = new ReplicaOrder.Delay(active.fault().delay().toNanos());
+    active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, command));
   }
 
-  private static void reset(ActiveFault<ResetReplica> act) {
-    order(act, new ServerOrder.ResetReplica(act.fault().isAll()));
-    if (act.fault().isAll()) {
-      release(act, ReplicationFault.Stop.class);
-      release(act, ReplicationFault.Throttle.class);
+  private static void reset(ActiveFault<ResetReplica> active) {
+    sendCommand(active, new ServerOrder.ResetReplica(active.fault().isAll()));
+    if (active.fault().isAll()) {
+      release(active, ReplicationFault.Stop.class);
+      release(active, ReplicationFault.Throttle.class);
     }
   }
 
   private static Optional<Reason> refuseClone(
-      ActiveFault<CloneInstance> act, NodeId node, ServerView view) {
-    NodeId donor = named(act, act.fault().donor());
-    ReplicationObservation servers = act.get(MysqlDeployment.class).servers();
+      ActiveFault<CloneInstance> active, NodeId node, ServerView view) {
+    NodeId donor = named(active, active.fault().donor());
+    ReplicationObservation servers = active.get(MysqlDeployment.class).servers();
     String address = donor + ":3306";
     boolean isReachable =
-        servers.node(donor) != null && act.get(Cluster.class).isLinked(node, donor);
+        servers.node(donor) != null && active.get(Cluster.class).isLinked(node, donor);
     return errorIf(
             !List.of(view.donors().split(",", -1)).contains(address),
             "ERROR 3869 (HY000): Clone system configuration: "
@@ -255,22 +256,23 @@ final class SourceFaults {
                     CLONING));
   }
 
-  private static void startClone(ActiveFault<CloneInstance> act) {
-    Cluster cluster = act.get(Cluster.class);
-    MysqlNode donor = ((MysqlSoftware) cluster.software(named(act, act.fault().donor()))).node();
+  private static void startClone(ActiveFault<CloneInstance> active) {
+    Cluster cluster = active.get(Cluster.class);
+    MysqlNode donor =
+        ((MysqlSoftware) cluster.software(named(active, active.fault().donor()))).node();
     long bytes = ServerResources.clonedBytes(donor.view(cluster.queue().nowNanos()));
     long copyNanos = Math.round((double) bytes / (CLONE_MIB_PER_SECOND << 20) * SimTime.SECOND);
-    for (NodeId node : act.nodes()) {
+    for (NodeId node : active.nodes()) {
       NodeId source = donor.source().filter(each -> !each.equals(node)).orElse(null);
       cluster.deliverLocally(node, new ServerOrder.CloneFrom(donor.self(), source, copyNanos));
     }
-    release(act, ReplicationFault.Stop.class);
-    release(act, ReplicationFault.Throttle.class);
+    release(active, ReplicationFault.Stop.class);
+    release(active, ReplicationFault.Throttle.class);
   }
 
-  private static void release(ActiveFault<?> act, Class<? extends Fault> type) {
-    for (ActiveFault<?> each : act.active(type)) {
-      each.release(act.nodes());
+  private static void release(ActiveFault<?> active, Class<? extends Fault> type) {
+    for (ActiveFault<?> each : active.active(type)) {
+      each.release(active.nodes());
     }
   }
 }

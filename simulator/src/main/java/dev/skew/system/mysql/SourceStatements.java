@@ -1,6 +1,6 @@
 package dev.skew.system.mysql;
 
-import static dev.skew.system.mysql.MysqlActs.act;
+import static dev.skew.system.mysql.MysqlActions.runChaos;
 
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Hosts;
@@ -26,8 +26,8 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
             new ChangeSourceStatement(connection.hosts(), session)::run),
         StatementForm.of(
             "reset (?:replica|slave)( all)?" + CHANNEL,
-            (typed, server) ->
-                act("mysql reset-replica" + (typed.group(1) == null ? "" : " --all"), server)),
+            (match, server) ->
+                runChaos("mysql reset-replica" + (match.group(1) == null ? "" : " --all"), server)),
         StatementForm.of(
             "clone instance from \\S+@(\\S+?)\\s*:\\s*(\\d+) identified by (?:'[^']*'|\"[^\"]*\")(?: require(?: no)? ssl)?",
             this::cloneInstance));
@@ -56,9 +56,9 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
                                 .collect(Collectors.joining(", ")))));
   }
 
-  private Turn cloneInstance(Matcher typed, ServerReport server) {
-    Machine donor = serverNamed(connection.hosts(), SqlScript.unquote(typed.group(1)));
-    if (!typed.group(2).equals("3306")) {
+  private Turn cloneInstance(Matcher match, ServerReport server) {
+    Machine donor = serverNamed(connection.hosts(), SqlScript.unquote(match.group(1)));
+    if (!match.group(2).equals("3306")) {
       throw StatementException.unsupported("servers listen on port 3306");
     }
     if (donor.process() instanceof MysqlServer other
@@ -68,7 +68,7 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
           "ERROR 3864 (HY000): Clone Donor MySQL version: %s is different from Recipient MySQL version %s."
               .formatted(other.report().config().versionText(), server.config().versionText()));
     }
-    return act("mysql clone --donor " + donor.id(), server)
+    return runChaos("mysql clone --donor " + donor.id(), server)
         .andThen(started -> started.exitCode() == 0 ? awaitClone(0) : Turn.done(started));
   }
 
@@ -80,15 +80,15 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
             : Optional.empty();
     if (status.isPresent() && status.get().state() != CloneStatus.State.IN_PROGRESS) {
       SqlError error = status.get().error();
-      return error.code() == 0 ? Turn.print("") : MysqlActs.failure(error);
+      return error.code() == 0 ? Turn.print("") : MysqlActions.failure(error);
     }
     return polls == MysqlConnection.MAX_POLLS
         ? Turn.fail(1, MysqlConnection.LOST)
-        : new Turn.Sleep(MysqlConnection.POLL, () -> awaitClone(polls + 1));
+        : new Turn.Sleep(MysqlConnection.POLL_INTERVAL, () -> awaitClone(polls + 1));
   }
 
-  private Turn waitForGtids(Matcher typed, ServerReport server) {
-    List<String> arguments = SqlScript.items(typed.group(2));
+  private Turn waitForGtids(Matcher match, ServerReport server) {
+    List<String> arguments = SqlScript.items(match.group(2));
     String timeout = arguments.size() > 1 ? arguments.get(1) : "0";
     if (arguments.size() > 2 || !timeout.matches("\\d{1,3}") || Integer.parseInt(timeout) > 600) {
       throw StatementException.unsupported("the timeout must be whole seconds, at most 600");
@@ -98,7 +98,7 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
             String.valueOf(new SelectList(server, session, 0).value(arguments.get(0), 0)));
     int polls = Integer.parseInt(timeout) * 4;
     return awaitGtids(
-        typed.group(1), wanted, polls == 0 ? MysqlConnection.MAX_POLLS : polls, polls > 0);
+        match.group(1), wanted, polls == 0 ? MysqlConnection.MAX_POLLS : polls, polls > 0);
   }
 
   private Turn awaitGtids(String column, GtidSet wanted, int polls, boolean hasTimeout) {
@@ -114,14 +114,14 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
           : Turn.fail(1, "ERROR: still waiting after 10 minutes; give a timeout");
     }
     return new Turn.Sleep(
-        MysqlConnection.POLL, () -> awaitGtids(column, wanted, polls - 1, hasTimeout));
+        MysqlConnection.POLL_INTERVAL, () -> awaitGtids(column, wanted, polls - 1, hasTimeout));
   }
 
-  private Turn sleep(Matcher typed, ServerReport server) {
-    Duration time = Duration.ofMillis(Math.round(Double.parseDouble(typed.group(3)) * 1000));
+  private Turn sleep(Matcher match, ServerReport server) {
+    Duration time = Duration.ofMillis(Math.round(Double.parseDouble(match.group(3)) * 1000));
     return new Turn.Sleep(
         time,
-        () -> typed.group(1).equalsIgnoreCase("do") ? Turn.print("") : print(typed.group(2), 0));
+        () -> match.group(1).equalsIgnoreCase("do") ? Turn.print("") : print(match.group(2), 0));
   }
 
   private Turn print(String column, int value) {

@@ -80,7 +80,7 @@ record SqlDialect(SelectList server) {
     return word.equals("like") ? "ILIKE" : token.group();
   }
 
-  /** MySQL has no truth values. */
+  /** Converts booleans to 1 and 0, because MySQL has no boolean type. */
   static List<@Nullable Object> row(List<@Nullable Object> given) {
     List<@Nullable Object> row = new ArrayList<>(given);
     row.replaceAll(cell -> cell instanceof Boolean holds ? (Object) (holds ? 1 : 0) : cell);

@@ -3,7 +3,7 @@ package dev.skew.system.mysql;
 import dev.skew.rehearse.shell.Turn;
 import java.util.function.Supplier;
 
-/** A statement fails. The message is what the client prints. */
+/** Thrown when a statement fails; the message is the client's error output. */
 final class StatementException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ final class StatementException extends RuntimeException {
     super(message);
   }
 
-  /** Runs a statement, and turns its failure into the client's answer. */
+  /** Runs a statement and converts a failure into the client's error output. */
   static Turn attempt(Supplier<Turn> statement) {
     try {
       return statement.get();

@@ -5,27 +5,27 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A statement that the MySQL client sends to one server, and how that server answers it. */
-record StatementForm(Pattern pattern, BiFunction<Matcher, ServerReport, Turn> answer) {
+/** The pattern of a statement that the MySQL client sends to one server, and its handler. */
+record StatementForm(Pattern pattern, BiFunction<Matcher, ServerReport, Turn> handler) {
 
   /**
    * Declares a statement.
    *
-   * @param regex without the terminator; case is ignored, and a space stands for any white space
+   * @param regex without the terminator; case is ignored, and a space matches any whitespace
    */
-  static StatementForm of(String regex, BiFunction<Matcher, ServerReport, Turn> answer) {
+  static StatementForm of(String regex, BiFunction<Matcher, ServerReport, Turn> handler) {
     return new StatementForm(
         Pattern.compile(regex.replace(" ", "\\s+"), Pattern.CASE_INSENSITIVE | Pattern.DOTALL),
-        answer);
+        handler);
   }
 
-  /** The same statement after a check, which throws to refuse it. */
+  /** The same statement preceded by a check, which throws to reject it. */
   StatementForm after(Runnable check) {
     return new StatementForm(
         pattern,
-        (typed, server) -> {
+        (match, server) -> {
           check.run();
-          return answer.apply(typed, server);
+          return handler.apply(match, server);
         });
   }
 }

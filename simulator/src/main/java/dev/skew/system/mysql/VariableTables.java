@@ -15,9 +15,10 @@ record VariableTables(ServerReport server) {
   /** A plugin that {@code SHOW PLUGINS} lists. The built-in ones are omitted. */
   private record Installed(String name, String type, String library) {}
 
-  ServerTable<Reading> readings(List<Reading> readings) {
-    return new ServerTable<>(readings.stream().sorted(Comparator.comparing(Reading::name)).toList())
-        .text("VARIABLE_NAME", Reading::name)
+  ServerTable<StatusField> fields(List<StatusField> fields) {
+    return new ServerTable<>(
+            fields.stream().sorted(Comparator.comparing(StatusField::name)).toList())
+        .text("VARIABLE_NAME", StatusField::name)
         .text("VARIABLE_VALUE", each -> String.valueOf(each.value().apply(server)));
   }
 
@@ -36,7 +37,7 @@ record VariableTables(ServerReport server) {
     return value + (variable == ServerVariable.LONG_QUERY_TIME ? ".000000" : "");
   }
 
-  /** It lists the variables that can be set. */
+  /** Lists the variables that can be set. */
   ServerTable<?> info() {
     List<ServerVariable> variables =
         Stream.of(ServerVariable.values())

@@ -20,40 +20,40 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
           + (VALUE + "\\s*,\\s*" + VALUE)
           + "\\s*\\)";
 
-  /** Changes that need only a metadata lock, and that later statements cannot tell from none. */
+  /** Changes that need only a metadata lock and are invisible to later statements. */
   private static final String INSTANT =
       "(?:add (?:column )?(?!(?:k|v|index|key|unique|primary|foreign|constraint|fulltext)\\b)\\w+ (?:(?:tiny|small|big)?int|text|date|datetime|(?:var)?char\\(\\d{1,3}\\))(?: (?:default )?null)?"
           + "|comment\\s*=?\\s*'[^']*')(?:\\s*,\\s*algorithm\\s*=\\s*instant)?";
 
   List<StatementForm> forms() {
     return List.of(
-        StatementForm.of("insert" + ROW, (typed, server) -> write("insert", typed, 1, 2, server)),
+        StatementForm.of("insert" + ROW, (match, server) -> write("insert", match, 1, 2, server)),
         StatementForm.of(
             "insert"
                 + ROW
                 + " on duplicate key update `?v`?\\s*=\\s*(?:values\\s*\\(\\s*`?v`?\\s*\\)|\\2)",
-            (typed, server) -> write("replace", typed, 1, 2, server)),
-        StatementForm.of("replace" + ROW, (typed, server) -> write("replace", typed, 1, 2, server)),
+            (match, server) -> write("replace", match, 1, 2, server)),
+        StatementForm.of("replace" + ROW, (match, server) -> write("replace", match, 1, 2, server)),
         StatementForm.of(
             "update " + KV + " set `?v`?\\s*=\\s*" + VALUE + BY_KEY,
-            (typed, server) -> write("update", typed, 2, 1, server)),
+            (match, server) -> write("update", match, 2, 1, server)),
         StatementForm.of(
             "delete from " + KV + BY_KEY,
-            (typed, server) -> write("delete --key " + word(typed.group(1)), server)),
+            (match, server) -> write("delete --key " + word(match.group(1)), server)),
         StatementForm.of(
             "delete from "
                 + HEARTBEAT
                 + " where `?server_id`?\\s*(=|<>|!=)\\s*(\\d{1,9}|@@(?:global\\.)?server_id)",
             this::deleteHeartbeat),
-        StatementForm.of("alter table " + KV + " " + INSTANT, (typed, server) -> alter(server)),
+        StatementForm.of("alter table " + KV + " " + INSTANT, (match, server) -> alter(server)),
         StatementForm.of(
             "alter table .*",
-            (typed, server) ->
-                MysqlActs.unsupported("ALTER TABLE app.kv can ADD COLUMN or set a COMMENT")),
+            (match, server) ->
+                MysqlActions.unsupported("ALTER TABLE app.kv can ADD COLUMN or set a COMMENT")),
         StatementForm.of(
             "(?:insert|replace|update|delete) .*",
-            (typed, server) ->
-                MysqlActs.unsupported(
+            (match, server) ->
+                MysqlActions.unsupported(
                     "a statement can change one row of app.kv by k, or delete from heartbeat.heartbeat by server_id")));
   }
 
@@ -62,33 +62,33 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
     return List.of(
         StatementForm.of(
             "begin(?: work)?|start transaction",
-            (typed, server) -> {
+            (match, server) -> {
               session.begin();
               return Turn.print("");
             }),
         StatementForm.of("(commit|rollback)(?: work)?", this::end));
   }
 
-  private Turn end(Matcher typed, ServerReport server) {
+  private Turn end(Matcher match, ServerReport server) {
     String gtid = session.end();
-    if (gtid == null || typed.group(1).equalsIgnoreCase("rollback")) {
+    if (gtid == null || match.group(1).equalsIgnoreCase("rollback")) {
       return Turn.print("");
     }
     return session.isLogged()
         ? run("commit-empty --gtid " + gtid, server)
-        : MysqlActs.unsupported("an empty transaction needs sql_log_bin = 1");
+        : MysqlActions.unsupported("an empty transaction needs sql_log_bin = 1");
   }
 
-  private Turn write(String operation, Matcher typed, int key, int value, ServerReport server) {
+  private Turn write(String operation, Matcher match, int key, int value, ServerReport server) {
     return write(
         "%s --key %s --value %s"
-            .formatted(operation, word(typed.group(key)), word(typed.group(value))),
+            .formatted(operation, word(match.group(key)), word(match.group(value))),
         server);
   }
 
   private Turn write(String change, ServerReport server) {
     return session.lockWaitSeconds() > 0 && !server.view().metadataWaits().isEmpty()
-        ? MysqlActs.unsupported("a write follows only the global lock_wait_timeout")
+        ? MysqlActions.unsupported("a write follows only the global lock_wait_timeout")
         : run("write --op " + change + logFlag(), server);
   }
 
@@ -101,13 +101,13 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
     return word;
   }
 
-  private Turn deleteHeartbeat(Matcher typed, ServerReport server) {
+  private Turn deleteHeartbeat(Matcher match, ServerReport server) {
     HeartbeatTable.checkExists(server);
-    String id = typed.group(2).toLowerCase(Locale.ROOT);
+    String id = match.group(2).toLowerCase(Locale.ROOT);
     return run(
         "delete-heartbeat --server-id "
             + (id.startsWith("@@") ? ServerConfig.serverId(server.node().self()) : id)
-            + (typed.group(1).equals("=") ? "" : " --others")
+            + (match.group(1).equals("=") ? "" : " --others")
             + logFlag(),
         server);
   }
@@ -127,7 +127,7 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
 
   private Turn run(String command, ServerReport server) {
     long ticket = server.view().adminStatements() + 1;
-    return MysqlActs.act("mysql " + command, server)
+    return MysqlActions.runChaos("mysql " + command, server)
         .andThen(
             sent ->
                 sent.exitCode() != 0
@@ -138,6 +138,6 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
   }
 
   private static Turn answer(StatementResult result) {
-    return result.error().code() == 0 ? Turn.print("") : MysqlActs.failure(result.error());
+    return result.error().code() == 0 ? Turn.print("") : MysqlActions.failure(result.error());
   }
 }

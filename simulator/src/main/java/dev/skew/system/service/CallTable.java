@@ -146,7 +146,7 @@ final class CallTable {
       Field.required("from", Scalars.name("a service name"), Call::from, "Calling service.");
   static final Field<Call, String> TO =
       Field.required("to", Scalars.name("a service name"), Call::to, "Called service.");
-  private static final Field<Call, Double> SHARE =
+  private static final Field<Call, Double> FRACTION =
       Field.of(
           "share",
           Scalars.SHARE,
@@ -177,22 +177,22 @@ final class CallTable {
   private static final Field<Call, OutlierDetection> OUTLIERS_OF =
       Field.of("outlierDetection", OUTLIERS, Call::outlierDetection, "Outlier detection.");
 
-  /** What all edges share: an edge without its ends. */
+  /** The settings that all edges share, without {@code from} and {@code to}. */
   static final ObjectShape<Call> STANDARD =
-      guards(ObjectShape.of("call", Call.DEFAULT, "Settings for calls between services."))
+      withCallFields(ObjectShape.of("call", Call.DEFAULT, "Settings for calls between services."))
           .make(values -> call(values, "", ""));
 
   static final ObjectShape<Call> EDGE =
-      guards(
+      withCallFields(
               ObjectShape.of("edge", Call.DEFAULT, "A dependency between two services.")
                   .with(FROM, TO))
           .make(values -> call(values, values.get(FROM), values.get(TO)));
 
   private CallTable() {}
 
-  private static ObjectShape.Builder<Call> guards(ObjectShape.Builder<Call> builder) {
+  private static ObjectShape.Builder<Call> withCallFields(ObjectShape.Builder<Call> builder) {
     return builder.with(
-        SHARE,
+        FRACTION,
         OPTIONAL,
         TIMEOUT,
         CONCURRENCY,
@@ -207,7 +207,7 @@ final class CallTable {
     return new Call(
         from,
         to,
-        values.get(SHARE),
+        values.get(FRACTION),
         values.get(OPTIONAL),
         values.get(TIMEOUT),
         values.get(CONCURRENCY),

@@ -1,6 +1,6 @@
 package dev.skew.system.service;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.service.CallCounters;
@@ -169,7 +169,7 @@ final class EnvoyClusterMetrics {
     return series;
   }
 
-  void collect(Page page, Dependency dependency, Connections connections, long nowNanos) {
+  void collect(MetricWriter page, Dependency dependency, Connections connections, long nowNanos) {
     collectAttempts(page, dependency);
     collectResponses(page, dependency.proxyCounters());
     collectConnections(page, connections.upstream(service));
@@ -181,7 +181,7 @@ final class EnvoyClusterMetrics {
     }
   }
 
-  private void collectAttempts(Page page, Dependency dependency) {
+  private void collectAttempts(MetricWriter page, Dependency dependency) {
     CallCounters counters = dependency.counters();
     page.count(ATTEMPTS, cluster, counters.get(Counter.ATTEMPTS));
     page.count(RETRIES, cluster, counters.get(Counter.RETRIES));
@@ -199,7 +199,7 @@ final class EnvoyClusterMetrics {
   }
 
   /** Envoy creates the statistics of a response code when it first occurs. */
-  private void collectResponses(Page page, ProxyCounters counters) {
+  private void collectResponses(MetricWriter page, ProxyCounters counters) {
     page.count(TIMEOUT, cluster, counters.timeouts());
     page.count(CONNECTION_LOST, cluster, counters.resets());
     long completed = 0;
@@ -219,7 +219,7 @@ final class EnvoyClusterMetrics {
             TIME, cluster, BOUNDS_MILLIS, counters.timeBuckets(), (double) counters.totalMillis());
   }
 
-  private void collectConnections(Page page, Connections.Pool pool) {
+  private void collectConnections(MetricWriter page, Connections.Pool pool) {
     page.count(CONNECTIONS, cluster, pool.opened);
     page.count(CONNECTIONS_ACTIVE, cluster, pool.active());
     page.count(CONNECT_FAIL, cluster, pool.dialsFailed);
@@ -230,7 +230,7 @@ final class EnvoyClusterMetrics {
     page.count(SENT, cluster, pool.sentBytes);
   }
 
-  private void collectOutliers(Page page, OutlierDetector outliers, long nowNanos) {
+  private void collectOutliers(MetricWriter page, OutlierDetector outliers, long nowNanos) {
     page.count(EJECTED, cluster, outliers.ejected(nowNanos));
     page.count(EJECTIONS, cluster, outliers.enforced());
     page.count(EJECTIONS_DETECTED, cluster, outliers.detected());

@@ -1,7 +1,7 @@
 package dev.skew.system.service;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.service.ProxyCounters;
@@ -64,7 +64,7 @@ final class EnvoyListenerMetrics {
 
   private EnvoyListenerMetrics() {}
 
-  static void collect(Page page, ServiceServer server) {
+  static void collect(MetricWriter page, ServiceServer server) {
     Connections.Pool pool = server.connections().downstream();
     page.flag(LIVE, true);
     page.count(UPTIME, server.uptimeNanos() / SimTime.SECOND);
@@ -80,7 +80,7 @@ final class EnvoyListenerMetrics {
     collectRequests(page, server.node().counters());
   }
 
-  private static void collectRequests(Page page, ServiceCounters counters) {
+  private static void collectRequests(MetricWriter page, ServiceCounters counters) {
     ProxyCounters proxy = counters.proxyCounters();
     long requests = counters.firstAttempts() + counters.retries() + counters.external();
     long errors = 0;

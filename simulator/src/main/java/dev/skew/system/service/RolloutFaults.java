@@ -1,7 +1,7 @@
 package dev.skew.system.service;
 
+import static dev.skew.system.service.ServiceFaults.ANY_EDGE;
 import static dev.skew.system.service.ServiceFaults.ANY_SERVICE;
-import static dev.skew.system.service.ServiceFaults.EDGE_OF;
 import static dev.skew.system.service.ServiceFaults.SERVICE;
 
 import dev.skew.kernel.Reason;
@@ -20,11 +20,11 @@ import java.util.Optional;
 /** A defective release of a service, its rollback, and the reset of a setting. */
 final class RolloutFaults {
 
-  /** A version that is slower, or fails a share of its requests, until it is rolled back. */
-  record Release(String service, Version version, double slowness, double failShare)
+  /** A version that is slower, or fails a fraction of its requests, until it is rolled back. */
+  record Release(String service, Version version, double slowdown, double failFraction)
       implements Fault {
     Release {
-      if (!(slowness >= 1 && slowness <= 100_000) || (slowness == 1 && failShare == 0)) {
+      if (!(slowdown >= 1 && slowdown <= 100_000) || (slowdown == 1 && failFraction == 0)) {
         throw new IllegalArgumentException(
             "specify --slow with a factor from 1 to 100000, or --fail");
       }
@@ -73,8 +73,8 @@ final class RolloutFaults {
               .withoutNodes()
               .with(SERVICE, Release::service)
               .with(VERSION, Release::version)
-              .with(SLOW, Release::slowness)
-              .with(FAIL, Release::failShare)
+              .with(SLOW, Release::slowdown)
+              .with(FAIL, Release::failFraction)
               .make(
                   "roll out a version that is slow or fails requests",
                   args ->
@@ -91,7 +91,7 @@ final class RolloutFaults {
                   FaultClass.RETRY_STORM,
                   FaultClass.OVERLOAD)
               .drillIf(
-                  release -> release.failShare() > 0,
+                  release -> release.failFraction() > 0,
                   FaultClass.FAILING_SERVICE,
                   FaultClass.VERSIONS,
                   FaultClass.RETRY_STORM),
@@ -110,10 +110,10 @@ final class RolloutFaults {
               .atOnce()
               .with(SETTING, Reset::setting)
               .with(ANY_SERVICE, Reset::service)
-              .with(EDGE_OF, Reset::edge)
+              .with(ANY_EDGE, Reset::edge)
               .make(
                   "restore the configured value of a setting",
-                  args -> new Reset(args.get(SETTING), args.get(ANY_SERVICE), args.get(EDGE_OF)))
+                  args -> new Reset(args.get(SETTING), args.get(ANY_SERVICE), args.get(ANY_EDGE)))
               .validate((reset, scope) -> check(reset.service(), reset.edge(), scope))
               .apply(
                   active ->
@@ -146,13 +146,13 @@ final class RolloutFaults {
 
   private static ServiceGraph degrade(ServiceGraph graph, Release release) {
     ServiceGraph slow =
-        ServiceControl.slow(graph, new ServiceFault.Slow(release.service(), release.slowness()));
-    return release.failShare() == 0
+        ServiceControl.slow(graph, new ServiceFault.Slow(release.service(), release.slowdown()));
+    return release.failFraction() == 0
         ? slow
         : ServiceControl.fail(
             slow,
             new ServiceFault.Fail(
-                release.service(), release.failShare(), ServiceFault.FailureKind.ERROR));
+                release.service(), release.failFraction(), ServiceFault.FailureKind.ERROR));
   }
 
   private static void updateVersion(ActiveFault<Release> active) {

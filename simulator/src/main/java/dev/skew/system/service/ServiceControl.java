@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The control plane: what faults and operators make of a call graph. Each of them is a change of
- * one value into another, so that whatever ends leaves nothing behind.
+ * The control plane, which applies faults and operator actions to a call graph. Each is a pure
+ * transformation, so it leaves no state behind when it ends.
  */
 final class ServiceControl {
 
@@ -33,7 +33,7 @@ final class ServiceControl {
     return changed;
   }
 
-  private static ServiceGraph onTrouble(
+  private static ServiceGraph onDegradation(
       ServiceGraph graph, String name, UnaryOperator<Trouble> change) {
     return onServices(graph, name, service -> service.withTrouble(change.apply(service.trouble())));
   }
@@ -50,89 +50,93 @@ final class ServiceControl {
   }
 
   static ServiceGraph slow(ServiceGraph graph, ServiceFault.Slow fault) {
-    return onTrouble(
+    return onDegradation(
         graph,
         fault.service(),
-        had ->
+        old ->
             new Trouble(
-                had.slowness() * fault.factor(),
-                had.failShare(),
-                had.failsAs(),
-                had.extraPerSecond()));
+                old.slowness() * fault.factor(),
+                old.failShare(),
+                old.failsAs(),
+                old.extraPerSecond()));
   }
 
   static ServiceGraph fail(ServiceGraph graph, ServiceFault.Fail fault) {
-    Status as = fault.as() == ServiceFault.FailureKind.INVALID ? Status.INVALID : Status.ERROR;
-    return onTrouble(
+    Status status = fault.as() == ServiceFault.FailureKind.INVALID ? Status.INVALID : Status.ERROR;
+    return onDegradation(
         graph,
         fault.service(),
-        had -> new Trouble(had.slowness(), fault.share(), as, had.extraPerSecond()));
+        old -> new Trouble(old.slowness(), fault.share(), status, old.extraPerSecond()));
   }
 
   static ServiceGraph overload(ServiceGraph graph, ServiceFault.Overload fault) {
-    return onTrouble(
+    return onDegradation(
         graph,
         fault.service(),
-        had ->
+        old ->
             new Trouble(
-                had.slowness(),
-                had.failShare(),
-                had.failsAs(),
-                had.extraPerSecond() + fault.perSecond()));
+                old.slowness(),
+                old.failShare(),
+                old.failsAs(),
+                old.extraPerSecond() + fault.perSecond()));
   }
 
-  static ServiceGraph breaker(ServiceGraph graph, ServiceFault.Breaker act) {
+  static ServiceGraph breaker(ServiceGraph graph, ServiceFault.Breaker action) {
     CircuitBreaker.Mode mode =
-        switch (act.state()) {
+        switch (action.state()) {
           case OPEN -> CircuitBreaker.Mode.FORCED_OPEN;
           case CLOSED -> CircuitBreaker.Mode.DISABLED;
           case AUTO -> CircuitBreaker.Mode.AUTO;
         };
-    return onEdges(graph, act.edge(), edge -> edge.withBreaker(edge.breaker().withMode(mode)));
+    return onEdges(graph, action.edge(), edge -> edge.withBreaker(edge.breaker().withMode(mode)));
   }
 
-  static ServiceGraph retries(ServiceGraph graph, ServiceFault.Retries act) {
+  static ServiceGraph retries(ServiceGraph graph, ServiceFault.Retries action) {
     return onEdges(
         graph,
-        act.edge(),
+        action.edge(),
         edge -> {
-          Backoff had = edge.retry();
+          Backoff old = edge.retry();
           return edge.withRetry(
-              new Backoff(act.count(), had.baseNanos(), had.capNanos(), had.jitter()));
+              new Backoff(action.count(), old.baseNanos(), old.capNanos(), old.jitter()));
         });
   }
 
-  static ServiceGraph budget(ServiceGraph graph, ServiceFault.Budget act) {
+  static ServiceGraph budget(ServiceGraph graph, ServiceFault.Budget action) {
     return onEdges(
         graph,
-        act.edge(),
+        action.edge(),
         edge ->
             edge.withBudget(
                 new RetryBudget.Settings(
-                    true, act.share(), act.minPerSecond(), edge.budget().ttlNanos())));
+                    true, action.share(), action.minPerSecond(), edge.budget().ttlNanos())));
   }
 
-  static ServiceGraph timeout(ServiceGraph graph, ServiceFault.Timeout act) {
-    long nanos = act.to().isZero() ? EdgeSettings.NO_TIMEOUT_NANOS : act.to().toNanos();
-    return onEdges(graph, act.edge(), edge -> edge.withTimeout(nanos));
+  static ServiceGraph timeout(ServiceGraph graph, ServiceFault.Timeout action) {
+    long nanos = action.to().isZero() ? EdgeSettings.NO_TIMEOUT_NANOS : action.to().toNanos();
+    return onEdges(graph, action.edge(), edge -> edge.withTimeout(nanos));
   }
 
-  static ServiceGraph patience(ServiceGraph graph, ServiceFault.Patience act) {
+  static ServiceGraph scaleTimeout(ServiceGraph graph, ServiceFault.Patience action) {
     return onEdges(
-        graph, act.edge(), edge -> edge.withTimeout((long) (edge.timeoutNanos() * act.factor())));
+        graph,
+        action.edge(),
+        edge -> edge.withTimeout((long) (edge.timeoutNanos() * action.factor())));
   }
 
-  /** An edge leads to a later service of the graph, so that the last one's callers come first. */
-  static ServiceGraph timeoutBudget(ServiceGraph graph, ServiceFault.TimeoutBudget act) {
+  /** Edges lead to later services, so iterating in reverse sets downstream timeouts first. */
+  static ServiceGraph timeoutBudget(ServiceGraph graph, ServiceFault.TimeoutBudget action) {
     ServiceGraph changed = graph;
     List<ServiceSettings> services = graph.services();
     for (int i = services.size() - 1; i >= 0; i--) {
       String callee = services.get(i).name();
-      long below = changed.edgesFrom(callee).stream().mapToLong(EdgeSettings::timeoutNanos).sum();
+      long downstreamNanos =
+          changed.edgesFrom(callee).stream().mapToLong(EdgeSettings::timeoutNanos).sum();
       for (EdgeSettings edge : changed.edges()) {
-        boolean meant = act.edge().isEmpty() || edge.name().toString().equals(act.edge());
-        if (meant && below > 0 && edge.name().to().equals(callee)) {
-          long total = (long) (below * (1 + act.margin()));
+        boolean isSelected =
+            action.edge().isEmpty() || edge.name().toString().equals(action.edge());
+        if (isSelected && downstreamNanos > 0 && edge.name().to().equals(callee)) {
+          long total = (long) (downstreamNanos * (1 + action.margin()));
           changed = changed.withEdge(edge.name(), each -> each.withTimeout(total));
         }
       }
@@ -140,15 +144,15 @@ final class ServiceControl {
     return changed;
   }
 
-  static ServiceGraph deadlines(ServiceGraph graph, ServiceFault.Deadlines act) {
+  static ServiceGraph deadlines(ServiceGraph graph, ServiceFault.Deadlines action) {
     return graph.withPropagation(
         new ServiceGraph.Propagation(
-            act.state() == ServiceFault.Switch.ON, graph.propagation().cancellation()));
+            action.state() == ServiceFault.Switch.ON, graph.propagation().cancellation()));
   }
 
-  static ServiceGraph shed(ServiceGraph graph, ServiceFault.Shed act) {
+  static ServiceGraph shed(ServiceGraph graph, ServiceFault.Shed action) {
     LoadShedding.Policy policy =
-        switch (act.by()) {
+        switch (action.by()) {
           case NONE -> LoadShedding.Policy.NONE;
           case QUEUE_LENGTH -> LoadShedding.Policy.QUEUE_LENGTH;
           case CODEL -> LoadShedding.Policy.CODEL;
@@ -156,43 +160,43 @@ final class ServiceControl {
         };
     return onServices(
         graph,
-        act.service(),
+        action.service(),
         service ->
             service.withShedding(
                 new LoadShedding(
                     policy,
-                    act.limit(),
+                    action.limit(),
                     service.shedding().targetNanos(),
                     service.shedding().intervalNanos())));
   }
 
-  static ServiceGraph admit(ServiceGraph graph, ServiceFault.Admit act) {
-    return graph.withAdmitted(act.share());
+  static ServiceGraph admit(ServiceGraph graph, ServiceFault.Admit action) {
+    return graph.withAdmitted(action.share());
   }
 
-  static ServiceGraph cache(ServiceGraph graph, ServiceFault.Cache act) {
+  static ServiceGraph cache(ServiceGraph graph, ServiceFault.Cache action) {
     ReadCache.Mode mode =
-        switch (act.mode()) {
+        switch (action.mode()) {
           case OFF -> ReadCache.Mode.OFF;
           case ON -> ReadCache.Mode.READ_THROUGH;
           case STALE -> ReadCache.Mode.SERVE_STALE;
         };
     return onEdges(
         graph,
-        act.edge(),
+        action.edge(),
         edge ->
             edge.withCache(
                 new ReadCache.Settings(
                     mode,
                     edge.cache().ttlNanos(),
                     edge.cache().capacity(),
-                    act.onError() == ServiceFault.OnError.DELETE)));
+                    action.onError() == ServiceFault.OnError.DELETE)));
   }
 
-  static ServiceGraph idempotency(ServiceGraph graph, ServiceFault.Idempotency act) {
+  static ServiceGraph idempotency(ServiceGraph graph, ServiceFault.Idempotency action) {
     return onServices(
         graph,
-        act.service(),
-        service -> service.withIdempotency(act.state() == ServiceFault.Switch.ON));
+        action.service(),
+        service -> service.withIdempotency(action.state() == ServiceFault.Switch.ON));
   }
 }

@@ -43,7 +43,7 @@ final class ServiceDeployment extends Deployment {
     services = new ServiceObservation(graph, cluster);
   }
 
-  /** Changes the call graph, on top of earlier changes, and returns what reverts that. */
+  /** Applies a change on top of earlier ones, and returns an action that reverts it. */
   Runnable change(GraphChange change) {
     changes.add(change);
     configure();
@@ -109,7 +109,7 @@ final class ServiceDeployment extends Deployment {
     configure();
   }
 
-  /** Its disk takes time only when something is wrong with it. */
+  /** The disk has no latency unless a fault is active. */
   @Override
   public ServerSoftware install(Topology.Node node) {
     NodeId id = node.id();
@@ -128,7 +128,7 @@ final class ServiceDeployment extends Deployment {
 
   @Override
   public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
-    ServicePage own = new ServicePage();
+    ServiceInHouseMetrics own = new ServiceInHouseMetrics();
     return InHouseExporter.of(
         host.handle(), ServiceServer.class, (page, server) -> own.collect(page, server.node()));
   }
@@ -179,6 +179,6 @@ final class ServiceDeployment extends Deployment {
                 lines
                     .of((ServiceEvent) event)
                     .ifPresent(line -> timeline.add(atNanos, Report.Level.NOTE, line)),
-            ServiceTimeline.SUBJECTS);
+            ServiceTimeline.EVENT_TYPES);
   }
 }

@@ -45,16 +45,16 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
 
   /** A name without the prefix of a callee sets the variable for all callees. */
   List<String> commands(String name, @Nullable String value) {
-    List<Variable> named =
+    List<Variable> matching =
         variables().stream()
             .filter(each -> name.equals(each.name()) || name.equals(each.prefix() + each.name()))
             .toList();
-    if (named.isEmpty()) {
+    if (matching.isEmpty()) {
       throw new IllegalArgumentException(
           "%s does not read %s; it reads %s"
               .formatted(service, name, String.join(", ", values().keySet())));
     }
-    return named.stream().flatMap(each -> commands(each, value).stream()).toList();
+    return matching.stream().flatMap(each -> commands(each, value).stream()).toList();
   }
 
   /** The reset comes first, so that a return to the configured value leaves nothing active. */
@@ -63,7 +63,7 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
         "chaos service reset --setting " + variable.setting().label() + variable.target();
     String configured = variable.read().apply(deployment.configured());
     String wanted = value == null ? configured : value;
-    boolean isRestAsConfigured =
+    boolean othersAreUnchanged =
         variables().stream()
             .filter(
                 each ->
@@ -75,13 +75,13 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
                     each.read()
                         .apply(deployment.current())
                         .equals(each.read().apply(deployment.configured())));
-    return wanted.equals(configured) && isRestAsConfigured
+    return wanted.equals(configured) && othersAreUnchanged
         ? List.of(reset)
         : List.of(reset, "chaos service " + variable.command().apply(wanted) + variable.target());
   }
 
   private List<Variable> variables() {
-    List<Variable> all = new ArrayList<>(ofService());
+    List<Variable> all = new ArrayList<>(serviceVariables());
     if (deployment.configured().entry().equals(service)) {
       all.add(
           new Variable(
@@ -100,40 +100,43 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
               graph -> onOff(graph.propagation().deadlines()),
               value -> "deadlines --state " + value));
     }
-    deployment.configured().edgesFrom(service).forEach(edge -> all.addAll(ofEdge(edge.name())));
+    deployment
+        .configured()
+        .edgesFrom(service)
+        .forEach(edge -> all.addAll(edgeVariables(edge.name())));
     return all;
   }
 
-  private List<Variable> ofService() {
+  private List<Variable> serviceVariables() {
     String target = " --service " + service;
-    Function<ServiceGraph, ServiceSettings> own =
+    Function<ServiceGraph, ServiceSettings> settings =
         graph -> graph.serviceOf(graph.instancesOf(service).get(0));
-    LoadShedding now = own.apply(deployment.current()).shedding();
+    LoadShedding now = settings.apply(deployment.current()).shedding();
     return List.of(
         new Variable(
             "",
             "LOAD_SHEDDING",
             ServiceSetting.LOAD_SHEDDING,
             target,
-            own.andThen(each -> policy(each.shedding())),
+            settings.andThen(each -> policy(each.shedding())),
             value -> "shed --by " + value + " --limit " + now.limit()),
         new Variable(
             "",
             "LOAD_SHEDDING_LIMIT",
             ServiceSetting.LOAD_SHEDDING,
             target,
-            own.andThen(each -> String.valueOf(each.shedding().limit())),
+            settings.andThen(each -> String.valueOf(each.shedding().limit())),
             value -> "shed --by " + policy(now) + " --limit " + value),
         new Variable(
             "",
             "IDEMPOTENCY",
             ServiceSetting.IDEMPOTENCY,
             target,
-            own.andThen(each -> onOff(each.idempotent())),
+            settings.andThen(each -> onOff(each.idempotent())),
             value -> "idempotency --state " + value));
   }
 
-  private List<Variable> ofEdge(EdgeName name) {
+  private List<Variable> edgeVariables(EdgeName name) {
     String prefix = name.to().toUpperCase(Locale.ROOT).replace('-', '_') + "_";
     String target = " --edge " + name;
     Function<ServiceGraph, EdgeSettings> edge =

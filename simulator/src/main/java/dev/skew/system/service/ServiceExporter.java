@@ -1,7 +1,7 @@
 package dev.skew.system.service;
 
 import dev.skew.observe.exporter.MachineClock;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.exporter.ProcessMetrics;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
@@ -18,8 +18,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An instance of a service: its server as OpenTelemetry names it, its traffic as Envoy counts it
- * and its breakers as resilience4j does through Micrometer.
+ * Exports the metrics of a service instance: OpenTelemetry for its server, Envoy for its traffic
+ * and resilience4j (through Micrometer) for its breakers.
  */
 final class ServiceExporter implements Exporter {
 
@@ -62,7 +62,7 @@ final class ServiceExporter implements Exporter {
   private final MachineClock clock;
   private final Map<String, Callee> callees = new HashMap<>(); // never iterated
 
-  /** The labels of everything that is said of one callee. */
+  /** The label sets of one callee's metrics. */
   private static final class Callee {
 
     final EnvoyClusterMetrics envoy;
@@ -93,7 +93,7 @@ final class ServiceExporter implements Exporter {
   @Override
   public void collect(MetricSink sink) {
     if (handle.process() instanceof ServiceServer server) {
-      Page page = new Page(sink);
+      MetricWriter page = new MetricWriter(sink);
       process.collect(page);
       collectServer(page, server.node());
       EnvoyListenerMetrics.collect(page, server);
@@ -105,21 +105,21 @@ final class ServiceExporter implements Exporter {
     }
   }
 
-  private static void collectServer(Page page, ServiceNode node) {
+  private static void collectServer(MetricWriter page, ServiceNode node) {
     page.count(SERVER_ACTIVE, node.inHand() + node.queueLength());
     for (Status status : ResponseCodes.STATUSES) {
       page.histogramIfAny(SERVER_DURATION, CODES.of(status), node.counters().durations(status));
     }
   }
 
-  private static void collectBreaker(Page page, Callee callee, Dependency dependency) {
+  private static void collectBreaker(MetricWriter page, Callee callee, Dependency dependency) {
     CircuitBreaker breaker = dependency.breaker();
     String state = state(breaker);
     for (int i = 0; i < STATES.length; i++) {
       page.flag(BREAKER_STATE, callee.states[i], STATES[i].equals(state));
     }
-    double share = breaker.failureShare();
-    page.value(BREAKER_RATE, callee.breaker, share < 0 ? -1 : 100 * share);
+    double failureRatio = breaker.failureShare();
+    page.value(BREAKER_RATE, callee.breaker, failureRatio < 0 ? -1 : 100 * failureRatio);
     page.count(BREAKER_BUFFERED, callee.failed, breaker.failed());
     page.count(BREAKER_BUFFERED, callee.successful, breaker.recorded() - breaker.failed());
     CallCounters counters = dependency.counters();

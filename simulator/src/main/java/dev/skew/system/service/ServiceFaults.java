@@ -39,15 +39,16 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The commands about services: three that break them, the others against that. */
+/** The {@code chaos service} commands: three faults and their mitigations. */
 final class ServiceFaults {
 
-  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
-  private static final Pattern EDGE = Pattern.compile("[a-z][a-z0-9-]{0,62}:[a-z][a-z0-9-]{0,62}");
+  private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-z0-9-]{0,62}");
+  private static final Pattern EDGE_PATTERN =
+      Pattern.compile("[a-z][a-z0-9-]{0,62}:[a-z][a-z0-9-]{0,62}");
 
   static final Flag<String> SERVICE = service(null, "service name");
   static final Flag<String> ANY_SERVICE = service("", "service name (default: all)");
-  static final Flag<String> EDGE_OF =
+  static final Flag<String> ANY_EDGE =
       new Flag<>(
           "edge",
           "CALLER:CALLEE",
@@ -58,15 +59,15 @@ final class ServiceFaults {
 
   private static final Flag<Double> FACTOR =
       Flag.number("factor", null, "processing time multiplier");
-  private static final Flag<Double> FAILED =
+  private static final Flag<Double> FAILURE_RATIO =
       Flag.probability("share", 1.0, "fraction of requests that fail");
-  private static final Flag<FailureKind> FAILS_AS =
+  private static final Flag<FailureKind> FAILURE_KIND =
       Flag.choice(
           "as",
           FailureKind.values(),
           FailureKind.ERROR,
           "failure mode: an error or an unusable response");
-  private static final Flag<Double> EXTRA = frequency("rate", null, "additional request rate");
+  private static final Flag<Double> EXTRA_RATE = frequency("rate", null, "additional request rate");
 
   private static final Flag<BreakerState> BREAKER_STATE =
       Flag.choice(
@@ -76,14 +77,14 @@ final class ServiceFaults {
           "force open (block calls), force closed (allow calls), or automatic");
   private static final Flag<Integer> RETRY_COUNT =
       Flag.count("count", null, "retries after the first attempt; 0 disables retries");
-  private static final Flag<Double> RETRY_SHARE =
+  private static final Flag<Double> RETRY_RATIO =
       Flag.probability("share", 0.2, "fraction of requests that a caller may retry");
   private static final Flag<Double> RETRY_MINIMUM =
       frequency("min", 0.0, "retry rate allowed per caller regardless of traffic");
   private static final Flag<Duration> TIMEOUT = Flag.duration("to", null, "timeout per attempt");
   private static final Flag<Boolean> UNLIMITED =
       Flag.toggle("force", "allow --to 0s, which disables the timeout");
-  private static final Flag<Double> PATIENCE =
+  private static final Flag<Double> TIMEOUT_FACTOR =
       Flag.number("factor", null, "timeout multiplier, at least 1");
   private static final Flag<Double> MARGIN =
       Flag.probability("margin", 0.5, "margin added to the sum of downstream timeouts");
@@ -107,7 +108,7 @@ final class ServiceFaults {
 
   static final List<FaultType<?>> ALL =
       List.of(
-          changes(
+          graphChange(
                   ServiceControl::slow,
                   verb("slow", Slow.class)
                       .with(SERVICE, Slow::service)
@@ -124,16 +125,19 @@ final class ServiceFaults {
                       "--factor 2",
                       "--factor 10",
                       "--factor 50")),
-          changes(
+          graphChange(
                   ServiceControl::fail,
                   verb("fail", Fail.class)
                       .with(SERVICE, Fail::service)
-                      .with(FAILED, Fail::share)
-                      .with(FAILS_AS, Fail::as)
+                      .with(FAILURE_RATIO, Fail::share)
+                      .with(FAILURE_KIND, Fail::as)
                       .make(
                           "fail requests to a service",
                           args ->
-                              new Fail(args.get(SERVICE), args.get(FAILED), args.get(FAILS_AS))))
+                              new Fail(
+                                  args.get(SERVICE),
+                                  args.get(FAILURE_RATIO),
+                                  args.get(FAILURE_KIND))))
               .drill(FaultClass.FAILING_SERVICE, FaultClass.RETRY_STORM)
               .search(
                   SearchEntry.at(
@@ -143,76 +147,76 @@ final class ServiceFaults {
                       "--share 5%",
                       "--share 30%",
                       "--share 100%")),
-          changes(
+          graphChange(
                   ServiceControl::overload,
                   verb("overload", Overload.class)
                       .with(SERVICE, Overload::service)
-                      .with(EXTRA, Overload::perSecond)
+                      .with(EXTRA_RATE, Overload::perSecond)
                       .make(
                           "add external load to a service",
-                          args -> new Overload(args.get(SERVICE), args.get(EXTRA))))
+                          args -> new Overload(args.get(SERVICE), args.get(EXTRA_RATE))))
               .drill(FaultClass.OVERLOAD, FaultClass.RETRY_STORM),
-          changes(
+          graphChange(
               ServiceControl::breaker,
               verb("breaker", Breaker.class)
                   .with(BREAKER_STATE, Breaker::state)
-                  .with(EDGE_OF, Breaker::edge)
+                  .with(ANY_EDGE, Breaker::edge)
                   .make(
                       "set the state of circuit breakers",
-                      args -> new Breaker(args.get(EDGE_OF), args.get(BREAKER_STATE)))),
-          changes(
+                      args -> new Breaker(args.get(ANY_EDGE), args.get(BREAKER_STATE)))),
+          graphChange(
               ServiceControl::retries,
               verb("retries", Retries.class)
                   .with(RETRY_COUNT, Retries::count)
-                  .with(EDGE_OF, Retries::edge)
+                  .with(ANY_EDGE, Retries::edge)
                   .make(
                       "set the number of retries",
-                      args -> new Retries(args.get(EDGE_OF), args.get(RETRY_COUNT)))),
-          changes(
+                      args -> new Retries(args.get(ANY_EDGE), args.get(RETRY_COUNT)))),
+          graphChange(
               ServiceControl::budget,
               verb("budget", Budget.class)
-                  .with(RETRY_SHARE, Budget::share)
+                  .with(RETRY_RATIO, Budget::share)
                   .with(RETRY_MINIMUM, Budget::minPerSecond)
-                  .with(EDGE_OF, Budget::edge)
+                  .with(ANY_EDGE, Budget::edge)
                   .make(
                       "set a retry budget",
                       args ->
                           new Budget(
-                              args.get(EDGE_OF), args.get(RETRY_SHARE), args.get(RETRY_MINIMUM)))),
-          changes(
+                              args.get(ANY_EDGE), args.get(RETRY_RATIO), args.get(RETRY_MINIMUM)))),
+          graphChange(
               ServiceControl::timeout,
               verb("timeout", Timeout.class)
                   .with(TIMEOUT, Timeout::to)
-                  .with(EDGE_OF, Timeout::edge)
+                  .with(ANY_EDGE, Timeout::edge)
                   .with(UNLIMITED, Timeout::force)
                   .make(
                       "set call timeouts",
                       args ->
-                          new Timeout(args.get(EDGE_OF), args.get(TIMEOUT), args.get(UNLIMITED)))),
-          changes(
-              ServiceControl::patience,
+                          new Timeout(args.get(ANY_EDGE), args.get(TIMEOUT), args.get(UNLIMITED)))),
+          graphChange(
+              ServiceControl::scaleTimeout,
               verb("patience", Patience.class)
-                  .with(PATIENCE, Patience::factor)
-                  .with(EDGE_OF, Patience::edge)
+                  .with(TIMEOUT_FACTOR, Patience::factor)
+                  .with(ANY_EDGE, Patience::edge)
                   .make(
                       "multiply call timeouts by a factor",
-                      args -> new Patience(args.get(EDGE_OF), args.get(PATIENCE)))),
-          changes(
+                      args -> new Patience(args.get(ANY_EDGE), args.get(TIMEOUT_FACTOR)))),
+          graphChange(
               ServiceControl::timeoutBudget,
               verb("timeout-budget", TimeoutBudget.class)
                   .with(MARGIN, TimeoutBudget::margin)
-                  .with(EDGE_OF, TimeoutBudget::edge)
+                  .with(ANY_EDGE, TimeoutBudget::edge)
                   .make(
                       "set timeouts to the sum of downstream timeouts plus a margin",
-                      args -> new TimeoutBudget(args.get(EDGE_OF), args.get(MARGIN)))),
-          changes(
+                      args -> new TimeoutBudget(args.get(ANY_EDGE), args.get(MARGIN)))),
+          graphChange(
               ServiceControl::deadlines,
               verb("deadlines", Deadlines.class)
                   .with(SWITCH, Deadlines::state)
                   .make(
                       "propagate deadlines so that services drop expired requests",
                       args -> new Deadlines(args.get(SWITCH)))),
-          changes(
+          graphChange(
               ServiceControl::shed,
               verb("shed", Shed.class)
                   .with(POLICY, Shed::by)
@@ -221,23 +225,23 @@ final class ServiceFaults {
                   .make(
                       "configure load shedding",
                       args -> new Shed(args.get(ANY_SERVICE), args.get(POLICY), args.get(LIMIT)))),
-          changes(
+          graphChange(
               ServiceControl::admit,
               verb("admit", Admit.class)
                   .with(ADMITTED, Admit::share)
                   .make(
                       "admit only a fixed subset of users", args -> new Admit(args.get(ADMITTED)))),
-          changes(
+          graphChange(
               ServiceControl::cache,
               verb("cache", Cache.class)
                   .with(CACHE_MODE, Cache::mode)
                   .with(ON_ERROR, Cache::onError)
-                  .with(EDGE_OF, Cache::edge)
+                  .with(ANY_EDGE, Cache::edge)
                   .make(
                       "configure read caches, such as to serve stale entries",
                       args ->
-                          new Cache(args.get(EDGE_OF), args.get(CACHE_MODE), args.get(ON_ERROR)))),
-          changes(
+                          new Cache(args.get(ANY_EDGE), args.get(CACHE_MODE), args.get(ON_ERROR)))),
+          graphChange(
               ServiceControl::idempotency,
               verb("idempotency", Idempotency.class)
                   .with(SWITCH, Idempotency::state)
@@ -257,14 +261,14 @@ final class ServiceFaults {
   }
 
   private static String name(String text) {
-    if (!NAME.matcher(text).matches()) {
+    if (!NAME_PATTERN.matcher(text).matches()) {
       throw new IllegalArgumentException("must be the name of a service, got " + text);
     }
     return text;
   }
 
   private static String edge(String text) {
-    if (!EDGE.matcher(text).matches()) {
+    if (!EDGE_PATTERN.matcher(text).matches()) {
       throw new IllegalArgumentException(
           "must be a caller and a callee such as svc-order:database, got " + text);
     }
@@ -277,7 +281,7 @@ final class ServiceFaults {
   }
 
   /** Declares a command that changes the call graph while it is active. */
-  private static <F extends ServiceFault> FaultType<F> changes(
+  private static <F extends ServiceFault> FaultType<F> graphChange(
       BiFunction<ServiceGraph, F, ServiceGraph> change, FaultType<F> type) {
     return type.validate(ServiceFaults::checkNames)
         .locatedAt(ServiceFault::service)

@@ -26,23 +26,25 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Measures of services: what their users get, and what it costs. */
+/** Meters for the user-visible behavior of services and its cost. */
 record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<LongPredicate> scope) {
 
   private static final String OK = Status.OK.label();
 
-  /** The meter of a measure that is about services and needs no watch. */
+  /** Returns the meter of a service measure that needs no watch, or null for any other measure. */
   @Nullable Meter of(Measure measure) {
     return switch (measure) {
       case REQUEST_SUCCESS ->
-          OperationMeters.availability((asked, end) -> services.isEntry(asked.node()));
+          OperationMeters.availability((invocation, end) -> services.isEntry(invocation.node()));
       case CRITICAL_SUCCESS ->
           OperationMeters.availability(
-              (asked, end) -> services.isEntry(asked.node()) && asked.critical());
+              (invocation, end) -> services.isEntry(invocation.node()) && invocation.critical());
       case REQUEST_P50 ->
-          OperationMeters.latency(asked -> services.isEntry(asked.node()), 0.5, exactSamples);
+          OperationMeters.latency(
+              invocation -> services.isEntry(invocation.node()), 0.5, exactSamples);
       case REQUEST_P99 ->
-          OperationMeters.latency(asked -> services.isEntry(asked.node()), 0.99, exactSamples);
+          OperationMeters.latency(
+              invocation -> services.isEntry(invocation.node()), 0.99, exactSamples);
       case GOODPUT -> goodput();
       case RETRY_AMPLIFICATION -> amplification(scope.get());
       case ATTEMPT_SUCCESS -> attemptSuccess();
@@ -56,36 +58,38 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
 
   private Meter goodput() {
     return new Meter.OfCompletions() {
-      private long begunNanos;
-      private long good;
+      private long startNanos;
+      private long succeeded;
 
       @Override
       public void begin(long atNanos) {
-        begunNanos = atNanos;
+        startNanos = atNanos;
       }
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
         if (services.isEntry(invocation.node()) && completion.outcome() == Outcome.OK) {
-          good++;
+          succeeded++;
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return atNanos == begunNanos ? 0 : good * (double) SimTime.SECOND / (atNanos - begunNanos);
+        return atNanos == startNanos
+            ? 0
+            : succeeded * (double) SimTime.SECOND / (atNanos - startNanos);
       }
     };
   }
 
   private Meter amplification(LongPredicate isInScope) {
     return new Meter.OfOperationsAndRecords(ServiceEvent.AttemptSent.class) {
-      private long asked;
+      private long requests;
       private long sent;
 
       @Override
       public void onInvoked(Invocation invocation) {
-        asked += services.isEntry(invocation.node()) ? 1 : 0;
+        requests += services.isEntry(invocation.node()) ? 1 : 0;
       }
 
       @Override
@@ -99,7 +103,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
 
       @Override
       public double value(long atNanos) {
-        return asked == 0 ? 0 : (double) sent / asked;
+        return requests == 0 ? 0 : (double) sent / requests;
       }
     };
   }
@@ -107,19 +111,19 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
   private static Meter attemptSuccess() {
     return new Meter.OfRecords(ServiceEvent.AttemptEnded.class) {
       private long ended;
-      private long good;
+      private long succeeded;
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof ServiceEvent.AttemptEnded attempt) {
           ended++;
-          good += attempt.outcome().equals(OK) ? 1 : 0;
+          succeeded += attempt.outcome().equals(OK) ? 1 : 0;
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return ended == 0 ? Double.NaN : (double) good / ended;
+        return ended == 0 ? Double.NaN : (double) succeeded / ended;
       }
 
       @Override
@@ -147,22 +151,22 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
         if (event instanceof ServiceEvent.WorkDone work
             && work.request() >= 0
             && isInScope.test(work.request())) {
-          Long soFar = open.get(work.request());
-          if (soFar == null) {
+          Long previousNanos = open.get(work.request());
+          if (previousNanos == null) {
             wastedNanos += work.workNanos();
           } else {
-            open.put(work.request(), soFar + work.workNanos());
+            open.put(work.request(), previousNanos + work.workNanos());
           }
         }
       }
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
-        Long worked = services.isEntry(invocation.node()) ? open.remove(invocation.id()) : null;
-        if (worked != null && completion.outcome() == Outcome.OK) {
-          usefulNanos += worked;
-        } else if (worked != null) {
-          wastedNanos += worked;
+        Long workNanos = services.isEntry(invocation.node()) ? open.remove(invocation.id()) : null;
+        if (workNanos != null && completion.outcome() == Outcome.OK) {
+          usefulNanos += workNanos;
+        } else if (workNanos != null) {
+          wastedNanos += workNanos;
         }
       }
 
@@ -184,11 +188,11 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
       public void begin(long atNanos) {
         sinceNanos = atNanos;
         for (List<NodeId> instances : services.graph().instances().values()) {
-          instances.forEach(this::lookAt);
+          instances.forEach(this::addOpenBreakers);
         }
       }
 
-      private void lookAt(NodeId instance) {
+      private void addOpenBreakers(NodeId instance) {
         ServiceNode node = services.node(instance);
         if (node != null) {
           node.breakers()
@@ -204,7 +208,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof ServiceEvent.BreakerChanged changed) {
-          account(atNanos);
+          accumulate(atNanos);
           String name = name(changed.node(), changed.edge());
           if (changed.to() == CircuitBreaker.State.OPEN) {
             open.add(name);
@@ -212,19 +216,19 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
             open.remove(name);
           }
         } else if (event instanceof MachineChanged machine && machine.status().equals("down")) {
-          account(atNanos);
+          accumulate(atNanos);
           open.removeIf(name -> name.startsWith(machine.node().name() + " "));
         }
       }
 
-      private void account(long atNanos) {
+      private void accumulate(long atNanos) {
         totalNanos += open.isEmpty() ? 0 : atNanos - sinceNanos;
         sinceNanos = atNanos;
       }
 
       @Override
       public double value(long atNanos) {
-        account(atNanos);
+        accumulate(atNanos);
         return (double) totalNanos / SimTime.SECOND;
       }
     };
@@ -237,21 +241,21 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
   private static Meter duplicateEffects() {
     return new Meter.OfRecords(ServiceEvent.EffectApplied.class) {
       private final Map<String, EffectLedger> ledgers = new HashMap<>();
-      private long again;
+      private long duplicates;
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof ServiceEvent.EffectApplied effect) {
           EffectLedger seen =
               ledgers.computeIfAbsent(effect.service(), first -> new EffectLedger());
-          again += seen.has(effect.request()) ? 1 : 0;
+          duplicates += seen.has(effect.request()) ? 1 : 0;
           seen.add(effect.request());
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return again;
+        return duplicates;
       }
     };
   }

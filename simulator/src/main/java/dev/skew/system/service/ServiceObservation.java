@@ -8,15 +8,15 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The services as an outsider sees them who sees everything. */
+/** An external, global view of the state of all services. */
 final class ServiceObservation {
 
   private final ServiceGraph graph;
   private final Cluster cluster;
-  private final BitSet entries = new BitSet(); // by node index: every watch asks for each operation
+  private final BitSet entries = new BitSet(); // by node index; queried for every operation
 
   /**
-   * @param graph as the scenario has it, whatever is done to it later
+   * @param graph the graph as configured, without later changes
    */
   ServiceObservation(ServiceGraph graph, Cluster cluster) {
     this.graph = graph;
@@ -33,12 +33,12 @@ final class ServiceObservation {
     return cluster.process(node) instanceof ServiceServer server ? server.node() : null;
   }
 
-  /** Whether users ask this node. */
+  /** Whether this node receives user requests. */
   boolean isEntry(NodeId node) {
     return entries.get(node.index());
   }
 
-  /** How many requests wait at the instance where most do. */
+  /** The longest request queue of any instance. */
   int longestQueue() {
     int longest = 0;
     for (List<NodeId> instances : graph.instances().values()) {

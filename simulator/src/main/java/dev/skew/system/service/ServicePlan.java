@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A scenario's words for services, as their instances take them. */
+/** Converts a scenario's service settings to the configuration of the instances. */
 final class ServicePlan {
 
   private ServicePlan() {}

@@ -13,7 +13,10 @@ import dev.skew.world.workload.Invocation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A user's way to services: an operation becomes a request, which keeps its id over retries. */
+/**
+ * The client protocol of services: an operation becomes a request whose id is stable across
+ * retries.
+ */
 final class ServiceProtocol implements ClientProtocol {
 
   @Override
@@ -28,7 +31,7 @@ final class ServiceProtocol implements ClientProtocol {
 
   @Override
   public WireMessage request(long id, ClientRequest request, Invocation invocation) {
-    ServiceRequest wanted =
+    ServiceRequest serviceRequest =
         new ServiceRequest(
             invocation.id(),
             invocation.client().name() + "/" + invocation.session(),
@@ -36,7 +39,7 @@ final class ServiceProtocol implements ClientProtocol {
             invocation.operation().isWrite(),
             invocation.critical());
     int attempt = request.id() == invocation.requestId() ? 1 : 2;
-    return new ServiceMessage.Call(id, wanted, attempt, 0);
+    return new ServiceMessage.Call(id, serviceRequest, attempt, 0);
   }
 
   @Override
@@ -44,7 +47,7 @@ final class ServiceProtocol implements ClientProtocol {
     return new ServiceMessage.Cancel(id);
   }
 
-  /** A user's connection to a gateway is refused, and nothing was done. */
+  /** A refused connection to a gateway is a definite failure. */
   @Override
   public @Nullable ClientResponse refusal(WireMessage undelivered) {
     return undelivered instanceof ServiceMessage.Call call
@@ -52,7 +55,9 @@ final class ServiceProtocol implements ClientProtocol {
         : null;
   }
 
-  /** What a user learns: only one that was turned away at the door knows that nothing was done. */
+  /**
+   * Only a request rejected at admission fails definitely; other errors have an unknown outcome.
+   */
   @Override
   public @Nullable ClientResponse response(WireMessage message) {
     if (!(message instanceof ServiceMessage.Reply reply)) {

@@ -3,8 +3,8 @@ package dev.skew.system.service;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
-import dev.skew.rehearse.simulation.Problem;
 import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.EffectLedger;
@@ -58,18 +58,18 @@ public final class ServiceRecoveryCheck implements RecoveryCheck {
   }
 
   @Override
-  public List<Problem> problems(long atNanos) {
-    List<Problem> problems = new ArrayList<>();
+  public List<RecoveryProblem> problems(long atNanos) {
+    List<RecoveryProblem> problems = new ArrayList<>();
     duplicatedNanos.forEach(
         (service, nanos) -> {
           if (atNanos - nanos <= DUPLICATE_MEMORY_NANOS) {
-            problems.add(Problem.state(service + " applies retried writes more than once"));
+            problems.add(RecoveryProblem.state(service + " applies retried writes more than once"));
           }
         });
     ServiceGraph current = services.current();
     if (current.admitted() < configured.admitted()) {
       problems.add(
-          Problem.measure(
+          RecoveryProblem.measure(
               "only %d%% of users are admitted".formatted(Math.round(100 * current.admitted()))));
     }
     for (int i = 0; i < current.services().size(); i++) {
@@ -82,23 +82,26 @@ public final class ServiceRecoveryCheck implements RecoveryCheck {
   }
 
   private static void checkShedding(
-      ServiceSettings now, ServiceSettings before, List<Problem> problems) {
+      ServiceSettings now, ServiceSettings before, List<RecoveryProblem> problems) {
     if (now.shedding().policy() != LoadShedding.Policy.NONE
         && now.shedding().policy() != before.shedding().policy()) {
-      problems.add(Problem.measure("load shedding is still on at " + now.name()));
+      problems.add(RecoveryProblem.measure("load shedding is still on at " + now.name()));
     }
   }
 
-  private static void checkEdge(EdgeSettings now, EdgeSettings before, List<Problem> problems) {
+  private static void checkEdge(
+      EdgeSettings now, EdgeSettings before, List<RecoveryProblem> problems) {
     CircuitBreaker.Mode breaker = now.breaker().mode();
     if (breaker != CircuitBreaker.Mode.AUTO && breaker != before.breaker().mode()) {
       String state = breaker == CircuitBreaker.Mode.FORCED_OPEN ? "open" : "closed";
       problems.add(
-          Problem.measure("the circuit breaker of %s is forced %s".formatted(now.name(), state)));
+          RecoveryProblem.measure(
+              "the circuit breaker of %s is forced %s".formatted(now.name(), state)));
     }
     if (now.cache().mode() == ReadCache.Mode.SERVE_STALE
         && before.cache().mode() != ReadCache.Mode.SERVE_STALE) {
-      problems.add(Problem.measure("the cache of %s serves stale entries".formatted(now.name())));
+      problems.add(
+          RecoveryProblem.measure("the cache of %s serves stale entries".formatted(now.name())));
     }
   }
 }

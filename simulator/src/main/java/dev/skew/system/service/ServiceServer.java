@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** An instance of a service at work: carries out what its {@link ServiceNode} asks for. */
+/** The process of a service instance, which executes the effects of its {@link ServiceNode}. */
 final class ServiceServer implements NodeProcess {
 
   private static final int ROW_BYTES = 200;
@@ -53,7 +53,7 @@ final class ServiceServer implements NodeProcess {
     this.startedNanos = monotonicNanos();
   }
 
-  /** The instance, as those see it who see everything. */
+  /** The instance's state, for external observers. */
   public ServiceNode node() {
     return node;
   }

@@ -24,7 +24,7 @@ enum ServiceSetting implements Keyword {
   ADMIT(Scope.GRAPH, ServiceFault.Admit.class),
   DEADLINE_PROPAGATION(Scope.GRAPH, ServiceFault.Deadlines.class);
 
-  /** What has its own value of a setting. */
+  /** The level at which a setting is configured. */
   enum Scope {
     EDGE,
     SERVICE,

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** An instance's installation: its configuration, and what it has on disk. */
+/** The configuration and on-disk state of an instance, which survive restarts. */
 final class ServiceSoftware implements ServerSoftware {
 
   private final NodeId self;
@@ -25,8 +25,8 @@ final class ServiceSoftware implements ServerSoftware {
   private @Nullable ServiceServer current;
 
   /**
-   * @param disk makes the disk, whose usual time is part of the work
-   * @param seed of this instance
+   * @param disk creates the disk, whose normal latency is included in the processing time
+   * @param seed the seed of this instance
    */
   public ServiceSoftware(
       NodeId self,
@@ -40,14 +40,14 @@ final class ServiceSoftware implements ServerSoftware {
   }
 
   @Override
-  public ServiceServer boot(NodeContext context, int life) {
+  public ServiceServer boot(NodeContext context, int incarnation) {
     ServiceNode node =
         new ServiceNode(
             self,
             graph,
             ledger,
             context.clock(),
-            seed.fork("life", Integer.toString(life)).random());
+            seed.fork("life", Integer.toString(incarnation)).random());
     ServiceServer server =
         new ServiceServer(context, node, disk, () -> Optional.ofNullable(version));
     current = server;
@@ -64,7 +64,7 @@ final class ServiceSoftware implements ServerSoftware {
     version = installed;
   }
 
-  /** Whether it keeps anything on its disk. */
+  /** Whether the service stores data on disk. */
   @Override
   public boolean isStateful() {
     return graph.serviceOf(self).stateful();
@@ -73,13 +73,13 @@ final class ServiceSoftware implements ServerSoftware {
   /**
    * Pushes a configuration, as a control plane does.
    *
-   * @param isUp whether the process runs; one that does not finds it when it starts
+   * @param isUp whether the process is running; if not, it reads the configuration at startup
    */
-  public void configure(ServiceGraph now, boolean isUp) {
-    graph = now;
+  public void configure(ServiceGraph newGraph, boolean isUp) {
+    graph = newGraph;
     ServiceServer server = current;
     if (isUp && server != null) {
-      server.configure(now);
+      server.configure(newGraph);
     }
   }
 

@@ -54,7 +54,7 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   public Optional<Section<?>> section() {
     return Optional.of(
         new Section<>(
-            "services", ServiceTable.GRAPH, ServiceTable.STANDARD_GRAPH, "Service call graph."));
+            "services", ServiceTable.GRAPH, ServiceTable.DEFAULT_GRAPH, "Service call graph."));
   }
 
   @Override
@@ -124,7 +124,7 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
 
   @Override
   public Optional<LogLine> logLine(TraceEvent event) {
-    return event instanceof ServiceEvent own ? ServiceLines.of(own) : Optional.empty();
+    return event instanceof ServiceEvent own ? ServiceLogLines.of(own) : Optional.empty();
   }
 
   @Override
@@ -162,7 +162,7 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
     return deployment(hosts).versions(workload);
   }
 
-  /** Only the scenario can say how another version behaves. */
+  /** Supports only a rollback, because only the scenario defines how another version behaves. */
   @Override
   public Optional<String> deployCommand(Hosts hosts, String workload, Version version) {
     return version.equals(deployment(hosts).firstVersion(workload))

@@ -1,6 +1,6 @@
 package dev.skew.system.service;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.CallGraph.Call;
 import dev.skew.rehearse.scenario.CallGraph.LatencyMeter;
@@ -106,14 +106,14 @@ final class ServiceTable {
           Service::measuresLatencyWith,
           "Clock used for latency-aware load balancing across callee instances.");
 
-  private static final ObjectShape<Service> STANDARD =
+  private static final ObjectShape<Service> SERVICE_DEFAULTS =
       settings(ObjectShape.of("service-defaults", Service.DEFAULT, "Defaults for all services."))
           .make(values -> service(values, ""));
   private static final ObjectShape<Service> SERVICE =
       settings(ObjectShape.of("service", Service.DEFAULT, "One service.").with(NAME))
           .make(values -> service(values, values.get(NAME)));
 
-  /** The fields of {@code services} as a file has them. */
+  /** The fields of {@code services} as written in the file. */
   private record Parts(
       Service standard,
       Call standardEdge,
@@ -125,9 +125,9 @@ final class ServiceTable {
   private static final Parts TEMPLATE =
       new Parts(Service.DEFAULT, Call.DEFAULT, List.of(), List.of(), false, false);
 
-  private static final Field<Parts, Service> STANDARD_OF =
-      Field.of("default", STANDARD, Parts::standard, "Defaults for all services.");
-  private static final Field<Parts, Call> STANDARD_EDGE =
+  private static final Field<Parts, Service> DEFAULT_SERVICE =
+      Field.of("default", SERVICE_DEFAULTS, Parts::standard, "Defaults for all services.");
+  private static final Field<Parts, Call> DEFAULT_EDGE =
       Field.of("defaultEdge", CallTable.STANDARD, Parts::standardEdge, "Defaults for all edges.");
   private static final Field<Parts, List<Service>> SERVICES =
       Field.of(
@@ -136,14 +136,14 @@ final class ServiceTable {
               Parts::services,
               "Services; the first receives user requests (default: api-gw, svc-auth, svc-user,"
                   + " svc-order, database).")
-          .inheriting(values -> List.of(values.get(STANDARD_OF)));
+          .inheriting(values -> List.of(values.get(DEFAULT_SERVICE)));
   private static final Field<Parts, List<Call>> EDGES =
       Field.of(
               "edges",
               Shapes.list(CallTable.EDGE, 0, 1_000),
               Parts::edges,
               "Dependencies, called sequentially. Requires graph.")
-          .inheriting(values -> List.of(values.get(STANDARD_EDGE)));
+          .inheriting(values -> List.of(values.get(DEFAULT_EDGE)));
   private static final Field<Parts, Boolean> DEADLINES =
       Field.of(
           "deadlines",
@@ -158,15 +158,15 @@ final class ServiceTable {
           "Propagate cancellation when a caller abandons a call.");
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("services", TEMPLATE, "Service call graph.")
-          .with(STANDARD_OF, STANDARD_EDGE, SERVICES, EDGES, DEADLINES, CANCELLATION)
+          .with(DEFAULT_SERVICE, DEFAULT_EDGE, SERVICES, EDGES, DEADLINES, CANCELLATION)
           .check(ServiceTable::checkServices, SERVICES)
           .check(ServiceTable::checkEdges, SERVICES, EDGES)
           .make(ServiceTable::parts);
 
   static final Shape<CallGraph> GRAPH = new MappedShape<>(PARTS, ServiceTable::graph);
 
-  /** The services of a shop; every second request is an order, which goes to the database too. */
-  static final CallGraph STANDARD_GRAPH = graph(TEMPLATE);
+  /** The default graph, a shop in which half of the requests are orders. */
+  static final CallGraph DEFAULT_GRAPH = graph(TEMPLATE);
 
   private ServiceTable() {}
 
@@ -189,8 +189,8 @@ final class ServiceTable {
 
   private static Parts parts(Values values) {
     return new Parts(
-        values.get(STANDARD_OF),
-        values.get(STANDARD_EDGE),
+        values.get(DEFAULT_SERVICE),
+        values.get(DEFAULT_EDGE),
         values.get(SERVICES),
         values.get(EDGES),
         values.get(DEADLINES),
@@ -198,38 +198,38 @@ final class ServiceTable {
   }
 
   private static CallGraph graph(Parts parts) {
-    boolean own = !parts.services().isEmpty();
+    boolean isCustom = !parts.services().isEmpty();
     return new CallGraph(
-        own ? parts.services() : standardServices(parts.standard()),
-        own ? parts.edges() : standardEdges(parts.standardEdge()),
+        isCustom ? parts.services() : defaultServices(parts.standard()),
+        isCustom ? parts.edges() : defaultEdges(parts.standardEdge()),
         parts.deadlines(),
         parts.cancellation());
   }
 
-  private static List<Service> standardServices(Service like) {
+  private static List<Service> defaultServices(Service defaults) {
     List<Service> services = new ArrayList<>();
     for (String name : List.of("api-gw", "svc-auth", "svc-user", "svc-order", "database")) {
       services.add(
           new Service(
               name,
-              like.concurrency(),
-              like.queue(),
-              like.work(),
-              like.shed(),
+              defaults.concurrency(),
+              defaults.queue(),
+              defaults.work(),
+              defaults.shed(),
               name.equals("database"),
-              like.idempotency(),
-              like.measuresLatencyWith()));
+              defaults.idempotency(),
+              defaults.measuresLatencyWith()));
     }
     return services;
   }
 
-  private static List<Call> standardEdges(Call like) {
+  private static List<Call> defaultEdges(Call defaults) {
     return List.of(
-        like.between("api-gw", "svc-auth"),
-        like.between("api-gw", "svc-user").forShare(0.5),
-        like.between("api-gw", "svc-order").forShare(0.5),
-        like.between("svc-user", "database"),
-        like.between("svc-order", "database"));
+        defaults.between("api-gw", "svc-auth"),
+        defaults.between("api-gw", "svc-user").forShare(0.5),
+        defaults.between("api-gw", "svc-order").forShare(0.5),
+        defaults.between("svc-user", "database"),
+        defaults.between("svc-order", "database"));
   }
 
   private static void checkInterval(Values values) {
@@ -259,10 +259,10 @@ final class ServiceTable {
     for (Call edge : values.get(EDGES)) {
       for (String end : List.of(edge.from(), edge.to())) {
         if (!names.contains(end)) {
-          values.reject(EDGES, "unknown service \"" + end + "\"" + Nearest.hint(end, names));
+          values.reject(EDGES, "unknown service \"" + end + "\"" + Suggestions.hint(end, names));
         }
       }
-      // An order of the services in which every edge leads forward cannot have a circle.
+      // If every edge points forward in the list of services, the graph has no cycle.
       if (names.indexOf(edge.from()) >= names.indexOf(edge.to())
           && names.contains(edge.from())
           && names.contains(edge.to())) {

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a person should read of what services put on record, of repeated things the first. */
+/** Converts service events to timeline entries; a recurring problem is reported once. */
 final class ServiceTimeline {
 
-  /** Of these alone there may be something to say. */
-  static final List<Class<? extends TraceEvent>> SUBJECTS =
+  /** The event types that can produce an entry. */
+  static final List<Class<? extends TraceEvent>> EVENT_TYPES =
       List.of(
           ServiceEvent.BreakerChanged.class,
           ServiceEvent.CallRefused.class,
           ServiceEvent.CallWithheld.class,
           ServiceEvent.AttemptEnded.class);
 
-  private final Set<String> said = new HashSet<>();
+  private final Set<String> reported = new HashSet<>();
 
   Optional<String> of(ServiceEvent event) {
     if (event instanceof ServiceEvent.BreakerChanged changed) {
@@ -43,6 +43,6 @@ final class ServiceTimeline {
   }
 
   private Optional<String> once(String line) {
-    return said.add(line) ? Optional.of(line) : Optional.empty();
+    return reported.add(line) ? Optional.of(line) : Optional.empty();
   }
 }

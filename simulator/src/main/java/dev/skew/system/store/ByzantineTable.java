@@ -8,11 +8,11 @@ import dev.skew.rehearse.scenario.StoreSettings.Byzantine;
 import dev.skew.rehearse.scenario.StoreSettings.Keyspace;
 import dev.skew.rehearse.scenario.Values;
 
-/** The fields of {@code store} that are about nodes that lie. */
+/** The fields of {@code store} for Byzantine fault tolerance. */
 final class ByzantineTable {
 
-  /** Of thirty replicas, more could not be told from the honest. */
-  private static final int MOST_MASKED = 14;
+  /** The largest f with 2f + 1 within the limit of 30 replicas. */
+  private static final int MAX_MASKED = 14;
 
   private static final Field<Byzantine, Boolean> DETECT =
       Field.of(
@@ -25,7 +25,7 @@ final class ByzantineTable {
   private static final Field<Byzantine, Integer> MASKING =
       Field.of(
           "masking",
-          Scalars.count(0, MOST_MASKED),
+          Scalars.count(0, MAX_MASKED),
           Byzantine::masking,
           "Number of Byzantine replicas to tolerate per key (f). Reads require f + 1"
               + " first-hand copies. Requires replicas >= 2f + 1 and writeQuorum >= f + 1.");
@@ -48,27 +48,30 @@ final class ByzantineTable {
     }
   }
 
-  /** What masking asks of each keyspace (Malkhi and Reiter 1998, threshold systems). */
+  /**
+   * Checks that each keyspace meets the masking requirements (Malkhi and Reiter 1998, threshold
+   * systems).
+   */
   static void checkMasking(Values values) {
-    int liars = values.get(BYZANTINE).masking();
-    if (liars == 0) {
+    int maxFaulty = values.get(BYZANTINE).masking();
+    if (maxFaulty == 0) {
       return;
     }
     for (Keyspace keyspace : values.get(StoreTable.KEYSPACES)) {
-      String needs = "with masking: %d, keyspace %s requires ";
-      needs = needs.formatted(liars, keyspace.name());
-      if (keyspace.replicas() < 2 * liars + 1) {
+      String prefix = "with masking: %d, keyspace %s requires ";
+      prefix = prefix.formatted(maxFaulty, keyspace.name());
+      if (keyspace.replicas() < 2 * maxFaulty + 1) {
         String replicas = "at least %d replicas (2f + 1; %d for full masking), got %d";
         values.reject(
             BYZANTINE,
-            needs + replicas.formatted(2 * liars + 1, 4 * liars + 1, keyspace.replicas()));
-      } else if (keyspace.writeQuorum() < liars + 1) {
+            prefix + replicas.formatted(2 * maxFaulty + 1, 4 * maxFaulty + 1, keyspace.replicas()));
+      } else if (keyspace.writeQuorum() < maxFaulty + 1) {
         String quorum = "a writeQuorum of at least %d (f + 1), got %d";
-        values.reject(BYZANTINE, needs + quorum.formatted(liars + 1, keyspace.writeQuorum()));
+        values.reject(BYZANTINE, prefix + quorum.formatted(maxFaulty + 1, keyspace.writeQuorum()));
       }
       if (keyspace.sloppyQuorum()) {
         values.reject(
-            BYZANTINE, needs + "sloppyQuorum: false; fallback nodes cannot confirm a value");
+            BYZANTINE, prefix + "sloppyQuorum: false; fallback nodes cannot confirm a value");
       }
     }
   }

@@ -13,7 +13,7 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.Optional;
 
-/** Counts what the versions of a store's writes say against what caused what. */
+/** Counts disagreements between the version order of a store's writes and their causal order. */
 final class CausalityMeter extends Meter.OfOperationsAndRecords {
 
   private final StoreObservation store;
@@ -52,7 +52,7 @@ final class CausalityMeter extends Meter.OfOperationsAndRecords {
     return inspector.count(issue);
   }
 
-  /** Values that merge by themselves have no order that could be wrong. */
+  /** Empty for CRDTs, whose writes are merged instead of ordered. */
   private Optional<Version> version(StoreEvent.WriteVersioned written) {
     Versioning versioning = store.versioningOf(written.key());
     return switch (versioning) {

@@ -23,10 +23,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Versions that clashed: a row for each version, and what became of the conflict. */
+/**
+ * The {@code conflicts} table: one row per conflicting version, with the resolution of its
+ * conflict.
+ */
 public final class ConflictTable implements Table, TableAgent {
 
-  private static final int CONFLICTS_MAX = 100_000;
+  private static final int MAX_CONFLICTS = 100_000;
 
   private static final TableSchema SCHEMA =
       TableSchema.of(
@@ -41,7 +44,7 @@ public final class ConflictTable implements Table, TableAgent {
           text("resolved_by", "policy, writer or operator; NULL while unresolved"),
           text("ticket", "ticket for a manual merge; NULL if none is needed"));
 
-  /** A conflict, from its beginning to its end. */
+  /** A conflict, from detection to resolution. */
   private static final class Conflict {
 
     final String key;
@@ -95,7 +98,7 @@ public final class ConflictTable implements Table, TableAgent {
   }
 
   public void onDetected(long atNanos, ConflictDetected detected) {
-    if (conflicts.size() == CONFLICTS_MAX) {
+    if (conflicts.size() == MAX_CONFLICTS) {
       dropOldest();
     }
     Conflict conflict = new Conflict(detected, clocks.rightNanos(atNanos));
@@ -108,28 +111,28 @@ public final class ConflictTable implements Table, TableAgent {
     Conflict oldest = conflicts.removeFirst();
     droppedRows += oldest.valueHashes.length;
     if (oldest.resolvedBy == null) {
-      List<Conflict> ofKey = openOf(oldest.key);
-      ofKey.remove(0);
-      if (ofKey.isEmpty()) {
+      List<Conflict> keyConflicts = openConflicts(oldest.key);
+      keyConflicts.remove(0);
+      if (keyConflicts.isEmpty()) {
         open.remove(oldest.key);
       }
     }
   }
 
   void onQueued(ConflictQueued queued) {
-    openOf(queued.key()).forEach(conflict -> conflict.ticket = queued.ticket());
+    openConflicts(queued.key()).forEach(conflict -> conflict.ticket = queued.ticket());
   }
 
-  /** Whatever clashed under a key and was not settled before is settled now. */
+  /** A merge resolves all open conflicts of its key. */
   void onMerged(long atNanos, ConflictMerged merged) {
-    for (Conflict conflict : openOf(merged.key())) {
+    for (Conflict conflict : openConflicts(merged.key())) {
       conflict.resolvedNanos = clocks.rightNanos(atNanos);
       conflict.resolvedBy = merged.by();
     }
     open.remove(merged.key());
   }
 
-  private List<Conflict> openOf(String key) {
+  private List<Conflict> openConflicts(String key) {
     return open.getOrDefault(key, List.of());
   }
 
@@ -150,12 +153,12 @@ public final class ConflictTable implements Table, TableAgent {
       for (long hash : conflict.valueHashes) {
         WrittenValue.hashTo(sink.text(conflict.key).number(++version), hash);
         sink.text(conflict.node).time(conflict.detectedNanos);
-        end(conflict, sink);
+        writeResolution(conflict, sink);
       }
     }
   }
 
-  private static void end(Conflict conflict, RowSink sink) {
+  private static void writeResolution(Conflict conflict, RowSink sink) {
     ConflictMerged.By by = conflict.resolvedBy;
     (by == null ? sink.none() : sink.time(conflict.resolvedNanos))
         .text(by == null ? null : by.label())

@@ -1,7 +1,7 @@
 package dev.skew.system.store;
 
-import dev.skew.observe.exporter.LabelsOnce;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.LabelsCache;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.system.store.JmxTimer.Scope;
@@ -66,15 +66,15 @@ final class CoordinatorBeans {
 
   private final NodeId self;
   private final List<NodeId> members;
-  private final LabelsOnce<NodeId> peers =
-      new LabelsOnce<>(peer -> Labels.of("connection", peer.name()));
+  private final LabelsCache<NodeId> peers =
+      new LabelsCache<>(peer -> Labels.of("connection", peer.name()));
 
   CoordinatorBeans(NodeId self, List<NodeId> members) {
     this.self = self;
     this.members = members;
   }
 
-  void collect(Page page, StoreServer server, long nowNanos) {
+  void collect(MetricWriter page, StoreServer server, long nowNanos) {
     StoreCounters counters = server.node().counters();
     StoreActivity activity = server.node().activity();
     LATENCY.collect(
@@ -88,7 +88,7 @@ final class CoordinatorBeans {
     collectPeers(page, server.node());
   }
 
-  private static void collectErrors(Page page, StoreCounters counters) {
+  private static void collectErrors(MetricWriter page, StoreCounters counters) {
     long readsUnavailable = counters.get(Counter.READS_UNAVAILABLE);
     long writesUnavailable = counters.get(Counter.WRITES_UNAVAILABLE);
     long writesRejected = counters.get(Counter.WRITES_REJECTED);
@@ -101,7 +101,7 @@ final class CoordinatorBeans {
         FAILURES, WRITE, counters.get(Counter.WRITES_FAILED) - writesUnavailable + writesRejected);
   }
 
-  private void collectPeers(Page page, StoreNode node) {
+  private void collectPeers(MetricWriter page, StoreNode node) {
     int down = node.suspects().size();
     page.count(UP, members.size() - down);
     page.count(DOWN, down);

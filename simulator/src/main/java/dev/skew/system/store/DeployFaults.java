@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The command that deploys. */
+/** Declares {@code chaos deploy}. */
 final class DeployFaults {
 
   private static final String MIXED = "mixed";
@@ -35,15 +35,15 @@ final class DeployFaults {
       new Flag<>(
           "version",
           "VERSION",
-          DeployFaults::aim,
-          DeployFaults::write,
+          DeployFaults::parseTarget,
+          DeployFaults::formatTarget,
           Whole.ROLLBACK,
           "version to deploy, such as v2.2.0; mixed upgrades some nodes to the next" + " release");
   private static final Flag<Ratio> MIX =
       new Flag<>(
           "ratio",
           "OLD:NEW",
-          DeployFaults::ratio,
+          DeployFaults::parseRatio,
           Ratio::toString,
           Ratio.EVEN,
           "ratio of unchanged to upgraded nodes, with --version mixed");
@@ -73,7 +73,7 @@ final class DeployFaults {
               .select(DeployFaults::select)
               .validate(DeployFaults::checkRelease)
               .preflight(
-                  (fault, nodes, choices) -> DeployPlanner.noMix(fault, nodes, choices.scope()))
+                  (fault, nodes, choices) -> DeployPlanner.checkMix(fault, nodes, choices.scope()))
               .refuse(active -> rollouts(active).refusal(active))
               .apply(active -> rollouts(active).start(active))
               .drill(FaultClass.VERSIONS));
@@ -84,46 +84,46 @@ final class DeployFaults {
     if (args.has(VERSION) == args.has(ROLLBACK)) {
       throw new IllegalArgumentException("specify exactly one of --version VERSION and --rollback");
     }
-    if (args.has(MIX) && args.get(VERSION) != Whole.MIXED) { // the fallback, if it is given, too
+    if (args.has(MIX)
+        && args.get(VERSION) != Whole.MIXED) { // even if the given ratio is the default
       throw new IllegalArgumentException(DeployFault.RATIO_WITHOUT_MIX);
     }
     return new DeployFault(
         args.get(VERSION), args.get(MIX), args.get(CANARY), args.get(PACE), args.get(FORCE));
   }
 
-  private static Aim aim(String text) {
+  private static Aim parseTarget(String text) {
     if (text.equals(MIXED)) {
       return Whole.MIXED;
     }
     try {
       return new To(Version.parse(text));
-    } catch (IllegalArgumentException wrong) {
-      throw new IllegalArgumentException(
-          wrong.getMessage() + "; \"mixed\" is also accepted", wrong);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(e.getMessage() + "; \"mixed\" is also accepted", e);
     }
   }
 
-  private static String write(Aim aim) {
-    return aim instanceof To to ? to.version().toString() : aim == Whole.MIXED ? MIXED : "";
+  private static String formatTarget(Aim target) {
+    return target instanceof To to ? to.version().toString() : target == Whole.MIXED ? MIXED : "";
   }
 
-  private static Ratio ratio(String text) {
-    Matcher sides = RATIO.matcher(text);
-    if (!sides.matches()) {
+  private static Ratio parseRatio(String text) {
+    Matcher matcher = RATIO.matcher(text);
+    if (!matcher.matches()) {
       throw new IllegalArgumentException(
           "must be a ratio of old to new such as 50:50, got " + text);
     }
-    return new Ratio(Integer.parseInt(sides.group(1)), Integer.parseInt(sides.group(2)));
+    return new Ratio(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
   }
 
-  /** All selected stores, or as many of them as a mixed deploy changes. */
+  /** All selected store nodes, or the subset that a mixed deploy upgrades. */
   private static List<NodeId> select(DeployFault deploy, NodeSelector selector, Choices choices) {
     List<Member> stores = choices.require(StoreSystem.ROLE, StoreReason.NO_STORES_TO_DEPLOY);
-    List<NodeId> meant = choices.among(stores, selector);
+    List<NodeId> selected = choices.among(stores, selector);
     return deploy.aim() != Whole.MIXED
-        ? meant
+        ? selected
         : choices.among(
-            stores.stream().filter(member -> meant.contains(member.id())).toList(),
+            stores.stream().filter(member -> selected.contains(member.id())).toList(),
             NodeSelector.of(new NodeSelector.Share(deploy.ratio().freshShare())));
   }
 

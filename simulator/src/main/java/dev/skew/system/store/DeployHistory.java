@@ -10,46 +10,47 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What deploys want of nodes and what they replace: what a rollback brings back, on the last
- * deploy's nodes and on no others.
+ * Records the target and previous versions of deploys, so that a rollback restores only the nodes
+ * of the last deploy.
  */
 final class DeployHistory {
 
-  private final Map<NodeId, Version> before = new HashMap<>(); // never iterated
-  private final Map<NodeId, Revision> underWay = new HashMap<>(); // in no order that matters
+  private final Map<NodeId, Version> previousVersions = new HashMap<>(); // never iterated
+  private final Map<NodeId, Revision> inProgress = new HashMap<>(); // order does not matter
   private int deploys;
 
   /**
-   * Begins a deploy that takes the place of those under way on its nodes. A rollback returns to
-   * what these wanted, whether they had come to a node or not, as {@code kubectl rollout undo}
-   * does.
+   * Starts a deploy that replaces those in progress on its nodes. A rollback returns to their
+   * target versions, even on nodes that they had not reached, as {@code kubectl rollout undo} does.
    *
    * @return the deploy's number
    */
-  int deployBegins(List<Change> aims, DeployTargets stores) {
+  int startDeploy(List<Change> changes, DeployTargets stores) {
     deploys++;
-    before.keySet().retainAll(underWay.keySet());
-    for (Change aim : aims) {
-      Revision replaced = underWay.put(aim.node(), new Revision(deploys, aim.to()));
+    previousVersions.keySet().retainAll(inProgress.keySet());
+    for (Change change : changes) {
+      Revision replaced = inProgress.put(change.node(), new Revision(deploys, change.to()));
       if (replaced == null) {
-        before.put(aim.node(), stores.installed(aim.node()));
-      } else if (!replaced.version().equals(aim.to())) { // else the same deploy, once more
-        before.put(aim.node(), replaced.version());
+        previousVersions.put(change.node(), stores.installed(change.node()));
+      } else if (!replaced
+          .version()
+          .equals(change.to())) { // otherwise the same deploy was repeated
+        previousVersions.put(change.node(), replaced.version());
       }
     }
     return deploys;
   }
 
-  void deployEnds(int number) {
-    underWay.values().removeIf(revision -> revision.deploy() == number);
+  void endDeploy(int number) {
+    inProgress.values().removeIf(revision -> revision.deploy() == number);
   }
 
-  /** Whether a deploy that is not over wants a version of a node. */
-  boolean isUnderWay(NodeId node) {
-    return underWay.containsKey(node);
+  /** Whether a deploy in progress includes the node. */
+  boolean isInProgress(NodeId node) {
+    return inProgress.containsKey(node);
   }
 
-  Optional<Version> before(NodeId node) {
-    return Optional.ofNullable(before.get(node));
+  Optional<Version> previousVersion(NodeId node) {
+    return Optional.ofNullable(previousVersions.get(node));
   }
 }

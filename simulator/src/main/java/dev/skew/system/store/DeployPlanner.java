@@ -16,33 +16,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Makes plans of deploys from what nodes have installed, or says why there is none. */
+/** Plans deploys from the installed versions, or returns the reason to reject them. */
 record DeployPlanner(FaultTargets targets, DeployTargets installations, DeployHistory history) {
 
   /**
-   * Why a deploy is not begun; empty when it is.
+   * The reason to reject a deploy; empty if it can start.
    *
-   * @param restarting what the deploy whose place it takes is restarting
+   * @param restarting the nodes that the replaced deploy is restarting
    */
   Optional<Reason> refusal(DeployFault fault, List<NodeId> nodes, List<NodeId> restarting) {
-    Optional<Reason> impossible = noRelease(fault).or(() -> noMix(fault, nodes, targets));
-    if (impossible.isPresent()) {
-      return impossible;
+    Optional<Reason> rejection = checkNextRelease(fault).or(() -> checkMix(fault, nodes, targets));
+    if (rejection.isPresent()) {
+      return rejection;
     }
     boolean isChange =
-        !plan(fault, nodes).steps().isEmpty() || nodes.stream().anyMatch(history::isUnderWay);
+        !plan(fault, nodes).steps().isEmpty() || nodes.stream().anyMatch(history::isInProgress);
     if (!isChange) {
       return Optional.of(
           fault.aim() instanceof To to
               ? StoreReason.ALREADY_DEPLOYED.with(to.version())
               : StoreReason.NO_ROLLBACK.with());
     }
-    return fault.force() ? Optional.empty() : sickness(targets, restarting);
+    return fault.force() ? Optional.empty() : checkNodesUp(targets, restarting);
   }
 
-  private Optional<Reason> noRelease(DeployFault fault) {
+  private Optional<Reason> checkNextRelease(DeployFault fault) {
     Releases releases = StoreSystem.releases(targets);
-    if (fault.aim() == Whole.MIXED && next().isEmpty()) {
+    if (fault.aim() == Whole.MIXED && nextRelease().isEmpty()) {
       return newestInstalled()
           .map(newest -> StoreReason.NO_NEXT_RELEASE.with(newest, releases.names()));
     }
@@ -50,13 +50,13 @@ record DeployPlanner(FaultTargets targets, DeployTargets installations, DeployHi
   }
 
   /**
-   * Why a ratio makes no mix; empty when it does.
+   * Rejects a mixed deploy that leaves no node on the old version.
    *
-   * @param fresh the nodes that would get the new version
+   * @param upgraded the nodes that would get the new version
    */
-  static Optional<Reason> noMix(DeployFault fault, List<NodeId> fresh, FaultScope scope) {
+  static Optional<Reason> checkMix(DeployFault fault, List<NodeId> upgraded, FaultScope scope) {
     int all = scope.withRole(StoreSystem.ROLE).size();
-    if (fault.aim() != Whole.MIXED || fresh.size() < all) {
+    if (fault.aim() != Whole.MIXED || upgraded.size() < all) {
       return Optional.empty();
     }
     return Optional.of(
@@ -65,8 +65,8 @@ record DeployPlanner(FaultTargets targets, DeployTargets installations, DeployHi
             : StoreReason.MIX_LEAVES_NONE.with(fault.ratio(), all, all - 1));
   }
 
-  /** Which node is down, if one is, other than these. */
-  static Optional<Reason> sickness(FaultTargets targets, List<NodeId> restarting) {
+  /** Reports the first node that is down, other than those restarting. */
+  static Optional<Reason> checkNodesUp(FaultTargets targets, List<NodeId> restarting) {
     return stores(targets)
         .filter(store -> !targets.isUp(store) && !restarting.contains(store))
         .map(store -> StoreReason.DEPLOY_NODE_DOWN.with(store))
@@ -78,7 +78,7 @@ record DeployPlanner(FaultTargets targets, DeployTargets installations, DeployHi
   }
 
   DeployPlan plan(DeployFault fault, List<NodeId> nodes) {
-    List<Change> changes = new ArrayList<>(aims(fault, nodes));
+    List<Change> changes = new ArrayList<>(targetVersions(fault, nodes));
     changes.removeIf(change -> change.to().equals(installations.installed(change.node())));
     if (fault.aim() == Whole.MIXED) {
       return DeployPlan.atOnce(changes);
@@ -86,24 +86,24 @@ record DeployPlanner(FaultTargets targets, DeployTargets installations, DeployHi
     return DeployPlan.canary(changes, (int) Math.ceil(fault.canary() * changes.size()));
   }
 
-  /** What nodes are to run in the end, also those that run it already. */
-  List<Change> aims(DeployFault fault, List<NodeId> nodes) {
+  /** The target version of each node, including nodes that already run it. */
+  List<Change> targetVersions(DeployFault fault, List<NodeId> nodes) {
     return nodes.stream()
-        .flatMap(node -> aim(fault, node).map(to -> new Change(node, to)).stream())
+        .flatMap(node -> targetVersion(fault, node).map(to -> new Change(node, to)).stream())
         .toList();
   }
 
-  private Optional<Version> aim(DeployFault fault, NodeId node) {
+  private Optional<Version> targetVersion(DeployFault fault, NodeId node) {
     if (fault.aim() instanceof To to) {
       return Optional.of(to.version());
     }
     if (fault.aim() == Whole.ROLLBACK) {
-      return history.before(node);
+      return history.previousVersion(node);
     }
-    return next();
+    return nextRelease();
   }
 
-  private Optional<Version> next() {
+  private Optional<Version> nextRelease() {
     return newestInstalled().flatMap(StoreSystem.releases(targets)::after);
   }
 

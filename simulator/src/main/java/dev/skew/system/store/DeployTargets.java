@@ -4,13 +4,16 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Revision;
 import dev.skew.world.version.Version;
 
-/** What deploys are done to: the nodes of the quorum store, each with a version installed. */
+/** The store nodes that a deploy changes, each with an installed version. */
 interface DeployTargets {
 
-  /** The version that a node starts with next; the one that it runs, except while it restarts. */
+  /**
+   * The version that a node starts with next, which differs from the running one only during a
+   * restart.
+   */
   Version installed(NodeId node);
 
-  /** Puts a version on a node's disk; it runs from the node's next start on. */
+  /** Installs a version that takes effect at the node's next start. */
   void install(NodeId node, Revision revision);
 
   /** The deploys of this run. */

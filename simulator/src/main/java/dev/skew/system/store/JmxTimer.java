@@ -1,6 +1,6 @@
 package dev.skew.system.store;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.meter.DecayingHistogram;
@@ -30,18 +30,19 @@ record JmxTimer(Metric quantiles, Metric count, Metric sum, Metric average) {
   }
 
   /**
-   * @param what the timed operations, in the plural
+   * @param operations the timed operations, in the plural
    */
-  static JmxTimer of(String name, String what) {
+  static JmxTimer of(String name, String operations) {
     return new JmxTimer(
-        Metric.gauge(name + "_seconds", "Recent latency quantiles of " + what + "."),
-        Metric.untyped(name + "_seconds_count", "Total number of " + what + "."),
-        Metric.untyped(name + "_seconds_sum", "Total time spent in " + what + "."),
-        Metric.gauge(name + "_seconds_average", "Recent mean latency of " + what + "."));
+        Metric.gauge(name + "_seconds", "Recent latency quantiles of " + operations + "."),
+        Metric.untyped(name + "_seconds_count", "Total number of " + operations + "."),
+        Metric.untyped(name + "_seconds_sum", "Total time spent in " + operations + "."),
+        Metric.gauge(name + "_seconds_average", "Recent mean latency of " + operations + "."));
   }
 
   /** Writes one timer per scope, from latencies in microseconds. */
-  void collect(Page page, List<Scope> scopes, List<DecayingHistogram> timers, long nowNanos) {
+  void collect(
+      MetricWriter page, List<Scope> scopes, List<DecayingHistogram> timers, long nowNanos) {
     collectQuantiles(page, quantiles, scopes, timers, nowNanos, MICROS);
     for (int i = 0; i < scopes.size(); i++) {
       page.count(count, scopes.get(i).labels, timers.get(i).count());
@@ -56,7 +57,7 @@ record JmxTimer(Metric quantiles, Metric count, Metric sum, Metric average) {
 
   /** Writes the quantiles of one histogram per scope, each divided by {@code divisor}. */
   static void collectQuantiles(
-      Page page,
+      MetricWriter page,
       Metric metric,
       List<Scope> scopes,
       List<DecayingHistogram> histograms,

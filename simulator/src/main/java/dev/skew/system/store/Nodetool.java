@@ -125,15 +125,16 @@ record Nodetool(Hosts hosts) implements Tool {
   }
 
   private Turn connect(Call call, Arguments args) throws OptionException {
-    NodeId own = call.host();
+    NodeId localNode = call.host();
     String host = args.value("-h", "127.0.0.1");
     boolean isLocal = host.equals("127.0.0.1") || host.equals("localhost");
-    if (isLocal && own == null) {
+    if (isLocal && localNode == null) {
       throw args.error("no node specified; use -h NODE, or run it on the node");
     }
-    Machine machine = isLocal && own != null ? hosts.machine(own) : hosts.named(host).orElse(null);
+    Machine machine =
+        isLocal && localNode != null ? hosts.machine(localNode) : hosts.named(host).orElse(null);
     long port = args.number("-p", 7199);
-    Hosts.Reach reach = machine == null ? null : hosts.reach(own, machine.id());
+    Hosts.Reach reach = machine == null ? null : hosts.reach(localNode, machine.id());
     if (machine != null
         && reach == Hosts.Reach.ANSWERS
         && port == 7199

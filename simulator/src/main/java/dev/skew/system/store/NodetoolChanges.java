@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The commands of nodetool that change a node. Like the real ones, they wait for their work. */
+/** The nodetool commands that change a node; like the real ones, they block until done. */
 record NodetoolChanges(NodetoolSession session) {
 
   private static final Duration POLL = Duration.ofMillis(200);
@@ -32,12 +32,12 @@ record NodetoolChanges(NodetoolSession session) {
           case "flush" -> flush();
           case "drain" ->
               change(
-                  "drain", () -> session.node().storage().isFlushing(), NodetoolChanges::nothing);
+                  "drain", () -> session.node().storage().isFlushing(), NodetoolChanges::noOutput);
           case "compact" ->
               change(
                   "compact" + keyspaceFlag(),
                   () -> session.node().storage().isCompacting(),
-                  NodetoolChanges::nothing);
+                  NodetoolChanges::noOutput);
           case "enableautocompaction" -> forAllKeyspaces("enable-compaction");
           case "disableautocompaction" -> forAllKeyspaces("disable-compaction");
           case "setcompactionthroughput" ->
@@ -59,7 +59,7 @@ record NodetoolChanges(NodetoolSession session) {
         });
   }
 
-  private static Turn nothing() {
+  private static Turn noOutput() {
     return Turn.print("");
   }
 
@@ -83,7 +83,7 @@ record NodetoolChanges(NodetoolSession session) {
   /** A node has one commit log, so it flushes all keyspaces together. */
   private Turn flush() throws OptionException {
     session.keyspaces();
-    return change("flush", () -> session.node().storage().isFlushing(), NodetoolChanges::nothing);
+    return change("flush", () -> session.node().storage().isFlushing(), NodetoolChanges::noOutput);
   }
 
   private Turn forAllKeyspaces(String command) throws OptionException {
@@ -107,7 +107,7 @@ record NodetoolChanges(NodetoolSession session) {
   }
 
   private Turn change(String command) {
-    return change(command, () -> false, NodetoolChanges::nothing);
+    return change(command, () -> false, NodetoolChanges::noOutput);
   }
 
   private Turn change(String command, BooleanSupplier isBusy, Supplier<Turn> result) {
@@ -163,7 +163,7 @@ record NodetoolChanges(NodetoolSession session) {
     ShellAnswer text =
         ShellAnswer.of(
             results.stream()
-                .map(each -> stamped(MaintenanceLines.text(each)))
+                .map(each -> stamped(MaintenanceLogLines.text(each)))
                 .collect(Collectors.joining()));
     if (results.size() < keyspaces.size()
         || results.stream().anyMatch(RepairEvent.Failed.class::isInstance)) {

@@ -1,6 +1,6 @@
 package dev.skew.system.store;
 
-import static dev.skew.system.store.StorageFaults.order;
+import static dev.skew.system.store.StorageFaults.sendOrder;
 
 import dev.skew.kernel.EventQueue;
 import dev.skew.rehearse.simulation.Cluster;
@@ -29,7 +29,7 @@ import java.util.Set;
 /** The operator actions that change the settings or the state of single store nodes. */
 final class OperatorFaults {
 
-  /** Stands for no limit: far more than a disk delivers. */
+  /** Represents no limit; far above the throughput of any disk. */
   static final long UNLIMITED_THROUGHPUT = 1L << 40;
 
   private static final Flag<Long> THROUGHPUT =
@@ -51,7 +51,7 @@ final class OperatorFaults {
               .make("turn automatic compaction on", args -> new EnableCompaction())
               .select(StorageFaults::stores)
               .validate(StorageFaults::requireEngine)
-              .apply(active -> lift(active, DisableCompaction.class)),
+              .apply(active -> removeRestriction(active, DisableCompaction.class)),
           command("set-throughput", SetThroughput.class)
               .with(THROUGHPUT, SetThroughput::bytesPerSecond)
               .make(
@@ -67,7 +67,8 @@ final class OperatorFaults {
                   args -> new Handoff(!args.get(OFF)))
               .select(StorageFaults::stores)
               .refuse(StorageFaults::requireUp)
-              .apply(active -> order(active, new StoreOrder.Handoff(active.fault().isEnabled()))),
+              .apply(
+                  active -> sendOrder(active, new StoreOrder.Handoff(active.fault().isEnabled()))),
           command("set-timeout", SetTimeout.class)
               .with(WRITE, SetTimeout::isWrite)
               .with(TO, SetTimeout::timeout)
@@ -78,7 +79,7 @@ final class OperatorFaults {
               .refuse(StorageFaults::requireUp)
               .apply(
                   active ->
-                      order(
+                      sendOrder(
                           active,
                           new StoreOrder.SetTimeout(
                               active.fault().isWrite(), active.fault().timeout().toNanos()))),
@@ -100,7 +101,8 @@ final class OperatorFaults {
     return FaultType.of(StoreSystem.ROLE, name, type).atOnce();
   }
 
-  private static void lift(ActiveFault<?> active, Class<? extends StorageFault> restriction) {
+  private static void removeRestriction(
+      ActiveFault<?> active, Class<? extends StorageFault> restriction) {
     active.active(restriction).forEach(each -> each.release(active.nodes()));
     StorageFaults.updateCompaction(active);
   }
@@ -113,12 +115,12 @@ final class OperatorFaults {
           .setThroughput(
               node, limit == 0 ? UNLIMITED_THROUGHPUT : Math.min(limit, UNLIMITED_THROUGHPUT));
     }
-    lift(active, ThrottleCompaction.class);
+    removeRestriction(active, ThrottleCompaction.class);
   }
 
   private static void drain(ActiveFault<Drain> active) {
     active.get(StoreDeployment.class).store().onDrain();
-    order(active, new StoreOrder.Drain());
+    sendOrder(active, new StoreOrder.Drain());
   }
 
   private static void deleteVolume(ActiveFault<DeleteVolume> active) {
@@ -132,7 +134,7 @@ final class OperatorFaults {
     }
   }
 
-  /** False responses stand for corrupt data, which the new volume does not have. */
+  /** Byzantine responses model corrupt data, which the new volume does not have. */
   private static void endCorruption(ActiveFault<?> active, NodeId node) {
     active.active(NodeFault.Lie.class).forEach(each -> each.release(List.of(node)));
     active.targets().lie(node, new FaultTargets.Dishonesty(0, Set.of()));

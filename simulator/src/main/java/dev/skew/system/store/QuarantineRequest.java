@@ -4,8 +4,8 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
 
-/** Puts a member of a quorum store into quarantine, or takes it out. */
-record QuarantineRequest(long id, NodeId about, boolean isLift, boolean isForced)
+/** A request to quarantine or release a member of the quorum store. */
+record QuarantineRequest(long id, NodeId member, boolean isLift, boolean isForced)
     implements WireMessage {
 
   @Override
@@ -15,7 +15,7 @@ record QuarantineRequest(long id, NodeId about, boolean isLift, boolean isForced
 
   @Override
   public void describe(TraceFields fields) {
-    fields.put("request", id).put("about", about.name());
+    fields.put("request", id).put("about", member.name());
     fields.put("lift", isLift).put("forced", isForced);
   }
 

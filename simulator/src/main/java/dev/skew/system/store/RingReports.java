@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What nodetool reports about a node and its peers. Liveness is that node's own opinion. */
+/** The nodetool reports about a node and its peers, with liveness as that node sees it. */
 record RingReports(NodetoolSession session) {
 
   Optional<String> of(String command) throws OptionException {
@@ -61,7 +61,7 @@ record RingReports(NodetoolSession session) {
     return !member.equals(session.id()) && session.node().suspects().contains(member);
   }
 
-  private boolean isOut(NodeId member) {
+  private boolean isQuarantined(NodeId member) {
     return session.node().quarantined().contains(member);
   }
 
@@ -93,27 +93,27 @@ record RingReports(NodetoolSession session) {
   }
 
   /** The distinct replication factors of the selected keyspaces. */
-  private List<Integer> copies() throws OptionException {
+  private List<Integer> replicationFactors() throws OptionException {
     return session.keyspaces().stream()
         .map(each -> session.settings().keyspaces().get(each).replication().copies())
         .distinct()
         .toList();
   }
 
-  private String owns(NodeId member, List<Integer> copies, String format) {
-    return copies.size() == 1
+  private String owns(NodeId member, List<Integer> factors, String format) {
+    return factors.size() == 1
         ? String.format(
             Locale.ROOT,
             format,
-            100 * session.deployment().plan().ring().ownership(member, copies.get(0)))
+            100 * session.deployment().plan().ring().ownership(member, factors.get(0)))
         : "?";
   }
 
   private String ring() throws OptionException {
     HashRing ring = session.deployment().plan().ring();
-    List<Integer> copies = copies();
-    Map<NodeId, String> shares = new TreeMap<>();
-    members().forEach(each -> shares.put(each, owns(each, copies, "%.2f%%")));
+    List<Integer> factors = replicationFactors();
+    Map<NodeId, String> ownership = new TreeMap<>();
+    members().forEach(each -> ownership.put(each, owns(each, factors, "%.2f%%")));
     StringBuilder text = new StringBuilder();
     for (String region : members().stream().map(this::region).distinct().toList()) {
       Columns table = new Columns("Address", "Rack", "Status", "State", "Load", "Owns", "Token");
@@ -124,13 +124,13 @@ record RingReports(NodetoolSession session) {
               address(owner),
               "rack1",
               isDown(owner) ? "Down" : "Up",
-              isOut(owner) ? "Leaving" : "Normal",
+              isQuarantined(owner) ? "Leaving" : "Normal",
               load(owner),
-              shares.getOrDefault(owner, "?"),
+              ownership.getOrDefault(owner, "?"),
               Long.toString(ring.token(range)));
         }
       }
-      text.append("\nDatacenter: " + region + "\n==========\n" + table.upTo(7));
+      text.append("\nDatacenter: " + region + "\n==========\n" + table.render(7));
     }
     return text.toString();
   }
@@ -140,7 +140,7 @@ record RingReports(NodetoolSession session) {
       throw session.args().error("describering requires a keyspace");
     }
     HashRing ring = session.deployment().plan().ring();
-    int copies = copies().get(0);
+    int replicationFactor = replicationFactors().get(0);
     StringBuilder text = new StringBuilder("TokenRange: \n");
     for (int range = 0; range < ring.rangeCount(); range++) {
       text.append(
@@ -148,13 +148,15 @@ record RingReports(NodetoolSession session) {
               .formatted(
                   ring.token(Math.floorMod(range - 1, ring.rangeCount())),
                   ring.token(range),
-                  ring.replicasOfRange(range, copies).stream().map(this::address).toList()));
+                  ring.replicasOfRange(range, replicationFactor).stream()
+                      .map(this::address)
+                      .toList()));
     }
     return text.toString();
   }
 
   private String status() throws OptionException {
-    List<Integer> copies = copies();
+    List<Integer> factors = replicationFactors();
     StringBuilder text = new StringBuilder();
     for (String region : members().stream().map(this::region).distinct().toList()) {
       Columns table =
@@ -162,17 +164,19 @@ record RingReports(NodetoolSession session) {
               "--  Address",
               "Load",
               "Tokens",
-              copies.size() == 1 ? "Owns (effective)" : "Owns",
+              factors.size() == 1 ? "Owns (effective)" : "Owns",
               "Host ID",
               "Rack");
       for (NodeId member :
           members().stream().filter(each -> region(each).equals(region)).toList()) {
 
         table.add(
-            (isDown(member) ? "D" : "U") + (isOut(member) ? "L  " : "N  ") + address(member),
+            (isDown(member) ? "D" : "U")
+                + (isQuarantined(member) ? "L  " : "N  ")
+                + address(member),
             load(member),
             String.valueOf(session.settings().vnodes()),
-            owns(member, copies, "%.1f%%"),
+            owns(member, factors, "%.1f%%"),
             hostId(member),
             "rack1");
       }
@@ -182,10 +186,10 @@ record RingReports(NodetoolSession session) {
               + "\n"
               + "=".repeat(title.length())
               + "\nStatus=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n"
-              + table.upTo(6)
+              + table.render(6)
               + "\n");
     }
-    return copies.size() == 1
+    return factors.size() == 1
         ? text.toString()
         : text
             + "Note: Non-system keyspaces don't have the same replication settings, effective ownership information is meaningless";
@@ -194,9 +198,9 @@ record RingReports(NodetoolSession session) {
   private String info() {
     NodeId self = session.id();
     NodeHandle process = Objects.requireNonNull(session.hosts().machine(self).handle());
-    long started = process.startedNanos();
+    long startNanos = process.startedNanos();
     long heapBytes = process.usage().residentBytes() - StoreServer.NON_HEAP_BYTES;
-    long uptime = session.deployment().monotonicNanos(self) - started;
+    long uptimeNanos = session.deployment().monotonicNanos(self) - startNanos;
     StoreCounters counters = session.node().counters();
     return """
         ID                     : %1$s
@@ -214,7 +218,7 @@ record RingReports(NodetoolSession session) {
             hostId(self),
             !session.server().isDrained(),
             load(self),
-            uptime / SimTime.SECOND,
+            uptimeNanos / SimTime.SECOND,
             region(self),
             counters.get(Counter.FLUSHES_FAILED),
             counters.get(Counter.KEY_CACHE_HITS),
@@ -256,7 +260,7 @@ record RingReports(NodetoolSession session) {
                         each,
                         KubeNode.address(each),
                         session.node().heartbeatOf(each),
-                        isOut(each) ? "LEFT" : "NORMAL",
+                        isQuarantined(each) ? "LEFT" : "NORMAL",
                         region(each),
                         isDown(each) ? "" : "  RELEASE_VERSION:" + release(each) + "\n",
                         hostId(each)))
@@ -269,7 +273,7 @@ record RingReports(NodetoolSession session) {
         .formatted(
             session.server().isDrained()
                 ? "DRAINED"
-                : isOut(session.id()) ? "DECOMMISSIONED" : "NORMAL",
+                : isQuarantined(session.id()) ? "DECOMMISSIONED" : "NORMAL",
             session.node().status().isRepairing()
                 ? "Repair in progress."
                 : "Not sending any streams.",
@@ -299,6 +303,8 @@ record RingReports(NodetoolSession session) {
                 each.entity(),
                 String.valueOf(each.versions().size()),
                 each.isManual() ? "manual" : "automatic"));
-    return open.isEmpty() ? "This node is responsible for no unresolved conflicts." : table.upTo(3);
+    return open.isEmpty()
+        ? "This node is responsible for no unresolved conflicts."
+        : table.render(3);
   }
 }

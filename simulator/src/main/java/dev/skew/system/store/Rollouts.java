@@ -16,7 +16,7 @@ final class Rollouts {
   private final EventQueue queue;
   private final DeployTargets installations;
   private final DeployHistory history = new DeployHistory();
-  private final List<DeployRoll> rolls = new ArrayList<>();
+  private final List<RollingDeploy> deploys = new ArrayList<>();
 
   Rollouts(EventQueue queue, DeployTargets installations) {
     this.queue = queue;
@@ -28,30 +28,30 @@ final class Rollouts {
   }
 
   void start(ActiveFault<DeployFault> deploy) {
-    DeployRoll roll = new DeployRoll(queue, planner(deploy), deploy);
-    List<DeployRoll> replaced = replacedBy(deploy);
+    RollingDeploy rolling = new RollingDeploy(queue, planner(deploy), deploy);
+    List<RollingDeploy> replaced = replacedBy(deploy);
     List<NodeId> restarting = restartedBy(replaced);
     replaced.forEach(each -> each.deploy().end());
-    rolls.add(roll);
+    deploys.add(rolling);
     deploy.onEnd(
         () -> {
-          rolls.remove(roll);
-          roll.cancel();
+          deploys.remove(rolling);
+          rolling.cancel();
         });
-    roll.start(restarting);
+    rolling.start(restarting);
   }
 
   private DeployPlanner planner(ActiveFault<DeployFault> deploy) {
     return new DeployPlanner(deploy.targets(), installations, history);
   }
 
-  private List<DeployRoll> replacedBy(ActiveFault<DeployFault> deploy) {
-    return rolls.stream()
+  private List<RollingDeploy> replacedBy(ActiveFault<DeployFault> deploy) {
+    return deploys.stream()
         .filter(each -> !Collections.disjoint(each.deploy().nodes(), deploy.nodes()))
         .toList();
   }
 
-  private static List<NodeId> restartedBy(List<DeployRoll> rolls) {
-    return rolls.stream().flatMap(each -> each.restarting().stream()).toList();
+  private static List<NodeId> restartedBy(List<RollingDeploy> deploys) {
+    return deploys.stream().flatMap(each -> each.restarting().stream()).toList();
   }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Carries out {@code chaos store merge}. */
+/** Executes {@code chaos store merge}. */
 final class SiblingMerge {
 
   private SiblingMerge() {}
@@ -52,22 +52,22 @@ final class SiblingMerge {
       }
     }
     boolean isOpen =
-        open(store)
+        openConflicts(store)
             .anyMatch(
                 conflict ->
                     (merge.key().isEmpty() || merge.key().equals(conflict.entity()))
                         && (merge.keyspace().isEmpty()
                             || merge.keyspace().equals(store.keyspaceOf(conflict.entity()))));
-    String of = merge.key().isEmpty() ? merge.keyspace() : merge.key();
+    String scope = merge.key().isEmpty() ? merge.keyspace() : merge.key();
     return isOpen
         ? Optional.empty()
         : Optional.of(
-            of.isEmpty()
+            scope.isEmpty()
                 ? StoreReason.NO_CONFLICTS.with()
-                : StoreReason.NO_MATCHING_CONFLICT.with(of));
+                : StoreReason.NO_MATCHING_CONFLICT.with(scope));
   }
 
-  private static Stream<OpenConflict> open(StoreObservation store) {
+  private static Stream<OpenConflict> openConflicts(StoreObservation store) {
     return store.members().stream()
         .flatMap(member -> Stream.ofNullable(store.node(member)))
         .map(StoreNode::openConflicts)

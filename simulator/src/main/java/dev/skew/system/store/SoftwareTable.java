@@ -18,7 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The fields of {@code store} that are about versions. */
+/** The fields of {@code store} for software versions. */
 final class SoftwareTable {
 
   private static final Field<Beacons, Duration> INTERVAL =
@@ -92,7 +92,7 @@ final class SoftwareTable {
                   + " compatible.")
           .in(StoreSettings::software);
 
-  /** A hash function as files name it. */
+  /** The name of a hash function in a scenario file. */
   private enum Hash implements Labelled {
     MURMUR3(RowHash.MURMUR3),
     XXHASH64(RowHash.XXHASH64);
@@ -119,8 +119,8 @@ final class SoftwareTable {
   private SoftwareTable() {}
 
   private static void checkInterval(Values values) {
-    boolean isMeant = values.isGiven(FANOUT) || values.isGiven(ADOPT_WITHIN);
-    if (isMeant && values.get(INTERVAL).isZero()) {
+    boolean isConfigured = values.isGiven(FANOUT) || values.isGiven(ADOPT_WITHIN);
+    if (isConfigured && values.get(INTERVAL).isZero()) {
       values.reject(INTERVAL, "must be set above 0s to enable beacons, such as 1s");
     }
   }
@@ -129,7 +129,7 @@ final class SoftwareTable {
     return new Software(values.get(BEACONS), values.get(VERSIONS));
   }
 
-  static void refuseTwins(Values values) {
+  static void rejectDuplicates(Values values) {
     Set<Version> seen = new HashSet<>();
     for (Release release : values.get(VERSIONS)) {
       if (!seen.add(release.version())) {

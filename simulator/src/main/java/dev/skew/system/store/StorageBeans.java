@@ -1,6 +1,6 @@
 package dev.skew.system.store;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.quorum.StorageStatus;
@@ -57,7 +57,8 @@ final class StorageBeans {
 
   private StorageBeans() {}
 
-  static void collect(Page page, StorageStatus status, StoreCounters counters, long logBytes) {
+  static void collect(
+      MetricWriter page, StorageStatus status, StoreCounters counters, long logBytes) {
     page.count(LOAD, status.tables().stream().mapToLong(StorageStatus.Table::liveBytes).sum());
     page.count(EXCEPTIONS, counters.get(Counter.FLUSHES_FAILED));
     page.count(COMMIT_LOG, logBytes);

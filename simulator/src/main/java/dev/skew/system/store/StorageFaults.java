@@ -85,7 +85,7 @@ final class StorageFaults {
               .select(StorageFaults::stores)
               .validate(StorageFaults::requireEngine)
               .refuse(StorageFaults::requireUp)
-              .apply(active -> order(active, new StoreOrder.Flush())),
+              .apply(active -> sendOrder(active, new StoreOrder.Flush())),
           FaultType.of("store", "compact", Compact.class)
               .onAllNodes()
               .atOnce()
@@ -99,7 +99,8 @@ final class StorageFaults {
                       requireEngine(compact, scope)
                           .or(() -> checkKeyspace(compact.keyspace(), scope)))
               .refuse(StorageFaults::requireUp)
-              .apply(active -> order(active, new StoreOrder.Compact(active.fault().keyspace()))),
+              .apply(
+                  active -> sendOrder(active, new StoreOrder.Compact(active.fault().keyspace()))),
           FaultType.of("store", "repair", Repair.class)
               .onAllNodes()
               .atOnce()
@@ -113,7 +114,7 @@ final class StorageFaults {
               .refuse(StorageFaults::requireUp)
               .apply(
                   active ->
-                      order(
+                      sendOrder(
                           active,
                           new StoreOrder.Repair(
                               active.fault().keyspace(), active.fault().isPrimaryOnly()))),
@@ -156,7 +157,7 @@ final class StorageFaults {
         .map(StoreReason.NODE_RUNNING::with);
   }
 
-  static void order(ActiveFault<?> active, StoreOrder order) {
+  static void sendOrder(ActiveFault<?> active, StoreOrder order) {
     active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, order));
   }
 

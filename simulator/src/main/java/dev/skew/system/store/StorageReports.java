@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What nodetool reports about requests, tables and compaction. It omits what is not simulated. */
+/**
+ * The nodetool reports about requests, tables and compaction, without fields that are not
+ * simulated.
+ */
 record StorageReports(NodetoolSession session) {
 
   private static final List<String> PERCENTILES = List.of("50%", "75%", "95%", "98%", "99%", "Max");
@@ -228,7 +231,7 @@ record StorageReports(NodetoolSession session) {
                       / status.compactionBytesPerSecond();
               text.append(
                   "\n"
-                      + table.upTo(7)
+                      + table.render(7)
                       + "Active compaction remaining time :   %dh%02dm%02ds\n"
                           .formatted(seconds / 3600, seconds / 60 % 60, seconds % 60));
             });

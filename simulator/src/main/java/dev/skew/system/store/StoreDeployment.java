@@ -46,7 +46,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
 
   private final StorePlan plan;
   private final StoreObservation store;
-  private final DeletionWatch deletions;
+  private final ResurrectionDetector deletions;
   private final StoreHealth health;
   private final Rollouts rollouts;
   private double timeoutFactor = 1;
@@ -57,7 +57,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
     super(system, cluster);
     plan = StorePlan.of(cluster.scenario().machinery().store(), members());
     store = new StoreObservation(members(), cluster, plan);
-    deletions = new DeletionWatch(store, plan.settings().engine().isEnabled());
+    deletions = new ResurrectionDetector(store, plan.settings().engine().isEnabled());
     health = new StoreHealth(store, deletions);
     rollouts = new Rollouts(cluster.queue(), this);
     LieWatch lies = cluster.lies();
@@ -107,7 +107,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
   @Override
   public ServerSoftware install(Topology.Node node) {
     NodeId id = node.id();
-    StoreNode first =
+    StoreNode initial =
         new StoreNode(
                 id,
                 plan.settings(),
@@ -118,7 +118,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
                 new Launch(
                     Revision.initial(node.version()),
                     cluster.seed().fork("beacons", id.name()).random()));
-    StoreSoftware software = new StoreSoftware(image -> cluster.newDisk(id, image), first);
+    StoreSoftware software = new StoreSoftware(image -> cluster.newDisk(id, image), initial);
     cluster
         .clocks()
         .onSynchronized(
@@ -154,11 +154,11 @@ final class StoreDeployment extends Deployment implements DeployTargets {
 
   @Override
   public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
-    StorePage own = new StorePage();
+    StoreInHouseMetrics metrics = new StoreInHouseMetrics();
     return InHouseExporter.of(
         host.handle(),
         StoreServer.class,
-        (page, server) -> own.collect(page, server.node(), clock));
+        (page, server) -> metrics.collect(page, server.node(), clock));
   }
 
   @Override
@@ -178,10 +178,10 @@ final class StoreDeployment extends Deployment implements DeployTargets {
 
   @Override
   public @Nullable Meter meter(MeasureType type, MeterContext context) {
-    if (type.equals(DeletionWatch.RESURRECTED_ROWS)) {
+    if (type.equals(ResurrectionDetector.RESURRECTED_ROWS)) {
       return deletions.resurrectedRows();
     }
-    if (type.equals(DeletionWatch.EXPIRED_TOMBSTONES)) {
+    if (type.equals(ResurrectionDetector.EXPIRED_TOMBSTONES)) {
       return deletions.expiredTombstones();
     }
     if (!(type instanceof Measure measure)) {
@@ -199,13 +199,13 @@ final class StoreDeployment extends Deployment implements DeployTargets {
       case COMMIT_WAIT_P99, COMMIT_WAIT_GROWTH ->
           StoreMeters.commitWait(0.99, context.exactSamples());
       case CLOCK_UNCERTAINTY -> StoreMeters.uncertainty(store);
-      case UNCERTAINTY_BROKEN -> StoreMeters.uncertaintyBroken(store, cluster.clocks());
+      case UNCERTAINTY_BROKEN -> StoreMeters.uncertaintyViolations(store, cluster.clocks());
       case LOGICAL_CLOCK_REGRESSIONS -> StoreMeters.logicalRegressions(store);
       case VERSIONS -> atNanos -> VersionMeters.versions(store);
       case VERSION_MISMATCH_TIME -> VersionMeters.mismatchTime(store);
       case VERSION_CONVERGENCE_TIME -> VersionMeters.convergenceTime(store);
       case HASH_MISMATCHES -> Meter.events(StoreEvent.StateHashDiffered.class);
-      case REPAIR_ROWS_NEEDLESS -> VersionMeters.needlessRows(store);
+      case REPAIR_ROWS_NEEDLESS -> VersionMeters.redundantRows(store);
       case DECODE_FAILURES -> Meter.events(StoreEvent.RowsUndecodable.class);
       case CAUSALITY_REVERSED -> new CausalityMeter(store, Issue.REVERSED);
       case CAUSALITY_IMPOSSIBLE -> new CausalityMeter(store, Issue.IMPOSSIBLE);
@@ -223,7 +223,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
     long graceNanos = plan.settings().repair().tombstoneGraceNanos();
     if (plan.settings().engine().isEnabled()
         && graceNanos < cluster.scenario().duration().toNanos()) {
-      measures.add(DeletionWatch.RESURRECTED_ROWS);
+      measures.add(ResurrectionDetector.RESURRECTED_ROWS);
     }
     return measures;
   }
@@ -241,19 +241,19 @@ final class StoreDeployment extends Deployment implements DeployTargets {
     }
     if (factor != timeoutFactor) {
       timeoutFactor = factor;
-      members().forEach(node -> software(node).stretchTimeouts(timeoutFactor, cluster.isUp(node)));
+      members().forEach(node -> software(node).scaleTimeouts(timeoutFactor, cluster.isUp(node)));
     }
   }
 
   @Override
   public void lie(NodeId node, FaultTargets.Dishonesty dishonesty, RandomSource random) {
-    Set<Untruth> what = dishonesty.what();
+    Set<Untruth> behaviors = dishonesty.what();
     StoreLies lies =
         new StoreLies(
             dishonesty.probability(),
-            what.contains(Untruth.VALUE),
-            what.contains(Untruth.STALE),
-            what.contains(Untruth.DIGEST));
+            behaviors.contains(Untruth.VALUE),
+            behaviors.contains(Untruth.STALE),
+            behaviors.contains(Untruth.DIGEST));
     software(node).node().lie(lies, random);
   }
 

@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a driver knows of the members of a quorum store. It holds a control connection to the first
- * that it reaches and that is up, and hears there of changes of the topology (as Cassandra's
- * drivers register for STATUS_CHANGE events, native protocol v4 section 4.2.6): it asks nobody who
- * is in quarantine as far as that one knows.
+ * A driver's view of the store's members. Like a Cassandra driver, it learns of topology changes
+ * over a control connection to the first reachable live member (STATUS_CHANGE events, native
+ * protocol v4 section 4.2.6), and avoids the nodes that this member reports as quarantined.
  */
 record StoreEndpoints(NodeId client, Endpoints configured, Cluster cluster, StoreObservation store)
     implements Endpoints {
@@ -40,13 +39,15 @@ record StoreEndpoints(NodeId client, Endpoints configured, Cluster cluster, Stor
     if (quarantined.isEmpty() && drained.isEmpty()) {
       return nodes;
     }
-    List<NodeId> left = new ArrayList<>(nodes);
-    left.removeAll(quarantined);
-    left.removeAll(drained);
-    return left.isEmpty() ? nodes : left;
+    List<NodeId> available = new ArrayList<>(nodes);
+    available.removeAll(quarantined);
+    available.removeAll(drained);
+    return available.isEmpty() ? nodes : available;
   }
 
-  /** As the control connection tells: of a member that it is out itself, too. */
+  /**
+   * The quarantined nodes according to the first reachable member that is not quarantined itself.
+   */
   private List<NodeId> quarantined() {
     for (NodeId member : store.members()) {
       StoreNode node = cluster.isLinked(client, member) ? store.node(member) : null;

@@ -1,7 +1,7 @@
 package dev.skew.system.store;
 
 import dev.skew.observe.exporter.MachineClock;
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.exporter.ProcessMetrics;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
@@ -14,9 +14,8 @@ import dev.skew.world.quorum.StoreCounters;
 import dev.skew.world.quorum.StoreCounters.Counter;
 
 /**
- * The quorum store as the JMX exporter shows Cassandra's beans, with the rules that the Cassandra
- * mixin expects. The counters declared here keep the names of an older configuration, without a
- * suffix.
+ * Exports Cassandra's beans as the JMX exporter does with the rules of the Cassandra mixin. The
+ * counters declared here keep the names of an older configuration, without a suffix.
  */
 final class StoreExporter implements Exporter {
 
@@ -76,7 +75,7 @@ final class StoreExporter implements Exporter {
   @Override
   public void collect(MetricSink sink) {
     if (host.handle().process() instanceof StoreServer server) {
-      Page page = new Page(sink);
+      MetricWriter page = new MetricWriter(sink);
       StoreCounters counters = server.node().counters();
       process.collect(page);
       collectRequests(page, counters);
@@ -95,7 +94,7 @@ final class StoreExporter implements Exporter {
   }
 
   /** A leak in the server process is on the heap. */
-  private void collectJvm(Page page) {
+  private void collectJvm(MetricWriter page) {
     page.value(CPU_LOAD, system.activity().serverCpu() / system.spec().cores());
     page.count(
         MEMORY_USED, HEAP, host.handle().usage().residentBytes() - StoreServer.NON_HEAP_BYTES);
@@ -103,7 +102,7 @@ final class StoreExporter implements Exporter {
     page.count(PHYSICAL_MEMORY, system.spec().memoryBytes());
   }
 
-  private static void collectRequests(Page page, StoreCounters counters) {
+  private static void collectRequests(MetricWriter page, StoreCounters counters) {
     long writesRefused = counters.get(Counter.WRITES_FAILED);
     long writesTimedOut = counters.get(Counter.WRITES_TIMED_OUT);
     long readsRefused = counters.get(Counter.READS_FAILED);

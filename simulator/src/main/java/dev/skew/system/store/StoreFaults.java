@@ -26,17 +26,17 @@ final class StoreFaults {
       new Flag<>(
           "node",
           "NODE",
-          StoreFaults::one,
+          StoreFaults::parseSingleNode,
           NodeSelector::toString,
           null,
           "store node, such as store-1");
   private static final Flag<Boolean> LIFT = Flag.toggle("lift", "release the node from quarantine");
   private static final Flag<Boolean> FORCE =
       Flag.toggle("force", "proceed even if some keys lose their replica quorum");
-  private static final Pattern KEY = Pattern.compile("[a-zA-Z0-9._:-]{1,128}");
+  private static final Pattern KEY_PATTERN = Pattern.compile("[a-zA-Z0-9._:-]{1,128}");
   private static final Flag<String> KEYSPACE =
       Flag.name("keyspace", "merge only keys in this keyspace");
-  private static final Flag<String> KEY_OF =
+  private static final Flag<String> KEY_FLAG =
       new Flag<>("key", "KEY", StoreFaults::key, text -> text, "", "merge only this key");
   private static final Flag<String> KEEP = keep();
   private static final Flag<Double> FACTOR =
@@ -64,11 +64,11 @@ final class StoreFaults {
               .withoutNodes()
               .atOnce()
               .with(KEYSPACE, Merge::keyspace)
-              .with(KEY_OF, Merge::key)
+              .with(KEY_FLAG, Merge::key)
               .with(KEEP, Merge::keep)
               .make(
                   "resolve conflicts by merging siblings",
-                  args -> new Merge(args.get(KEYSPACE), args.get(KEY_OF), args.get(KEEP)))
+                  args -> new Merge(args.get(KEYSPACE), args.get(KEY_FLAG), args.get(KEEP)))
               .validate(
                   (merge, scope) ->
                       Refusal.ifUnknown(
@@ -87,7 +87,7 @@ final class StoreFaults {
 
   private StoreFaults() {}
 
-  private static NodeSelector one(String text) {
+  private static NodeSelector parseSingleNode(String text) {
     NodeSelector selector = SelectorText.read(text);
     boolean plain = selector.role() == null && selector.region() == null;
     if (plain && selector.amount() instanceof Named named && named.names().size() == 1) {
@@ -103,7 +103,7 @@ final class StoreFaults {
   }
 
   private static String key(String text) {
-    if (!KEY.matcher(text).matches()) {
+    if (!KEY_PATTERN.matcher(text).matches()) {
       throw new IllegalArgumentException("must be a key such as carts:7, got " + text);
     }
     return text;
@@ -116,7 +116,7 @@ final class StoreFaults {
   }
 
   private static List<NodeId> selectQuarantined(
-      QuarantineAct act, NodeSelector selector, Choices choices) {
+      QuarantineAct action, NodeSelector selector, Choices choices) {
     return choices.ofRole(
         StoreSystem.ROLE,
         selector,
@@ -125,16 +125,16 @@ final class StoreFaults {
   }
 
   private static void quarantine(ActiveFault<QuarantineAct> active) {
-    QuarantineAct act = active.fault();
+    QuarantineAct action = active.fault();
     NodeId node = active.nodes().get(0);
     StoreReason done =
-        act.isLift() ? StoreReason.QUARANTINE_LIFTED : StoreReason.QUARANTINE_STARTED;
+        action.isLift() ? StoreReason.QUARANTINE_LIFTED : StoreReason.QUARANTINE_STARTED;
     active
         .get(Cluster.class)
         .console()
         .ask(
             coordinator(active).orElseThrow(),
-            id -> new QuarantineRequest(id, node, act.isLift(), act.isForced()),
+            id -> new QuarantineRequest(id, node, action.isLift(), action.isForced()),
             done.with(node),
             active::answer);
   }

@@ -10,22 +10,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the replicas of the quorum store agree. */
+/** Checks whether the replicas of the quorum store agree. */
 final class StoreHealth implements HealthCheck {
 
-  /** A write is on its way to all its replicas for less than this. */
-  private static final int LASTING_SECONDS = 5;
+  /** Replicating a write takes less than this, so a longer difference is divergence. */
+  private static final int MIN_DIVERGENCE_SECONDS = 5;
 
   private final StoreObservation store;
-  private final DeletionWatch deletions;
+  private final ResurrectionDetector deletions;
   private @Nullable String divergentKey;
 
-  StoreHealth(StoreObservation store, DeletionWatch deletions) {
+  StoreHealth(StoreObservation store, ResurrectionDetector deletions) {
     this.deletions = deletions;
     this.store = store;
   }
 
-  /** The key that differed a second ago usually still does, which saves a scan of all keys. */
+  /** Rechecks the last divergent key first, which usually avoids a scan of all keys. */
   @Override
   public boolean isConverged() {
     if (divergentKey == null || !StoreMeters.isDivergent(store, divergentKey)) {
@@ -52,7 +52,7 @@ final class StoreHealth implements HealthCheck {
       seconds.keySet().retainAll(now);
       return (int)
           now.stream()
-              .filter(key -> seconds.merge(key, 1, Integer::sum) >= LASTING_SECONDS)
+              .filter(key -> seconds.merge(key, 1, Integer::sum) >= MIN_DIVERGENCE_SECONDS)
               .count();
     };
   }

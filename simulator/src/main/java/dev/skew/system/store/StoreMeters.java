@@ -21,14 +21,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Measures of replicas that differ, of conflicts, of clocks. */
+/** Meters for replica divergence, conflicts and clocks. */
 final class StoreMeters {
 
-  private static final double NANOS = 1e-9;
+  private static final double SECONDS_PER_NANO = 1e-9;
 
   private StoreMeters() {}
 
-  /** Keys whose live replicas differ at this moment. */
+  /** The number of keys whose live replicas currently differ. */
   static int divergentKeys(StoreObservation store) {
     int count = 0;
     for (String key : store.keys()) {
@@ -48,23 +48,23 @@ final class StoreMeters {
     return false;
   }
 
-  /** Keys with versions side by side that nobody has merged. */
+  /** The number of keys whose siblings need a manual merge. */
   static int unresolved(StoreObservation store) {
     return conflicts(store, OpenConflict::isManual);
   }
 
-  /** Keys with versions side by side, whoever is to merge them. */
+  /** The number of keys with siblings, whether merged manually or automatically. */
   static int backlog(StoreObservation store) {
     return conflicts(store, conflict -> true);
   }
 
-  private static int conflicts(StoreObservation store, Predicate<OpenConflict> choice) {
+  private static int conflicts(StoreObservation store, Predicate<OpenConflict> filter) {
     TreeSet<String> keys = new TreeSet<>();
     for (NodeId member : store.members()) {
       StoreNode node = store.node(member);
       if (node != null) {
         node.openConflicts().stream()
-            .filter(choice)
+            .filter(filter)
             .forEach(conflict -> keys.add(conflict.entity()));
       }
     }
@@ -75,18 +75,18 @@ final class StoreMeters {
     return event instanceof StoreEvent.ConflictMerged merged && merged.by() == By.POLICY;
   }
 
-  /** Keys with more than one version, whoever holds them. */
+  /** The largest number of versions of a key on any live replica. */
   static int versions(StoreObservation store, String key) {
-    int most = 0;
+    int max = 0;
     for (NodeId owner : store.owners(key)) {
       StoreNode node = store.node(owner);
       Optional<Row> row = node == null ? Optional.empty() : node.row(key);
-      most = Math.max(most, row.map(Row::versionCount).orElse(0));
+      max = Math.max(max, row.map(Row::versionCount).orElse(0));
     }
-    return most;
+    return max;
   }
 
-  /** Conflicts left for an operator: each once, whichever nodes say so. */
+  /** Counts the distinct conflicts queued for an operator. */
   static Meter queued() {
     return new Meter.OfRecords(StoreEvent.ConflictQueued.class) {
       private final TreeSet<String> tickets = new TreeSet<>();
@@ -105,12 +105,12 @@ final class StoreMeters {
     };
   }
 
-  /** The share of the span's conflicts that went away without an operator. */
+  /** The fraction of the window's conflicts that were resolved without an operator. */
   static Meter resolved(StoreObservation store) {
     return new Meter.OfRecords(StoreEvent.ConflictDetected.class, StoreEvent.ConflictMerged.class) {
       private final Set<String> keys = new HashSet<>(); // only counted
       private long detected;
-      private long helped;
+      private long mergedByOperator;
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
@@ -119,14 +119,16 @@ final class StoreMeters {
           keys.add(conflict.key());
         } else if (event instanceof StoreEvent.ConflictMerged merged
             && merged.by() == By.OPERATOR) {
-          helped++;
+          mergedByOperator++;
         }
       }
 
       @Override
       public double value(long atNanos) {
         long open = keys.stream().filter(key -> versions(store, key) > 1).count();
-        return detected == 0 ? Double.NaN : Math.max(0, 1 - (double) (open + helped) / detected);
+        return detected == 0
+            ? Double.NaN
+            : Math.max(0, 1 - (double) (open + mergedByOperator) / detected);
       }
 
       @Override
@@ -150,12 +152,12 @@ final class StoreMeters {
 
       @Override
       public double value(long atNanos) {
-        return waits.at(quantile) * NANOS;
+        return waits.at(quantile) * SECONDS_PER_NANO;
       }
 
       @Override
       public double uncertainty() {
-        return waits.uncertainty(quantile) * NANOS;
+        return waits.uncertainty(quantile) * SECONDS_PER_NANO;
       }
 
       @Override
@@ -182,15 +184,15 @@ final class StoreMeters {
 
       @Override
       public double value(long atNanos) {
-        return widestNanos * NANOS;
+        return widestNanos * SECONDS_PER_NANO;
       }
     };
   }
 
-  /** Samples in which true time lay outside a node's interval. */
-  static Meter uncertaintyBroken(StoreObservation store, ClusterClocks clocks) {
+  /** Counts the samples in which true time was outside a node's interval. */
+  static Meter uncertaintyViolations(StoreObservation store, ClusterClocks clocks) {
     return new Meter() {
-      private long broken;
+      private long violations;
 
       @Override
       public void onSample(long atNanos) {
@@ -199,22 +201,22 @@ final class StoreMeters {
           if (node != null) {
             TrueTime trueTime = node.trueTime();
             long offset = Math.abs(clocks.of(member).offsetNanos(atNanos));
-            broken += offset > trueTime.epsilonNanos(atNanos) ? 1 : 0;
+            violations += offset > trueTime.epsilonNanos(atNanos) ? 1 : 0;
           }
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return broken;
+        return violations;
       }
     };
   }
 
-  /** Times that a node's hybrid clock went back within a life. */
+  /** Counts how often a node's hybrid clock went backward without a restart. */
   static Meter logicalRegressions(StoreObservation store) {
     return new Meter() {
-      private final Map<NodeId, StoreNode> lives = new TreeMap<>();
+      private final Map<NodeId, StoreNode> incarnations = new TreeMap<>();
       private final Map<NodeId, HybridTimestamp> last = new TreeMap<>();
       private long regressions;
 
@@ -231,8 +233,8 @@ final class StoreMeters {
         }
         HybridTimestamp now = node.hybridTime();
         HybridTimestamp before = last.put(id, now);
-        boolean sameLife = lives.put(id, node) == node;
-        if (sameLife && before != null && now.compareTo(before) < 0) {
+        boolean sameIncarnation = incarnations.put(id, node) == node;
+        if (sameIncarnation && before != null && now.compareTo(before) < 0) {
           regressions++;
         }
       }

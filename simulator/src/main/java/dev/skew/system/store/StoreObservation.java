@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The quorum store as an outsider sees it who sees everything. */
+/** An external, global view of the state of the quorum store. */
 final class StoreObservation implements StoreView {
 
   private final List<NodeId> members;
@@ -39,7 +39,7 @@ final class StoreObservation implements StoreView {
     isDrainUsed = true;
   }
 
-  /** The nodes that have closed their client port. Asked for each request. */
+  /** The nodes that have closed their client port; called for each request. */
   List<NodeId> drained() {
     return isDrainUsed
         ? members.stream()
@@ -57,7 +57,6 @@ final class StoreObservation implements StoreView {
     return plan.settings().keyspaceFor(key).versioning();
   }
 
-  /** The name of a key's keyspace. */
   String keyspaceOf(String key) {
     return plan.settings().keyspaceFor(key).name();
   }
@@ -74,8 +73,7 @@ final class StoreObservation implements StoreView {
         : Optional.empty();
   }
 
-  /** Whether every node's process runs. */
-  boolean isWholeUp() {
+  boolean allMembersUp() {
     for (NodeId member : members) {
       if (node(member) == null) {
         return false;
@@ -98,25 +96,25 @@ final class StoreObservation implements StoreView {
     return keys;
   }
 
-  /** Whether the newest decree that any of the members knows keeps a node in quarantine. */
+  /** Whether a node is quarantined in the highest epoch that any member knows. */
   boolean isQuarantined(NodeId id) {
     return isQuarantined(id, members);
   }
 
-  private boolean isQuarantined(NodeId id, List<NodeId> informants) {
-    long newest = 0;
-    boolean isOut = false;
-    for (NodeId informant : informants) {
-      StoreNode node = node(informant);
-      if (node != null && node.quarantineEpoch() > newest) {
-        newest = node.quarantineEpoch();
-        isOut = node.quarantined().contains(id);
+  private boolean isQuarantined(NodeId id, List<NodeId> sources) {
+    long highestEpoch = 0;
+    boolean quarantined = false;
+    for (NodeId source : sources) {
+      StoreNode node = node(source);
+      if (node != null && node.quarantineEpoch() > highestEpoch) {
+        highestEpoch = node.quarantineEpoch();
+        quarantined = node.quarantined().contains(id);
       }
     }
-    return isOut;
+    return quarantined;
   }
 
-  /** Replicas in quarantine are kept from what others hold, so nothing is expected of them. */
+  /** Omits quarantined replicas, which receive no updates. */
   @Override
   public List<NodeId> owners(String key) {
     List<NodeId> owners = plan.owners(key);
@@ -129,13 +127,13 @@ final class StoreObservation implements StoreView {
     return alive;
   }
 
-  /** Equal where replicas hold the same of a key; those that differ may still have equal values. */
+  /** Equal for identical rows; rows with different hashes may still have equal values. */
   long rowHash(NodeId owner, String key) {
     StoreNode node = node(owner);
     return node == null ? 0 : node.row(key).map(Row::hash).orElse(0L);
   }
 
-  /** A merged value is all that it is made of: what was merged in is there. */
+  /** Expands a merged value into its parts. */
   @Override
   public List<String> values(NodeId owner, String key) {
     StoreNode node = node(owner);

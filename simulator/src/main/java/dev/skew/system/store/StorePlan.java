@@ -13,7 +13,7 @@ import dev.skew.world.version.BeaconSettings;
 import dev.skew.world.version.Releases;
 import java.util.List;
 
-/** A scenario's store as its nodes take it: settings, and who keeps which key. */
+/** The store settings and hash ring derived from a scenario. */
 record StorePlan(StoreSettings settings, HashRing ring) {
 
   /**
@@ -109,12 +109,12 @@ record StorePlan(StoreSettings settings, HashRing ring) {
           case CRDT -> Versioning.CRDT;
           case DB_TIMESTAMP -> Versioning.DB_TIMESTAMP;
         };
-    int copies = Math.min(keyspace.replicas(), nodes);
+    int replicationFactor = Math.min(keyspace.replicas(), nodes);
     Replication replication =
         new Replication(
-            copies,
-            Math.min(keyspace.writeQuorum(), copies),
-            Math.min(keyspace.readQuorum(), copies));
+            replicationFactor,
+            Math.min(keyspace.writeQuorum(), replicationFactor),
+            Math.min(keyspace.readQuorum(), replicationFactor));
     return new KeyspaceSettings(
         keyspace.name(),
         versioning,

@@ -8,8 +8,8 @@ import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
-import dev.skew.rehearse.simulation.Problem;
 import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.topology.NodeId;
@@ -43,7 +43,7 @@ public final class StoreRecoveryCheck implements RecoveryCheck {
   private StoreRecoveryCheck(StoreDeployment store, Cluster cluster) {
     MeterContext context = new MeterContext(new Verdicts(), 0, WorkloadScope.ALL);
     this.resurrectedRows =
-        Objects.requireNonNull(store.meter(DeletionWatch.RESURRECTED_ROWS, context));
+        Objects.requireNonNull(store.meter(ResurrectionDetector.RESURRECTED_ROWS, context));
     this.store = store;
     this.health = store.health();
     this.divergentKeys = health.watchDivergence();
@@ -55,27 +55,34 @@ public final class StoreRecoveryCheck implements RecoveryCheck {
   }
 
   @Override
-  public List<Problem> problems(long atNanos) {
-    List<Problem> problems = new ArrayList<>();
+  public List<RecoveryProblem> problems(long atNanos) {
+    List<RecoveryProblem> problems = new ArrayList<>();
     int keys = divergentKeys.getAsInt();
     if (keys > 0) {
-      problems.add(Problem.state("store replicas differ on " + Sentences.count(keys, "key")));
+      problems.add(
+          RecoveryProblem.state("store replicas differ on " + Sentences.count(keys, "key")));
     }
     double rows = resurrectedRows.value(atNanos); // NaN without a storage engine
     if (rows > 0) {
       problems.add(
-          Problem.state("the store again holds " + Sentences.count((long) rows, "deleted row")));
+          RecoveryProblem.state(
+              "the store again holds " + Sentences.count((long) rows, "deleted row")));
     }
     int versions = health.versions();
     if (versions > Math.max(1, configuredVersions)) {
       problems.add(
-          Problem.state("store nodes run %d different versions".formatted(versions))
+          RecoveryProblem.state("store nodes run %d different versions".formatted(versions))
               .causedBy(FaultClass.VERSIONS));
     }
-    store.store().drained().forEach(node -> problems.add(Problem.measure(node + " is drained")));
+    store
+        .store()
+        .drained()
+        .forEach(node -> problems.add(RecoveryProblem.measure(node + " is drained")));
     store.members().stream()
         .filter(this::isHandoffDisabled)
-        .forEach(node -> problems.add(Problem.measure("hinted handoff is still off at " + node)));
+        .forEach(
+            node ->
+                problems.add(RecoveryProblem.measure("hinted handoff is still off at " + node)));
     return problems;
   }
 

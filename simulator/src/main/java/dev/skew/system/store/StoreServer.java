@@ -21,10 +21,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/** A node of the quorum store at work: carries out what its {@link StoreNode} asks for. */
+/** The process of a store node, which executes the effects of its {@link StoreNode}. */
 final class StoreServer implements NodeProcess {
 
-  /** From the end of a process that adopts another version to the start of the next. */
+  /** The downtime of a restart into another version. */
   private static final long RESTART_NANOS = SimTime.SECOND;
 
   /** The memory of an idle JVM outside and inside its heap, and its open libraries and logs. */
@@ -37,7 +37,7 @@ final class StoreServer implements NodeProcess {
   private final StoreNode node;
   private final StoreSoftware software;
   private final WalDisk<Long> disk;
-  private final double patience;
+  private final double timeoutFactor;
 
   /** The clients and peers that have an open connection to this process, by node index. */
   private final BitSet clients = new BitSet();
@@ -50,24 +50,22 @@ final class StoreServer implements NodeProcess {
   private boolean isDrained;
 
   /**
-   * A process.
-   *
-   * @param patience how many times longer than its settings say it waits for replicas
+   * @param timeoutFactor the multiplier of the configured replica timeouts
    */
-  StoreServer(NodeContext context, StoreNode node, StoreSoftware software, double patience) {
+  StoreServer(NodeContext context, StoreNode node, StoreSoftware software, double timeoutFactor) {
     this.context = context;
     this.node = node;
     this.software = software;
     this.disk = software.disk();
-    this.patience = patience;
+    this.timeoutFactor = timeoutFactor;
   }
 
-  /** Of the software that this process runs. */
+  /** The software version of this process. */
   public Version version() {
     return node.revision().version();
   }
 
-  /** What the node holds, as those see it who see everything. */
+  /** The node's state, for external observers. */
   public StoreNode node() {
     return node;
   }
@@ -76,12 +74,12 @@ final class StoreServer implements NodeProcess {
   public void onStart() {
     software.compaction().ifPresent(this::step);
     step(new StoreInput.Started());
-    if (patience != 1) {
-      stretchTimeouts(patience);
+    if (timeoutFactor != 1) {
+      scaleTimeouts(timeoutFactor);
     }
   }
 
-  void stretchTimeouts(double factor) {
+  void scaleTimeouts(double factor) {
     step(new StoreInput.Stretched(factor));
   }
 
@@ -104,7 +102,7 @@ final class StoreServer implements NodeProcess {
     } else if (message instanceof QuarantineRequest order) {
       step(
           new StoreInput.QuarantineOrdered(
-              from, order.id(), order.about(), order.isLift(), order.isForced()));
+              from, order.id(), order.member(), order.isLift(), order.isForced()));
     }
   }
 
@@ -129,7 +127,7 @@ final class StoreServer implements NodeProcess {
     }
   }
 
-  /** The store finds out by its own heartbeats and time-outs. */
+  /** The node is not notified; it detects failures through heartbeats and timeouts. */
   @Override
   public void onDisconnect(NodeId peer, Channel channel) {
     clients.clear(peer.index());
@@ -205,9 +203,7 @@ final class StoreServer implements NodeProcess {
         connectedClients() + 2 * peers.cardinality());
   }
 
-  /**
-   * Beacons put up with loss and fit a packet: no connection is opened for them (as memberlist).
-   */
+  /** Beacons tolerate loss and fit in a packet, so they are datagrams, as in memberlist. */
   private static Channel channelOf(StoreMessage message) {
     return message instanceof StoreMessage.Beaconed ? Channel.GOSSIP : Channel.STORE;
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A store node's installation: its disk, and what of the node's state is on it. */
+/** The disk and durable state of a store node, which survive restarts. */
 final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
 
   /** The size of a commit log segment, and the files of an SSTable, in Cassandra. */
@@ -25,17 +25,17 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
 
   private final WalDisk<Long> disk;
   private StoreNode node;
-  private boolean hasLived;
+  private boolean hasBooted;
   private @Nullable StoreServer server;
-  private double patience = 1;
+  private double timeoutFactor = 1;
   private StoreInput.@Nullable CompactionConfigured compaction;
   private long lastDurable;
   private Revision installed;
   private @Nullable Runnable onVolumeReplaced;
 
   /**
-   * @param disk makes the disk, which writes to this
-   * @param node the node with nothing on its disk
+   * @param disk creates the disk, which reports durable records to this object
+   * @param node the node with an empty disk
    */
   public StoreSoftware(Function<WalDisk.Image<Long>, WalDisk<Long>> disk, StoreNode node) {
     this.disk = disk.apply(this);
@@ -43,7 +43,7 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
     this.installed = node.revision();
   }
 
-  /** Puts another version on the disk; it runs from the next boot on. */
+  /** Installs a version that takes effect at the next boot. */
   public void install(Revision revision) {
     installed = revision;
   }
@@ -58,35 +58,35 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
   }
 
   @Override
-  public StoreServer boot(NodeContext context, int life) {
+  public StoreServer boot(NodeContext context, int incarnation) {
     if (onVolumeReplaced != null) {
       wipe();
       onVolumeReplaced.run();
       onVolumeReplaced = null;
     }
     Version running = node.revision().version();
-    if (hasLived || !installed.equals(node.revision())) {
+    if (hasBooted || !installed.equals(node.revision())) {
       node = node.afterCrash(lastDurable, installed);
     }
-    hasLived = true;
+    hasBooted = true;
     if (!installed.version().equals(running)) {
       context.trace(new VersionStarted(context.self(), running, installed.version()));
     }
-    StoreServer started = new StoreServer(context, node, this, patience);
+    StoreServer started = new StoreServer(context, node, this, timeoutFactor);
     server = started;
     return started;
   }
 
   /**
-   * Sets how many times longer than its settings say the node waits for replicas.
+   * Sets the multiplier of the configured replica timeouts.
    *
-   * @param isUp whether the process runs; one that does not finds it when it starts
+   * @param isUp whether the process is running; otherwise the setting applies when it starts
    */
-  public void stretchTimeouts(double factor, boolean isUp) {
-    patience = factor;
+  public void scaleTimeouts(double factor, boolean isUp) {
+    timeoutFactor = factor;
     StoreServer running = server;
     if (isUp && running != null) {
-      running.stretchTimeouts(factor);
+      running.scaleTimeouts(factor);
     }
   }
 
@@ -139,7 +139,7 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
     return usage;
   }
 
-  /** The node of the present or last life; before the first, the one that will be. */
+  /** The node of the current or last process, or the initial one before the first boot. */
   public StoreNode node() {
     return node;
   }

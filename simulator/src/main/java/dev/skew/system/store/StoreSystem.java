@@ -126,7 +126,7 @@ public final class StoreSystem
 
   @Override
   public List<MeasureType> measures() {
-    return List.of(DeletionWatch.RESURRECTED_ROWS, DeletionWatch.EXPIRED_TOMBSTONES);
+    return List.of(ResurrectionDetector.RESURRECTED_ROWS, ResurrectionDetector.EXPIRED_TOMBSTONES);
   }
 
   @Override
@@ -169,7 +169,7 @@ public final class StoreSystem
             * scenario.machinery().store().vnodes();
       }
 
-      /** Nodes connect as gossip and requests need it. */
+      /** Nodes connect on demand, for gossip and requests. */
       @Override
       public double peerBytes(double servers, double requests) {
         double pairs = servers * servers;
@@ -190,7 +190,7 @@ public final class StoreSystem
 
   @Override
   public Optional<LogLine> logLine(TraceEvent event) {
-    return StoreLines.of(event);
+    return StoreLogLines.of(event);
   }
 
   @Override
@@ -212,8 +212,8 @@ public final class StoreSystem
       reader.onCopyStored(event, done.id(), atNanos);
     } else if (message instanceof StoreMessage.Forward forward) {
       reader.onRequest(event, forward.id(), forward.request());
-    } else if (message instanceof StoreMessage.Forwarded back) {
-      reader.onResponse(event, back.id(), back.response());
+    } else if (message instanceof StoreMessage.Forwarded forwarded) {
+      reader.onResponse(event, forwarded.id(), forwarded.response());
     }
   }
 

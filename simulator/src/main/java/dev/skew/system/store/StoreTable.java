@@ -88,8 +88,8 @@ final class StoreTable {
               COMMIT_WAIT,
               MERGE,
               MERGE_LIMIT)
-          .check(values -> refuseLargeQuorum(values, WRITE_QUORUM), REPLICAS, WRITE_QUORUM)
-          .check(values -> refuseLargeQuorum(values, READ_QUORUM), REPLICAS, READ_QUORUM)
+          .check(values -> rejectLargeQuorum(values, WRITE_QUORUM), REPLICAS, WRITE_QUORUM)
+          .check(values -> rejectLargeQuorum(values, READ_QUORUM), REPLICAS, READ_QUORUM)
           .check(StoreTable::checkCommitWait, COMMIT_WAIT, VERSIONING)
           .check(StoreTable::checkMerge, MERGE, VERSIONING)
           .check(StoreTable::checkReplicas, REPLICAS)
@@ -172,11 +172,11 @@ final class StoreTable {
       Field.of("writeTimeout", TIMER, StoreSettings::writeTimeout, "Coordinator write timeout.");
   private static final Field<StoreSettings, Duration> READ_TIMEOUT =
       Field.of("readTimeout", TIMER, StoreSettings::readTimeout, "Coordinator read timeout.");
-  private static final Field<StoreSettings, Repair> REPAIR_OF =
+  private static final Field<StoreSettings, Repair> REPAIR_FIELD =
       Field.of("repair", REPAIR, StoreSettings::repair, "Replica repair and failure detection.");
-  private static final Field<StoreSettings, CommitLog> COMMIT_LOG_OF =
+  private static final Field<StoreSettings, CommitLog> COMMIT_LOG_FIELD =
       Field.of("commitLog", COMMIT_LOG, StoreSettings::commitLog, "Commit log durability.");
-  private static final Field<StoreSettings, Uncertainty> UNCERTAINTY_OF =
+  private static final Field<StoreSettings, Uncertainty> UNCERTAINTY_FIELD =
       Field.of(
           "uncertainty",
           UNCERTAINTY,
@@ -190,17 +190,17 @@ final class StoreTable {
               VNODES,
               WRITE_TIMEOUT,
               READ_TIMEOUT,
-              REPAIR_OF,
-              COMMIT_LOG_OF,
-              UNCERTAINTY_OF,
+              REPAIR_FIELD,
+              COMMIT_LOG_FIELD,
+              UNCERTAINTY_FIELD,
               ByzantineTable.BYZANTINE,
               SoftwareTable.BEACONS,
               SoftwareTable.VERSIONS,
               StorageTable.STORAGE)
-          .check(StoreTable::checkIntervals, REPAIR_OF, StorageTable.STORAGE)
+          .check(StoreTable::checkIntervals, REPAIR_FIELD, StorageTable.STORAGE)
           .check(StoreTable::checkStore, KEYSPACES)
           .check(ByzantineTable::checkMasking, ByzantineTable.BYZANTINE, KEYSPACES)
-          .check(SoftwareTable::refuseTwins, SoftwareTable.VERSIONS)
+          .check(SoftwareTable::rejectDuplicates, SoftwareTable.VERSIONS)
           .make(
               values ->
                   new StoreSettings(
@@ -208,9 +208,9 @@ final class StoreTable {
                       values.get(VNODES),
                       values.get(WRITE_TIMEOUT),
                       values.get(READ_TIMEOUT),
-                      values.get(REPAIR_OF),
-                      values.get(COMMIT_LOG_OF),
-                      values.get(UNCERTAINTY_OF),
+                      values.get(REPAIR_FIELD),
+                      values.get(COMMIT_LOG_FIELD),
+                      values.get(UNCERTAINTY_FIELD),
                       values.get(ByzantineTable.BYZANTINE),
                       SoftwareTable.software(values),
                       values.get(StorageTable.STORAGE)));
@@ -232,7 +232,7 @@ final class StoreTable {
         values.get(MERGE_LIMIT));
   }
 
-  private static void refuseLargeQuorum(Values values, Field<Keyspace, Integer> quorum) {
+  private static void rejectLargeQuorum(Values values, Field<Keyspace, Integer> quorum) {
     if (values.isGiven(quorum) && values.get(quorum) > values.get(REPLICAS)) {
       values.reject(
           quorum,
@@ -276,15 +276,15 @@ final class StoreTable {
   }
 
   private static void checkIntervals(Values values) {
-    refuseShort(values, REPAIR_OF, "schedule", values.get(REPAIR_OF).schedule());
-    refuseShort(
+    rejectShortInterval(values, REPAIR_FIELD, "schedule", values.get(REPAIR_FIELD).schedule());
+    rejectShortInterval(
         values,
         StorageTable.STORAGE,
         "flushPeriod",
         values.get(StorageTable.STORAGE).flushPeriod());
   }
 
-  private static void refuseShort(
+  private static void rejectShortInterval(
       Values values, Field<StoreSettings, ?> field, String key, Duration interval) {
     if (!interval.isZero() && interval.compareTo(Duration.ofSeconds(1)) < 0) {
       values.reject(

@@ -12,15 +12,17 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** The timeline lines about peers, conflicts and Byzantine nodes. Of repeated events, the first. */
+/**
+ * Timeline entries for peers, conflicts and Byzantine nodes; a recurring event is reported once.
+ */
 final class StoreTimeline {
 
   private final TimelineSink timeline;
-  private final Set<String> said = new HashSet<>();
+  private final Set<String> reported = new HashSet<>();
   private final Map<NodeId, String> repairResults = new HashMap<>(); // never iterated
   private long conflicts;
   private long queuedConflicts;
-  private long differingHashes;
+  private long hashMismatches;
 
   StoreTimeline(TimelineSink timeline) {
     this.timeline = timeline;
@@ -34,19 +36,19 @@ final class StoreTimeline {
             note(
                 atNanos,
                 "%s started with %s (was %s)"
-                    .formatted(started.node(), started.version(), started.former())));
+                    .formatted(started.node(), started.version(), started.previous())));
   }
 
   private void onStore(long atNanos, StoreEvent event) {
     onByzantine(atNanos, event);
-    if (event instanceof StoreEvent.PeerJudged judged) {
-      String state = judged.isSuspect() ? " as down" : " as up";
-      note(atNanos, judged.node() + " marked " + judged.peer() + state);
-    } else if (event instanceof StoreEvent.RevisionHeard heard) {
-      String from = " through a beacon from " + heard.peer();
-      note(atNanos, heard.node() + " learned of " + heard.version() + from);
-    } else if (event instanceof StoreEvent.StateHashDiffered differed && differingHashes++ == 0) {
-      note(atNanos, disagreement(differed));
+    if (event instanceof StoreEvent.PeerJudged status) {
+      String state = status.isSuspect() ? " as down" : " as up";
+      note(atNanos, status.node() + " marked " + status.peer() + state);
+    } else if (event instanceof StoreEvent.RevisionHeard announced) {
+      String from = " through a beacon from " + announced.peer();
+      note(atNanos, announced.node() + " learned of " + announced.version() + from);
+    } else if (event instanceof StoreEvent.StateHashDiffered differed && hashMismatches++ == 0) {
+      note(atNanos, describeMismatch(differed));
     } else if (event instanceof StoreEvent.ConflictQueued queued && queuedConflicts++ == 0) {
       note(
           atNanos,
@@ -55,7 +57,7 @@ final class StoreTimeline {
     } else if (event instanceof RepairEvent repair && !(event instanceof RepairEvent.Started)) {
       // A repair schedule would otherwise fill the timeline.
       if (!repair.kind().equals(repairResults.put(repair.node(), repair.kind()))) {
-        note(atNanos, repair.node() + ": " + MaintenanceLines.text(repair));
+        note(atNanos, repair.node() + ": " + MaintenanceLogLines.text(repair));
       }
     } else if (event instanceof StorageEvent.TombstoneExpired expired) {
       once(
@@ -70,7 +72,7 @@ final class StoreTimeline {
     }
   }
 
-  private static String disagreement(StoreEvent.StateHashDiffered differed) {
+  private static String describeMismatch(StoreEvent.StateHashDiffered differed) {
     return "first state hash mismatch: %s (%s) and %s (%s)"
         .formatted(differed.node(), differed.own(), differed.peer(), differed.theirs());
   }
@@ -104,8 +106,8 @@ final class StoreTimeline {
     timeline.add(atNanos, Level.NOTE, text);
   }
 
-  private void once(long atNanos, String what, Level level, String text) {
-    if (said.add(what)) {
+  private void once(long atNanos, String key, Level level, String text) {
+    if (reported.add(key)) {
       timeline.add(atNanos, level, text);
     }
   }

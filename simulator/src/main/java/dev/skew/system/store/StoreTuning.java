@@ -60,8 +60,9 @@ interface StoreTuning extends TuningSupport {
 
   @Override
   default void routineDeploy(RoutineScript script, List<Topology.Node> group) {
-    int most = RoutineScript.MAX_RESTARTS;
-    long pace = Math.max(1, script.size(10, 60) * most / Math.max(most, group.size()));
+    int maxRestarts = RoutineScript.MAX_RESTARTS;
+    long pace =
+        Math.max(1, script.size(10, 60) * maxRestarts / Math.max(maxRestarts, group.size()));
     group.stream()
         .map(Topology.Node::version)
         .max(Comparator.naturalOrder())

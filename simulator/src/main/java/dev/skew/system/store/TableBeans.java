@@ -1,6 +1,6 @@
 package dev.skew.system.store;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.system.store.JmxTimer.Scope;
 import dev.skew.world.meter.DecayingHistogram;
@@ -79,7 +79,8 @@ final class TableBeans {
   }
 
   /** Requires an enabled storage engine. */
-  void collect(Page page, List<StorageStatus.Table> files, StoreActivity activity, long nowNanos) {
+  void collect(
+      MetricWriter page, List<StorageStatus.Table> files, StoreActivity activity, long nowNanos) {
     List<StoreActivity.Table> work =
         IntStream.range(0, files.size()).mapToObj(activity::table).toList();
     collect(page, KEYSPACES, keyspaces, files, work, nowNanos);
@@ -111,7 +112,7 @@ final class TableBeans {
   }
 
   private static void collect(
-      Page page,
+      MetricWriter page,
       Level level,
       List<Scope> scopes,
       List<StorageStatus.Table> files,
@@ -124,7 +125,11 @@ final class TableBeans {
   }
 
   private static <T> void counts(
-      Page page, Metric metric, List<Scope> scopes, List<T> sources, ToLongFunction<T> count) {
+      MetricWriter page,
+      Metric metric,
+      List<Scope> scopes,
+      List<T> sources,
+      ToLongFunction<T> count) {
     for (int i = 0; i < scopes.size(); i++) {
       page.count(metric, scopes.get(i).labels(), count.applyAsLong(sources.get(i)));
     }

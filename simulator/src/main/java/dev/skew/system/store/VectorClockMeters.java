@@ -9,25 +9,27 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Measures of the vector clocks of nodes: of each, what it knows of every node's events, as the
- * rows that it holds tell.
- */
+/** Meters for the vector clock of each node, merged from the rows that it holds. */
 final class VectorClockMeters {
 
-  /** By how much an entry may grow in a second: what the playbook's inspector calls a jump. */
-  static final long JUMP = 1_000;
+  /**
+   * The largest growth of an entry per second that the playbook's inspector does not call a jump.
+   */
+  static final long JUMP_THRESHOLD = 1_000;
 
   private VectorClockMeters() {}
 
-  /** Most events of a node that another one lacks, of the keys that it keeps. */
+  /**
+   * The largest number of one node's events that another node is missing, over the keys that it
+   * stores.
+   */
   static Meter gaps(StoreObservation store) {
     return new Meter() {
-      private long widest;
+      private long maxGap;
 
       @Override
       public void onSample(long atNanos) {
-        Map<String, VectorClock> known = new HashMap<>(); // looked up only
+        Map<String, VectorClock> known = new HashMap<>(); // never iterated
         for (NodeId member : store.members()) {
           clocks(store, member)
               .forEach((key, clock) -> known.merge(key, clock, VectorClock::merge));
@@ -39,18 +41,18 @@ final class VectorClockMeters {
             own = own.merge(each.getValue());
             all = all.merge(known.getOrDefault(each.getKey(), VectorClock.EMPTY));
           }
-          widest = Math.max(widest, lacking(own, all));
+          maxGap = Math.max(maxGap, maxMissing(own, all));
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return widest;
+        return maxGap;
       }
     };
   }
 
-  /** Times that an entry grew by more than {@link #JUMP} from one second to the next. */
+  /** Counts how often an entry grew by more than {@link #JUMP_THRESHOLD} in one second. */
   static Meter jumps(StoreObservation store) {
     return new Meter() {
       private final Map<NodeId, VectorClock> before = new TreeMap<>();
@@ -63,9 +65,9 @@ final class VectorClockMeters {
           for (VectorClock clock : clocks(store, member).values()) {
             now = now.merge(clock);
           }
-          VectorClock then = before.put(member, now);
-          for (int i = 0; then != null && i < now.size(); i++) {
-            jumps += now.counterAt(i) - then.get(now.actorAt(i)) > JUMP ? 1 : 0;
+          VectorClock previous = before.put(member, now);
+          for (int i = 0; previous != null && i < now.size(); i++) {
+            jumps += now.counterAt(i) - previous.get(now.actorAt(i)) > JUMP_THRESHOLD ? 1 : 0;
           }
         }
       }
@@ -77,15 +79,15 @@ final class VectorClockMeters {
     };
   }
 
-  private static long lacking(VectorClock own, VectorClock all) {
-    long most = 0;
+  private static long maxMissing(VectorClock own, VectorClock all) {
+    long max = 0;
     for (int i = 0; i < all.size(); i++) {
-      most = Math.max(most, all.counterAt(i) - own.get(all.actorAt(i)));
+      max = Math.max(max, all.counterAt(i) - own.get(all.actorAt(i)));
     }
-    return most;
+    return max;
   }
 
-  /** The causal contexts of a node's rows; none of a node that is down. */
+  /** The causal contexts of a node's rows; empty if it is down. */
   private static Map<String, VectorClock> clocks(StoreObservation store, NodeId member) {
     Map<String, VectorClock> clocks = new TreeMap<>();
     StoreNode node = store.node(member);

@@ -15,12 +15,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Measures of which versions run beside each other. */
+/** Meters for version skew between store nodes. */
 final class VersionMeters {
 
   private VersionMeters() {}
 
-  /** How many versions running stores have. */
+  /** The number of distinct versions on running nodes. */
   static int versions(StoreObservation store) {
     TreeSet<Version> versions = new TreeSet<>();
     for (NodeId member : store.members()) {
@@ -29,78 +29,79 @@ final class VersionMeters {
     return versions.size();
   }
 
-  /** From the last deploy on until all are up with one version, in seconds; infinite until then. */
+  /** Seconds from the last deploy until all nodes are up with one version; infinite until then. */
   static Meter convergenceTime(StoreObservation store) {
     return new Meter.OfRecords(FaultEvent.Injected.class, MachineChanged.class) {
       private static final long NOT_YET = -1;
 
-      private long begunNanos = NOT_YET;
+      private long startNanos = NOT_YET;
       private long convergedNanos = NOT_YET;
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof FaultEvent.Injected injected
             && injected.command().fault() instanceof DeployFault) {
-          begunNanos = atNanos;
+          startNanos = atNanos;
           convergedNanos = NOT_YET;
-        } else if (event instanceof MachineChanged && begunNanos != NOT_YET) {
-          boolean isOne = versions(store) == 1 && store.isWholeUp();
-          convergedNanos = !isOne ? NOT_YET : convergedNanos == NOT_YET ? atNanos : convergedNanos;
+        } else if (event instanceof MachineChanged && startNanos != NOT_YET) {
+          boolean isConverged = versions(store) == 1 && store.allMembersUp();
+          convergedNanos =
+              !isConverged ? NOT_YET : convergedNanos == NOT_YET ? atNanos : convergedNanos;
         }
       }
 
       @Override
       public double value(long atNanos) {
-        if (begunNanos == NOT_YET) {
+        if (startNanos == NOT_YET) {
           return 0;
         }
         return convergedNanos == NOT_YET
             ? Double.POSITIVE_INFINITY
-            : (double) (convergedNanos - begunNanos) / SimTime.SECOND;
+            : (double) (convergedNanos - startNanos) / SimTime.SECOND;
       }
     };
   }
 
-  /** What the nodes count, looked at each second: what one counts in its last second is missed. */
-  static Meter needlessRows(StoreObservation store) {
+  /** Sums the nodes' counters, sampled each second; the last second before a crash is missed. */
+  static Meter redundantRows(StoreObservation store) {
     return new Meter() {
-      private final Map<NodeId, StoreCounters> lives = new HashMap<>(); // never iterated
+      private final Map<NodeId, StoreCounters> incarnations = new HashMap<>(); // never iterated
       private final Map<NodeId, Long> last = new HashMap<>(); // never iterated
       private long rows;
 
       @Override
       public void begin(long atNanos) {
-        look();
+        sample();
         rows = 0;
       }
 
       @Override
       public void onSample(long atNanos) {
-        look();
+        sample();
       }
 
-      private void look() {
+      private void sample() {
         for (NodeId member : store.members()) {
           StoreNode node = store.node(member);
           if (node != null) {
             StoreCounters counters = node.counters();
             long now = counters.get(Counter.ROWS_NEEDLESS);
             Long before = last.put(member, now);
-            boolean sameLife = lives.put(member, counters) == counters;
-            rows += sameLife && before != null ? now - before : now;
+            boolean sameIncarnation = incarnations.put(member, counters) == counters;
+            rows += sameIncarnation && before != null ? now - before : now;
           }
         }
       }
 
       @Override
       public double value(long atNanos) {
-        look();
+        sample();
         return rows;
       }
     };
   }
 
-  /** Time with more than one version, summed up, in seconds. */
+  /** The total time with more than one running version, in seconds. */
   static Meter mismatchTime(StoreObservation store) {
     return new Meter.OfRecords(MachineChanged.class) {
       private boolean mismatched;
@@ -109,17 +110,17 @@ final class VersionMeters {
 
       @Override
       public void begin(long atNanos) {
-        look(atNanos);
+        sample(atNanos);
       }
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof MachineChanged) {
-          look(atNanos);
+          sample(atNanos);
         }
       }
 
-      private void look(long atNanos) {
+      private void sample(long atNanos) {
         totalNanos += mismatched ? atNanos - sinceNanos : 0;
         sinceNanos = atNanos;
         mismatched = versions(store) > 1;

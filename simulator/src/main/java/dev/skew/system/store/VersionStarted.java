@@ -5,8 +5,8 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 
-/** A node's process has started with another version than the one before it. */
-record VersionStarted(NodeId node, Version former, Version version) implements TraceEvent {
+/** A node's process has started with a different version than before. */
+record VersionStarted(NodeId node, Version previous, Version version) implements TraceEvent {
 
   @Override
   public String kind() {
@@ -15,7 +15,7 @@ record VersionStarted(NodeId node, Version former, Version version) implements T
 
   @Override
   public void describe(TraceFields fields) {
-    fields.put("node", node.name()).put("former", former.toString());
+    fields.put("node", node.name()).put("former", previous.toString());
     fields.put("version", version.toString());
   }
 }

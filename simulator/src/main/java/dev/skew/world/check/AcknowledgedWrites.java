@@ -8,21 +8,20 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * Acknowledged writes that are lost at the end of the run.
+ * Finds acknowledged writes that are lost at the end of the run.
  *
- * <p>A write is lost when everything that live replicas hold under its key had been acknowledged,
- * or seen, before the write began: then it is not there, and nothing that is there can have come
- * after it. What overlapped it may legally have overwritten it, and so may a write without an
- * answer. In a store that is no register a deletion removes what its session had seen: there it
- * explains what it can have followed, and cannot be lost itself.
+ * <p>A write is lost if every value that live replicas hold for its key was acknowledged or read
+ * before the write started. A concurrent or indeterminate write may legally overwrite it. In a
+ * store without register semantics, a deletion removes only what its session had read: it explains
+ * the absence of writes that it can have followed, and cannot be lost itself.
  *
- * <p>Exact, as long as what stands is not older than the last {@value Acknowledged#KEPT} writes of
- * the key, or fewer once the limit for all keys is reached: then the count is a lower bound, and
- * the note says so.
+ * <p>The count is exact unless the final value is older than the last {@value
+ * AcknowledgedTimes#MAX_RETAINED} writes of the key (fewer once the limit for all keys is reached);
+ * then it is a lower bound, as the note reports.
  */
 final class AcknowledgedWrites implements Checker {
 
-  private static final int NAMED = 5;
+  private static final int MAX_LISTED = 5;
 
   /** A key with fewer writes keeps them all, whatever the limit. */
   private static final int MIN_PER_KEY = 64;
@@ -38,9 +37,10 @@ final class AcknowledgedWrites implements Checker {
   private long unresolved;
 
   /**
-   * @param isRegister whether a deletion removes whatever is there
-   * @param isSettled whether at the end everything acknowledged by a time must show on replicas
-   * @param limit writes of all keys together, from which on the oldest are dropped
+   * @param isRegister whether a deletion removes any value
+   * @param isSettled whether writes acknowledged by a given time must be visible on replicas at the
+   *     end
+   * @param limit the total number of writes above which the oldest are dropped
    */
   AcknowledgedWrites(
       WriteLog log, boolean isRegister, LongPredicate isSettled, int limit, Findings findings) {
@@ -62,47 +62,50 @@ final class AcknowledgedWrites implements Checker {
       findings.checked();
       acknowledged++;
       if (!write.isDeletion || isRegister) {
-        retain(write.ofKey.acknowledged, write.begunNanos, completion.atNanos());
+        retain(write.keyWrites.acknowledged, write.startNanos, completion.atNanos());
       }
     }
   }
 
-  private void retain(Acknowledged ofKey, long begunNanos, long endedNanos) {
-    int before = ofKey.size();
+  private void retain(AcknowledgedTimes times, long startNanos, long endNanos) {
+    int before = times.size();
     if (retained >= limit && before >= Math.max(MIN_PER_KEY, limit / log.keyCount())) {
-      ofKey.forgetHalf();
+      times.dropOlderHalf();
     }
-    ofKey.add(begunNanos, endedNanos);
-    retained += ofKey.size() - before;
+    times.add(startNanos, endNanos);
+    retained += times.size() - before;
   }
 
   @Override
   public void finish(long atNanos, StoreView store) {
-    for (WriteLog.OfKey writes : log.keys()) {
+    for (WriteLog.KeyWrites writes : log.keys()) {
       if (writes.acknowledged.isEmpty()) {
         continue;
       }
-      if (writes.merges) {
+      if (writes.isCrdt) {
         findings.undecided("counters and sets are not checked, such as " + writes.key);
       } else {
-        judge(writes, writes.acknowledged, new FinalValues(writes, log, store), atNanos);
+        checkKey(writes, writes.acknowledged, new FinalValues(writes, log, store), atNanos);
       }
     }
   }
 
-  /** Reports what a rebuilt cluster lacks, before new writes hide it. Each write counts once. */
+  /**
+   * Reports the writes that a rebuilt cluster lacks, before new writes hide the loss. Each write
+   * counts once.
+   */
   void onRebuilt(long atNanos, StoreView data) {
-    for (WriteLog.OfKey writes : log.keys()) {
-      Acknowledged ofKey = writes.acknowledged;
-      if (ofKey.isEmpty() || writes.merges) {
+    for (WriteLog.KeyWrites writes : log.keys()) {
+      AcknowledgedTimes times = writes.acknowledged;
+      if (times.isEmpty() || writes.isCrdt) {
         continue;
       }
       FinalValues values = new FinalValues(writes, log, data);
-      judge(writes, ofKey, values, atNanos);
-      if (values.canBeJudged()) {
-        retained -= ofKey.size();
-        ofKey.removeAfter(values.settledNanos());
-        retained += ofKey.size();
+      checkKey(writes, times, values, atNanos);
+      if (values.isCheckable()) {
+        retained -= times.size();
+        times.removeAfter(values.settledNanos());
+        retained += times.size();
       }
     }
   }
@@ -114,11 +117,12 @@ final class AcknowledgedWrites implements Checker {
     findings.measure("unresolved", (double) unresolved);
   }
 
-  private void judge(WriteLog.OfKey writes, Acknowledged ofKey, FinalValues values, long atNanos) {
-    if (!values.canBeJudged()) {
-      long all = ofKey.size() + ofKey.forgottenCount();
+  private void checkKey(
+      WriteLog.KeyWrites writes, AcknowledgedTimes times, FinalValues values, long atNanos) {
+    if (!values.isCheckable()) {
+      long all = times.size() + times.droppedCount();
       unresolved += all;
-      if (values.isUnheardOf() && log.mayHaveForgotten()) {
+      if (values.hasUnknownValue() && log.hasEvicted()) {
         findings.beyondRetention(
             all, "the age of a value of " + writes.key + " is unknown", "writeDigests");
       }
@@ -128,35 +132,35 @@ final class AcknowledgedWrites implements Checker {
               + (values.values().isEmpty() ? ": no live replica" : ": holds " + values.values()));
       return;
     }
-    long standsSince = values.settledNanos();
+    long settledNanos = values.settledNanos();
     if (!isRegister) {
-      standsSince = Math.max(standsSince, writes.absenceSettledNanos());
+      settledNanos = Math.max(settledNanos, writes.absenceSettledNanos());
     }
-    long missing = ofKey.countAfter(standsSince, isSettled, true);
-    long fresh = ofKey.countAfter(standsSince, isSettled, false) - missing;
-    if (fresh > 0) {
-      unresolved += fresh;
+    long missing = times.countAfter(settledNanos, isSettled, true);
+    long unsettled = times.countAfter(settledNanos, isSettled, false) - missing;
+    if (unsettled > 0) {
+      unresolved += unsettled;
       findings.undecided("replicas had not caught up by the end of the run on " + writes.key);
     }
-    if (ofKey.hasForgottenAfter(standsSince)) {
-      unresolved += ofKey.forgottenCount();
+    if (times.hasDroppedAfter(settledNanos)) {
+      unresolved += times.droppedCount();
       findings.beyondRetention(
-          ofKey.forgottenCount(),
+          times.droppedCount(),
           "more writes to " + writes.key + " may be lost than were counted",
           "acknowledgedWrites");
     }
     if (missing > 0) {
       lost += missing;
-      findings.violation(atNanos, detail(writes, missing), evidence(writes, values, standsSince));
+      findings.violation(atNanos, detail(writes, missing), evidence(writes, values, settledNanos));
     }
   }
 
-  private static String detail(WriteLog.OfKey writes, long missing) {
-    String what = missing == 1 ? " acknowledged write to " : " acknowledged writes to ";
-    return missing + what + writes.key + (missing == 1 ? " was lost" : " were lost");
+  private static String detail(WriteLog.KeyWrites writes, long missing) {
+    String noun = missing == 1 ? " acknowledged write to " : " acknowledged writes to ";
+    return missing + noun + writes.key + (missing == 1 ? " was lost" : " were lost");
   }
 
-  private String evidence(WriteLog.OfKey writes, FinalValues values, long standsSince) {
+  private String evidence(WriteLog.KeyWrites writes, FinalValues values, long settledNanos) {
     List<String> lines = new ArrayList<>();
     for (String value : values.values()) {
       KnownWrite write = writes.find(value);
@@ -165,10 +169,10 @@ final class AcknowledgedWrites implements Checker {
     if (values.isAbsentSomewhere()) {
       lines.add("a replica has no value");
     }
-    int named = 0;
-    for (KnownWrite write : writes.answered()) {
-      boolean isLost = write.acknowledged && write.begunNanos > standsSince;
-      if (isLost && (!write.isDeletion || isRegister) && named++ < NAMED) {
+    int listed = 0;
+    for (KnownWrite write : writes.completed()) {
+      boolean isLost = write.acknowledged && write.startNanos > settledNanos;
+      if (isLost && (!write.isDeletion || isRegister) && listed++ < MAX_LISTED) {
         lines.add("lost:  " + write);
       }
     }

@@ -32,7 +32,7 @@ final class Bits {
     return trimmed(copy);
   }
 
-  static long[] both(long[] left, long[] right) {
+  static long[] intersection(long[] left, long[] right) {
     long[] copy = Arrays.copyOf(left, Math.min(left.length, right.length));
     for (int i = 0; i < copy.length; i++) {
       copy[i] &= right[i];

@@ -17,34 +17,33 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what caused what with the order that versions give to it. A write comes after every
- * write that its session had made or seen when it began (Lamport's happened-before, as far as
- * clients can tell); where its version says that it came before one of them, the order of versions
- * is wrong, whether somebody has noticed or not.
+ * Compares the causal order of writes with the order of their versions. A write follows every write
+ * that its session had made or read when it started (Lamport's happened-before, as clients observe
+ * it); a version that precedes one of those is wrong, even if no read exposes it.
  *
- * <p>What cannot be told for certain is not counted: writes that nobody versioned within the
- * operation, deletions of one key that overlap, and what a session forgot.
+ * <p>Uncertain cases are not counted: writes that got no version during the operation, concurrent
+ * deletions of one key, and writes evicted from a session's history.
  */
 public final class CausalityInspector implements HistoryObserver {
 
   /** How a pair of writes contradicts the order of their versions. */
   public enum Issue {
-    /** A write stands before one that its session knew. */
+    /** A write is ordered before one that its session had made or read. */
     REVERSED,
     /** A key was used or deleted before it was created, or created before it was deleted. */
     IMPOSSIBLE
   }
 
-  /** The order that a store gives to writes. */
+  /** A write's position in the store's order. */
   @FunctionalInterface
   public interface Version {
 
-    /** Whether this comes before another for certain. */
+    /** Whether this definitely precedes another version. */
     boolean isBefore(Version other);
   }
 
-  private static final int KNOWN_PER_SESSION = 8;
-  private static final int FINDABLE_PER_KEY = 64;
+  private static final int MAX_WRITES_PER_SESSION = 8;
+  private static final int MAX_WRITES_PER_KEY = 64;
 
   private static final class Write {
     final String key;
@@ -65,7 +64,7 @@ public final class CausalityInspector implements HistoryObserver {
     }
   }
 
-  private static final class OfKey {
+  private static final class KeyWrites {
     final Map<String, Write> byValue = new LinkedHashMap<>();
     final List<Write> unversioned = new ArrayList<>();
     @Nullable Write latest;
@@ -74,14 +73,14 @@ public final class CausalityInspector implements HistoryObserver {
       unversioned.add(write);
       if (write.value != null) {
         byValue.put(write.value, write);
-        dropFirst(byValue, FINDABLE_PER_KEY);
+        evictEldest(byValue, MAX_WRITES_PER_KEY);
       }
     }
   }
 
-  private final Map<String, OfKey> keys = new HashMap<>(); // looked up only
-  private final Map<String, Map<String, Write>> sessions = new HashMap<>(); // the same
-  private final Map<Long, Write> underWay = new HashMap<>(); // the same
+  private final Map<String, KeyWrites> keys = new HashMap<>(); // never iterated
+  private final Map<String, Map<String, Write>> sessions = new HashMap<>(); // never iterated
+  private final Map<Long, Write> inFlight = new HashMap<>(); // never iterated
   private final long[] counts = new long[Issue.values().length];
   private long writeCount;
 
@@ -95,44 +94,44 @@ public final class CausalityInspector implements HistoryObserver {
     Operation operation = invocation.operation();
     if (operation instanceof Operation.Put || operation instanceof Operation.Delete) {
       String key = operation.keys().get(0);
-      OfKey ofKey = keys.computeIfAbsent(key, unseen -> new OfKey());
+      KeyWrites keyWrites = keys.computeIfAbsent(key, unseen -> new KeyWrites());
       String value = operation instanceof Operation.Put put ? put.value() : null;
-      boolean isAbsent = ofKey.latest == null || ofKey.latest.isDeletion();
+      boolean isAbsent = keyWrites.latest == null || keyWrites.latest.isDeletion();
       Write write =
           new Write(key, value, value != null && isAbsent, sessionOf(invocation).values());
-      ofKey.add(write);
+      keyWrites.add(write);
       writeCount++;
-      underWay.put(invocation.id(), write);
+      inFlight.put(invocation.id(), write);
     }
   }
 
   /**
-   * A coordinator gave a write of a key its version.
+   * Records the version that a coordinator assigned to a write.
    *
-   * @param isValue whether a value is what was written; of a deletion it never is
+   * @param isValue tests whether a value is the one written; always false for a deletion
    */
   public void onVersioned(
       String key, boolean isDeletion, Predicate<String> isValue, Version version) {
-    OfKey ofKey = keys.get(key);
-    if (ofKey == null) {
+    KeyWrites keyWrites = keys.get(key);
+    if (keyWrites == null) {
       return;
     }
     List<Write> candidates =
-        ofKey.unversioned.stream()
+        keyWrites.unversioned.stream()
             .filter(write -> write.value == null ? isDeletion : isValue.test(write.value))
             .toList();
     if (candidates.size() == 1) {
       Write write = candidates.get(0);
-      ofKey.unversioned.remove(write);
+      keyWrites.unversioned.remove(write);
       write.version = version;
-      judge(write, version);
+      checkOrder(write, version);
       write.causes.clear(); // or each write would keep its whole ancestry reachable
     }
   }
 
-  /** One finding for each write, the graver one. */
+  /** Counts at most one issue per write, the most severe. */
   @SuppressWarnings("EnumOrdinal") // the ordinal never leaves this object
-  private void judge(Write effect, Version version) {
+  private void checkOrder(Write effect, Version version) {
     Issue found = null;
     for (Write cause : effect.causes) {
       Version before = cause.version;
@@ -146,26 +145,26 @@ public final class CausalityInspector implements HistoryObserver {
   }
 
   private static Issue issue(Write cause, Write effect) {
-    boolean isOfLife = cause.creates || cause.isDeletion() || effect.isDeletion();
-    return cause.key.equals(effect.key) && isOfLife ? Issue.IMPOSSIBLE : Issue.REVERSED;
+    boolean changesExistence = cause.creates || cause.isDeletion() || effect.isDeletion();
+    return cause.key.equals(effect.key) && changesExistence ? Issue.IMPOSSIBLE : Issue.REVERSED;
   }
 
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
-    Write write = underWay.remove(invocation.id());
-    boolean isDone = completion.outcome() == Outcome.OK;
+    Write write = inFlight.remove(invocation.id());
+    boolean succeeded = completion.outcome() == Outcome.OK;
     if (write != null) {
-      OfKey ofKey = keys.computeIfAbsent(write.key, unseen -> new OfKey());
-      ofKey.unversioned.remove(write);
+      KeyWrites keyWrites = keys.computeIfAbsent(write.key, unseen -> new KeyWrites());
+      keyWrites.unversioned.remove(write);
       write.causes.clear();
-      if (isDone) {
-        ofKey.latest = write;
+      if (succeeded) {
+        keyWrites.latest = write;
         learn(sessionOf(invocation), write);
       }
-    } else if (isDone && invocation.operation() instanceof Operation.Get get) {
-      OfKey ofKey = keys.get(get.key());
+    } else if (succeeded && invocation.operation() instanceof Operation.Get get) {
+      KeyWrites keyWrites = keys.get(get.key());
       for (String value : MergedValue.parts(completion.values())) {
-        Write seen = ofKey == null ? null : ofKey.byValue.get(value);
+        Write seen = keyWrites == null ? null : keyWrites.byValue.get(value);
         if (seen != null) {
           learn(sessionOf(invocation), seen);
         }
@@ -175,17 +174,17 @@ public final class CausalityInspector implements HistoryObserver {
 
   private Map<String, Write> sessionOf(Invocation invocation) {
     return sessions.computeIfAbsent(
-        Stories.session(invocation.client(), invocation.session()),
+        EvidenceFormat.session(invocation.client(), invocation.session()),
         unseen -> new LinkedHashMap<>());
   }
 
   private static void learn(Map<String, Write> session, Write write) {
     session.remove(write.key);
     session.put(write.key, write);
-    dropFirst(session, KNOWN_PER_SESSION);
+    evictEldest(session, MAX_WRITES_PER_SESSION);
   }
 
-  private static void dropFirst(Map<String, Write> map, int limit) {
+  private static void evictEldest(Map<String, Write> map, int limit) {
     if (map.size() > limit) {
       Iterator<String> eldest = map.keySet().iterator();
       eldest.next();
@@ -193,9 +192,9 @@ public final class CausalityInspector implements HistoryObserver {
     }
   }
 
-  /** Estimated heap of the writes that it remembers. */
+  /** Estimated heap of the retained writes. */
   public long estimatedBytes() {
     return (keys.size() + sessions.size()) * 500L
-        + Math.min(writeCount, (long) keys.size() * FINDABLE_PER_KEY) * 300;
+        + Math.min(writeCount, (long) keys.size() * MAX_WRITES_PER_KEY) * 300;
   }
 }

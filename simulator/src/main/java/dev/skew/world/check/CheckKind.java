@@ -1,6 +1,6 @@
 package dev.skew.world.check;
 
-/** What can be checked. */
+/** The invariants that can be checked. */
 public enum CheckKind {
   LINEARIZABILITY("linearizability"),
   LOST_WRITES("acknowledged-writes"),
@@ -23,7 +23,7 @@ public enum CheckKind {
     this.label = label;
   }
 
-  /** The name of the promise, as reports and scenarios write it. */
+  /** The name of the invariant in reports and scenarios. */
   public String label() {
     return label;
   }

@@ -7,11 +7,11 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a suite checks, and how hard it tries.
+ * The checks of a suite and their limits.
  *
- * @param kinds the checks that are made
- * @param strongReads reads at these levels are promised to reflect every acknowledged write
- * @param linearizabilityBudget how many configurations one answer may explore; beyond it the key is
+ * @param kinds the enabled checks
+ * @param strongReads the consistency levels at which reads must reflect every acknowledged write
+ * @param linearizabilityBudget the configurations that one response may explore before the key is
  *     undecided
  * @param convergenceBoundNanos how long after a heal replicas may still differ
  * @param convergenceGraceNanos how long after the last write to a key its replicas may still differ
@@ -34,7 +34,7 @@ public record CheckOptions(
     }
   }
 
-  /** Everything, for a consensus store: linearizable reads are promised to be so. */
+  /** All checks, for a consensus store with linearizable reads. */
   public static CheckOptions forConsensus() {
     return new CheckOptions(
         EnumSet.allOf(CheckKind.class),
@@ -44,7 +44,7 @@ public record CheckOptions(
         2 * SimTime.SECOND);
   }
 
-  /** Everything that a quorum store has a chance to keep: no linearizability, no consensus. */
+  /** The checks for a quorum store: all except linearizability and the Raft invariants. */
   public static CheckOptions forQuorumStore() {
     return new CheckOptions(
         EnumSet.range(CheckKind.LOST_WRITES, CheckKind.CONVERGENCE),
@@ -54,10 +54,7 @@ public record CheckOptions(
         5 * SimTime.SECOND);
   }
 
-  /**
-   * Everything that asynchronous replicas have a chance to keep; what is on the primary at the end
-   * counts as there.
-   */
+  /** The checks for asynchronous replication; a write survives if the primary has it at the end. */
   public static CheckOptions forReplicas() {
     return new CheckOptions(
         EnumSet.range(CheckKind.LOST_WRITES, CheckKind.CONVERGENCE),
@@ -67,7 +64,7 @@ public record CheckOptions(
         5 * SimTime.SECOND);
   }
 
-  /** Whether the store promises to look as if there were one copy of each key. */
+  /** Whether each key must behave as a single copy. */
   boolean isRegister() {
     return includes(CheckKind.LINEARIZABILITY);
   }

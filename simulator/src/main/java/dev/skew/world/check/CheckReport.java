@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one checker concludes of a run.
+ * The result of one checker for a run.
  *
  * @param checker its name, in kebab-case
- * @param checked how many things it examined: operations, reads, entries
- * @param violationCount how many violations it found, all of them
- * @param violations the first few of them
- * @param measures what it measured, by name
- * @param note what it could not examine and why; empty unless undecided in part
+ * @param checked the number of operations, reads or entries examined
+ * @param violationCount the total number of violations
+ * @param violations the first few violations
+ * @param measures its measures, by name
+ * @param note the reason for an incomplete check, otherwise empty
  */
 public record CheckReport(
     String checker,
@@ -29,7 +29,7 @@ public record CheckReport(
     measures = Collections.unmodifiableSortedMap(new TreeMap<>(measures));
   }
 
-  /** A measure that this checker is known to take. */
+  /** Returns a measure, which must exist. */
   public double measure(String name) {
     Double value = measures.get(name);
     if (value == null) {

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Every check of one run, wired together: the one thing that a simulation needs to know. */
+/** Runs all checkers of one run behind a single interface. */
 public final class CheckSuite implements HistoryObserver {
 
   /** The measure of how many operations could not be checked because history was dropped. */
   public static final String BEYOND_RETENTION = "beyond-retention";
 
-  private static final ViolationListener NOBODY = violation -> {};
+  private static final ViolationListener NO_LISTENER = violation -> {};
   private static final String NOT_WATCHED = "no consensus members were observed";
 
   private final CheckOptions options;
@@ -27,62 +27,63 @@ public final class CheckSuite implements HistoryObserver {
   private final List<Checker> checkers = new ArrayList<>();
   private final Convergence convergence;
   private final AcknowledgedWrites acknowledged;
-  private @Nullable ConsensusJudge consensus;
+  private @Nullable ConsensusChecker consensus;
   private long settledNanos = Long.MAX_VALUE;
 
   /**
-   * @param listener told of every violation at once
+   * @param listener notified of each violation immediately
    */
   public CheckSuite(CheckOptions options, ViolationListener listener) {
-    this(options, WriteLog.DIGESTS, Integer.MAX_VALUE, listener);
+    this(options, WriteLog.DEFAULT_DIGEST_LIMIT, Integer.MAX_VALUE, listener);
   }
 
   /**
-   * A suite with limits on its history. What it cannot decide because of them is counted in the
-   * measure {@link #BEYOND_RETENTION}.
+   * Creates a suite with limited history. Operations left undecided by the limits are counted in
+   * {@link #BEYOND_RETENTION}.
    *
-   * @param writeDigests older writes whose values are recognized, at least
-   * @param acknowledgedWrites acknowledged writes among which lost ones are counted
+   * @param writeDigests the minimum number of older writes whose values are recognized
+   * @param acknowledgedWrites the acknowledged writes retained to count lost ones
    */
   public CheckSuite(
       CheckOptions options, int writeDigests, int acknowledgedWrites, ViolationListener listener) {
     this.log = new WriteLog(writeDigests);
     this.options = options;
     for (CheckKind kind : CheckKind.values()) {
-      findings.put(kind, new Findings(kind, options.includes(kind) ? listener : NOBODY));
+      findings.put(kind, new Findings(kind, options.includes(kind) ? listener : NO_LISTENER));
     }
-    convergence = new Convergence(log, options, of(CheckKind.CONVERGENCE));
+    convergence = new Convergence(log, options, findingsFor(CheckKind.CONVERGENCE));
     if (options.includes(CheckKind.LINEARIZABILITY)) {
-      checkers.add(new Linearizability(options, of(CheckKind.LINEARIZABILITY)));
+      checkers.add(new Linearizability(options, findingsFor(CheckKind.LINEARIZABILITY)));
     }
     checkers.add(
-        new PhantomReads(log, of(CheckKind.PHANTOM_READS), of(CheckKind.DUPLICATE_WRITES)));
+        new PhantomReads(
+            log, findingsFor(CheckKind.PHANTOM_READS), findingsFor(CheckKind.DUPLICATE_WRITES)));
     acknowledged =
         new AcknowledgedWrites(
             log,
             options.isRegister(),
-            this::showsOnReplicas,
+            this::mustBeOnReplicas,
             acknowledgedWrites,
-            of(CheckKind.LOST_WRITES));
+            findingsFor(CheckKind.LOST_WRITES));
     checkers.add(acknowledged);
-    if (judgesSessions()) {
-      checkers.add(new SessionJudge(log, options.isRegister(), sessionPromises()));
+    if (checksSessions()) {
+      checkers.add(new SessionChecker(log, options.isRegister(), sessionFindings()));
     }
     checkers.add(convergence);
   }
 
-  /** Adds the checks of consensus, which look at the nodes themselves. */
+  /** Adds the consensus checks, which inspect the nodes' state. */
   public void watch(ConsensusView view) {
     consensus =
-        new ConsensusJudge(
+        new ConsensusChecker(
             view,
-            new ConsensusJudge.Promises(
-                of(CheckKind.ONE_LEADER_PER_TERM),
-                of(CheckKind.LOG_MATCHING),
-                of(CheckKind.COMMITTED_AGREEMENT),
-                of(CheckKind.COMMIT_MONOTONE),
-                of(CheckKind.LEADER_COMPLETENESS),
-                of(CheckKind.DUPLICATE_WRITES)));
+            new ConsensusChecker.Invariants(
+                findingsFor(CheckKind.ONE_LEADER_PER_TERM),
+                findingsFor(CheckKind.LOG_MATCHING),
+                findingsFor(CheckKind.COMMITTED_AGREEMENT),
+                findingsFor(CheckKind.COMMIT_MONOTONE),
+                findingsFor(CheckKind.LEADER_COMPLETENESS),
+                findingsFor(CheckKind.DUPLICATE_WRITES)));
   }
 
   @Override
@@ -95,16 +96,16 @@ public final class CheckSuite implements HistoryObserver {
 
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
-    Completion told = withMergedParts(completion);
-    log.onCompleted(invocation, told);
+    Completion expanded = withMergedParts(completion);
+    log.onCompleted(invocation, expanded);
     for (int i = 0; i < checkers.size(); i++) {
-      checkers.get(i).onCompleted(invocation, told);
+      checkers.get(i).onCompleted(invocation, expanded);
     }
-    log.forget(invocation);
+    log.release(invocation);
   }
 
-  /** Who reads a value that a store has merged has read all that it is made of. */
-  @SuppressWarnings("ReferenceEquality") // the same list means that there was nothing to take apart
+  /** Reading a merged value counts as reading all of its parts. */
+  @SuppressWarnings("ReferenceEquality") // the same list means that no value was merged
   private static Completion withMergedParts(Completion completion) {
     List<String> parts = MergedValue.parts(completion.values());
     return parts == completion.values()
@@ -134,7 +135,7 @@ public final class CheckSuite implements HistoryObserver {
 
   /**
    * An operator has rebuilt the cluster from one copy of its data. The Raft invariants start over;
-   * the promises to clients do not.
+   * the guarantees to clients do not.
    */
   public void onRebuilt(long atNanos, StoreView data) {
     if (consensus != null) {
@@ -143,27 +144,27 @@ public final class CheckSuite implements HistoryObserver {
     acknowledged.onRebuilt(atNanos, data);
   }
 
-  /** The last fault that keeps replicas apart has ended: from now on they must come together. */
+  /** The last fault that prevents replication has ended, so replicas must now converge. */
   public void onHealed(long atNanos) {
     convergence.onHealed(atNanos);
   }
 
-  /** A fault keeps replicas apart again. */
+  /** A fault prevents replication again. */
   public void onDisturbed(long atNanos) {
-    convergence.onDisturbed();
+    convergence.onFaultStarted();
   }
 
-  /** Whether {@link #lookAt} has anything to learn: replicas are expected to come together. */
+  /** Whether convergence is pending, so that {@link #lookAt} should be called. */
   public boolean awaitsConvergence() {
-    return convergence.isAwaited();
+    return convergence.isPending();
   }
 
-  /** Compares replicas; to be called now and then, as every virtual second. */
+  /** Compares the replicas; call it periodically, such as every virtual second. */
   public void lookAt(long atNanos, StoreView store) {
-    convergence.lookAt(atNanos, store);
+    convergence.sample(atNanos, store);
   }
 
-  /** Ends the run and draws the conclusions that need its end. */
+  /** Runs the checks that need the final state of the store. */
   public void finish(long atNanos, StoreView store) {
     if (consensus != null) {
       settledNanos = consensus.isSettled() ? atNanos - options.convergenceGraceNanos() : -1;
@@ -180,38 +181,38 @@ public final class CheckSuite implements HistoryObserver {
     for (CheckKind kind : CheckKind.values()) {
       if (options.includes(kind)) {
         if (kind.compareTo(CheckKind.ONE_LEADER_PER_TERM) >= 0 && consensus == null) {
-          of(kind).undecided(NOT_WATCHED);
+          findingsFor(kind).undecided(NOT_WATCHED);
         }
-        reports.add(of(kind).report());
+        reports.add(findingsFor(kind).report());
       }
     }
     return reports;
   }
 
-  private boolean judgesSessions() {
+  private boolean checksSessions() {
     return options.includes(CheckKind.READ_YOUR_WRITES)
         || options.includes(CheckKind.MONOTONIC_READS)
         || options.includes(CheckKind.MONOTONIC_WRITES)
         || options.includes(CheckKind.CAUSALITY);
   }
 
-  private SessionJudge.Promises sessionPromises() {
-    return new SessionJudge.Promises(
-        of(CheckKind.READ_YOUR_WRITES),
-        of(CheckKind.MONOTONIC_READS),
-        of(CheckKind.MONOTONIC_WRITES),
-        of(CheckKind.CAUSALITY));
+  private SessionChecker.Guarantees sessionFindings() {
+    return new SessionChecker.Guarantees(
+        findingsFor(CheckKind.READ_YOUR_WRITES),
+        findingsFor(CheckKind.MONOTONIC_READS),
+        findingsFor(CheckKind.MONOTONIC_WRITES),
+        findingsFor(CheckKind.CAUSALITY));
   }
 
   /**
-   * Members apply what is committed when they hear of it: until a leader has committed in its own
-   * term, and for a moment after an acknowledgement, what is missing on them need not be lost.
+   * Members apply committed entries with a delay, so a missing write is not necessarily lost
+   * shortly after its acknowledgment, or before a leader has committed in its own term.
    */
-  private boolean showsOnReplicas(long acknowledgedNanos) {
+  private boolean mustBeOnReplicas(long acknowledgedNanos) {
     return acknowledgedNanos <= settledNanos;
   }
 
-  private Findings of(CheckKind kind) {
+  private Findings findingsFor(CheckKind kind) {
     return Objects.requireNonNull(findings.get(kind));
   }
 

@@ -2,13 +2,13 @@ package dev.skew.world.check;
 
 import dev.skew.world.workload.HistoryObserver;
 
-/** A judge of what clients were told, and of what stands when all is over. */
+/** Checks the client history and the final state of the store. */
 interface Checker extends HistoryObserver {
 
-  /** Brings its measures up to date. */
+  /** Updates its measures. */
   default void measure() {}
 
-  /** Draws the conclusions that need the store as it stands at the end of the run. */
+  /** Runs the checks that need the final state of the store. */
   default void finish(long atNanos, StoreView store) {}
 
   /** Estimated heap of its history, from counts. */

@@ -3,23 +3,23 @@ package dev.skew.world.check;
 import dev.skew.world.topology.NodeId;
 
 /**
- * The one sequence of committed entries, as nodes' commit indexes revealed it: no two nodes may
- * commit different entries at one index, and no request may be in it twice.
+ * The sequence of committed entries, built from the nodes' commit indexes. Checks that no two nodes
+ * commit different entries at one index and that no request is committed twice.
  */
 final class CommittedLog {
 
-  /** Requests are recognised among at least the last so many. */
-  private static final int REQUESTS = 1 << 19;
+  /** The minimum number of recent requests among which duplicates are detected. */
+  private static final int RETAINED_REQUESTS = 1 << 19;
 
   private static final int FINGERPRINT = 0;
   private static final int TERM = 1;
-  private static final int COMMITTED_IN = 2;
+  private static final int COMMIT_TERM = 2;
 
   private final ConsensusView view;
   private final Findings agreement;
   private final Findings duplicates;
   private final EntryWindow entries;
-  private final RecentMap requests = new RecentMap(REQUESTS);
+  private final RecentMap requests = new RecentMap(RETAINED_REQUESTS);
   private long last;
 
   CommittedLog(ConsensusView view, int window, Findings agreement, Findings duplicates) {
@@ -29,12 +29,15 @@ final class CommittedLog {
     this.duplicates = duplicates;
   }
 
-  /** A node holds everything up to an index as committed; before it did so up to {@code from}. */
+  /**
+   * Checks the entries that a node committed as its commit index advanced from {@code from} to
+   * {@code to}.
+   */
   void advance(long atNanos, NodeId node, long from, long to) {
     long first = view.firstIndex(node);
     long end = Math.min(to, view.lastIndex(node));
     if (from + 1 < first) {
-      agreeOnSnapshot(atNanos, node, first - 1);
+      checkSnapshot(atNanos, node, first - 1);
     }
     for (long index = Math.max(from + 1, first); index <= end; index++) {
       long fingerprint = view.fingerprintAt(node, index);
@@ -43,17 +46,17 @@ final class CommittedLog {
       if (known == EntryWindow.MISSING) {
         append(atNanos, node, index, fingerprint);
       } else if (known != fingerprint) {
-        disagree(atNanos, node, index, view.termAt(node, index));
+        reportDisagreement(atNanos, node, index, view.termAt(node, index));
       }
     }
   }
 
   /**
-   * The last entry that leaders of earlier terms committed and a leader does not hold, 0 for none.
+   * The index of the last entry committed in an earlier term if the leader lacks it, otherwise 0.
    */
   long missingAt(NodeId leader, long term) {
     long index = last;
-    while (index > 0 && entries.get(index, COMMITTED_IN) >= term) {
+    while (index > 0 && entries.get(index, COMMIT_TERM) >= term) {
       index--;
     }
     if (index == 0 || entries.get(index, TERM) == EntryWindow.MISSING) {
@@ -67,8 +70,8 @@ final class CommittedLog {
     return held ? 0 : index;
   }
 
-  void forgetBelow(long index) {
-    entries.forgetBelow(Math.min(index, last));
+  void discardBelow(long index) {
+    entries.discardBelow(Math.min(index, last));
   }
 
   private void append(long atNanos, NodeId node, long index, long fingerprint) {
@@ -77,7 +80,7 @@ final class CommittedLog {
     }
     entries.put(index, FINGERPRINT, fingerprint);
     entries.put(index, TERM, view.termAt(node, index));
-    entries.put(index, COMMITTED_IN, view.term(node));
+    entries.put(index, COMMIT_TERM, view.term(node));
     last = Math.max(last, index);
     long request = view.requestAt(node, index);
     if (request == 0) {
@@ -94,14 +97,14 @@ final class CommittedLog {
     requests.put(request, index);
   }
 
-  private void agreeOnSnapshot(long atNanos, NodeId node, long index) {
+  private void checkSnapshot(long atNanos, NodeId node, long index) {
     long known = entries.get(index, TERM);
     if (known != EntryWindow.MISSING && known != view.termAt(node, index)) {
-      disagree(atNanos, node, index, view.termAt(node, index));
+      reportDisagreement(atNanos, node, index, view.termAt(node, index));
     }
   }
 
-  private void disagree(long atNanos, NodeId node, long index, long term) {
+  private void reportDisagreement(long atNanos, NodeId node, long index, long term) {
     agreement.violation(
         atNanos,
         "two entries were committed at index " + index,

@@ -3,102 +3,106 @@ package dev.skew.world.check;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One way in which everything answered so far can be put in order. Immutable. */
+/** An immutable linearization of all operations completed so far. */
 final class Configuration {
 
-  /** What the key holds at the end of the order. */
+  /** The value of the key at the end of the order. */
   final String state;
 
-  /** Slots of the open writes that have a place in the order. */
-  final long[] taken;
+  /** The slots of the open writes that are already linearized. */
+  final long[] linearized;
 
   /**
-   * Instant at which an overwriting write took its place last, -1 before there was one: writes
-   * begun before it fit in just before that one, unseen.
+   * The logical time of the last linearized overwrite, or -1; a write that started earlier can be
+   * linearized just before it, unobserved.
    */
   final long overwrittenAt;
 
-  /** Values that readers still under way may have seen. */
-  final @Nullable Sighting seen;
+  /** Past values that pending reads may have observed. */
+  final @Nullable PastValue seen;
 
-  private Configuration(String state, long[] taken, long overwrittenAt, @Nullable Sighting seen) {
+  private Configuration(
+      String state, long[] linearized, long overwrittenAt, @Nullable PastValue seen) {
     this.state = state;
-    this.taken = taken;
+    this.linearized = linearized;
     this.overwrittenAt = overwrittenAt;
     this.seen = seen;
   }
 
-  static Configuration holding(String state) {
+  static Configuration withValue(String state) {
     return new Configuration(state, Bits.NONE, -1, null);
   }
 
-  boolean hasTaken(OpenWrite write) {
-    return Bits.has(taken, write.slot);
+  boolean hasLinearized(OpenWrite write) {
+    return Bits.has(linearized, write.slot);
   }
 
-  Configuration take(OpenWrite write) {
-    return new Configuration(state, Bits.with(taken, write.slot), overwrittenAt, seen);
+  Configuration markLinearized(OpenWrite write) {
+    return new Configuration(state, Bits.with(linearized, write.slot), overwrittenAt, seen);
   }
 
   Configuration release(OpenWrite write) {
-    long[] rest = Bits.without(taken, write.slot);
-    return rest == taken ? this : new Configuration(state, rest, overwrittenAt, seen);
+    long[] rest = Bits.without(linearized, write.slot);
+    return rest == linearized ? this : new Configuration(state, rest, overwrittenAt, seen);
   }
 
-  /** The write takes effect at the end of the order, at instant {@code at}. */
+  /** Linearizes the write at the end of the order, at logical time {@code at}. */
   Configuration apply(OpenWrite write, long at, boolean hasReaders) {
     return new Configuration(
         write.produced,
-        taken,
+        linearized,
         write.overwrites() ? at : overwrittenAt,
-        hasReaders ? Sighting.insert(seen, state, at, write.overwrites()) : null);
+        hasReaders ? PastValue.insert(seen, state, at, write.overwrites()) : null);
   }
 
-  /** An overwriting write takes effect just before the one that overwrote last. */
+  /** Linearizes an overwrite just before the last one. */
   Configuration hide(OpenWrite write, boolean hasReaders) {
     if (!hasReaders) {
       return this;
     }
-    return withSeen(Sighting.insert(seen, write.produced, overwrittenAt, true));
+    return withSeen(PastValue.insert(seen, write.produced, overwrittenAt, true));
   }
 
-  Configuration withSeen(@Nullable Sighting sightings) {
-    return new Configuration(state, taken, overwrittenAt, sightings);
+  Configuration withSeen(@Nullable PastValue pastValues) {
+    return new Configuration(state, linearized, overwrittenAt, pastValues);
   }
 
-  /** The same without what nobody under way can tell any more. */
+  /** Drops the detail that no pending operation can distinguish. */
   Configuration within(Horizon horizon) {
     return new Configuration(
-        state, taken, horizon.ofOverwriting(overwrittenAt), Sighting.within(seen, horizon));
+        state,
+        linearized,
+        horizon.normalizeOverwrite(overwrittenAt),
+        PastValue.within(seen, horizon));
   }
 
-  /** The key is taken to hold a value that no order explains. */
+  /** Assumes a value that no linearization explains. */
   Configuration assume(String value) {
-    return new Configuration(value, taken, overwrittenAt, seen);
+    return new Configuration(value, linearized, overwrittenAt, seen);
   }
 
   /**
-   * Whether every future that {@code other} allows is allowed here as well: it has the same value,
-   * saw no less, and what it has not placed yet it may leave out or still fit in unseen.
+   * Whether this allows every continuation that {@code other} allows: it has the same value and at
+   * least the same past values, and can omit or hide each write that only the other has linearized.
    *
    * @param open open writes by slot
-   * @param oldestReader instant at which the oldest reader under way began
+   * @param oldestReader the start time of the oldest pending read
    */
   boolean dominates(Configuration other, List<@Nullable OpenWrite> open, long oldestReader) {
     return overwrittenAt >= other.overwrittenAt
         && state.equals(other.state)
-        && Bits.isSubset(taken, other.taken)
-        && canSpare(other.taken, open)
+        && Bits.isSubset(linearized, other.linearized)
+        && canOmit(other.linearized, open)
         && hasSeenAllOf(other.seen, oldestReader);
   }
 
-  private boolean canSpare(long[] otherTaken, List<@Nullable OpenWrite> open) {
-    for (int word = 0; word < otherTaken.length; word++) {
-      long extra = otherTaken[word] & ~(word < taken.length ? taken[word] : 0);
+  private boolean canOmit(long[] otherLinearized, List<@Nullable OpenWrite> open) {
+    for (int word = 0; word < otherLinearized.length; word++) {
+      long extra = otherLinearized[word] & ~(word < linearized.length ? linearized[word] : 0);
       for (; extra != 0; extra &= extra - 1) {
         OpenWrite write = open.get((word << 6) + Long.numberOfTrailingZeros(extra));
-        boolean fitsUnseen = write != null && write.overwrites() && write.begunAt < overwrittenAt;
-        if (write == null || !(write.unanswered || fitsUnseen)) {
+        boolean canHide = write != null && write.overwrites() && write.startedAt < overwrittenAt;
+        if (write == null || !(write.indeterminate || canHide)) {
           return false;
         }
       }
@@ -106,22 +110,22 @@ final class Configuration {
     return true;
   }
 
-  private boolean hasSeenAllOf(@Nullable Sighting others, long oldestReader) {
+  private boolean hasSeenAllOf(@Nullable PastValue others, long oldestReader) {
     if (others == seen) {
       return true;
     }
-    // Both lists mostly hold the same: walk them side by side and search only where they differ.
-    Sighting mine = seen;
-    for (Sighting at = others; at != null && at.until > oldestReader; at = at.older) {
-      while (mine != null && mine.until > at.until) {
-        mine = mine.older;
+    // The lists are mostly equal, so walk them together and search only where they differ.
+    PastValue own = seen;
+    for (PastValue at = others; at != null && at.until > oldestReader; at = at.older) {
+      while (own != null && own.until > at.until) {
+        own = own.older;
       }
-      if (mine == at) {
+      if (own == at) {
         return true;
       }
-      if (mine != null && mine.covers(at)) {
-        mine = mine.older;
-      } else if (Sighting.find(seen, at.value, at.until - 1, at.overwritten) == null) {
+      if (own != null && own.covers(at)) {
+        own = own.older;
+      } else if (PastValue.find(seen, at.value, at.until - 1, at.overwritten) == null) {
         return false;
       }
     }

@@ -4,15 +4,18 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /**
- * The consensus nodes as an outsider who sees all may look at them. Read-only; answers are those of
- * the present instant. Indexes begin at 1, 0 stands before the first entry.
+ * A read-only, global view of the current state of the consensus nodes. Indexes start at 1; 0
+ * precedes the first entry.
  */
 public interface ConsensusView {
 
   /** Every node that ever took part, always in the same order. */
   List<NodeId> members();
 
-  /** Whether the node's process runs; nothing else is asked of a node that is down. */
+  /**
+   * Whether the node's process is running; the other methods are not called for a node that is
+   * down.
+   */
   boolean isUp(NodeId node);
 
   /** Whether a live node belongs to a cluster that has since been rebuilt from one copy. */
@@ -20,10 +23,13 @@ public interface ConsensusView {
     return false;
   }
 
-  /** How often the node's process has started: state kept in memory may go back between lives. */
+  /**
+   * The incarnation: how often the node's process has started. Volatile state may regress between
+   * incarnations.
+   */
   long life(NodeId node);
 
-  /** Whether the node believes that it leads its term. */
+  /** Whether the node considers itself the leader of its term. */
   boolean isLeader(NodeId node);
 
   long term(NodeId node);
@@ -31,12 +37,12 @@ public interface ConsensusView {
   long commitIndex(NodeId node);
 
   /**
-   * The node's log as a whole: the same object as before means that no entry was added, cut off or
-   * compacted since. Another object may hold the same entries.
+   * The identity of the node's log: the same object means that no entry was appended, truncated or
+   * compacted. A different object may hold the same entries.
    */
   Object log(NodeId node);
 
-  /** The first index that the node's log still holds; what is before is in its snapshot. */
+  /** The first index in the node's log; earlier entries are in its snapshot. */
   long firstIndex(NodeId node);
 
   /** The last index of the node's log, {@code firstIndex - 1} when the log is empty. */
@@ -45,7 +51,7 @@ public interface ConsensusView {
   /**
    * The term of an entry.
    *
-   * @param index in [firstIndex - 1, lastIndex]; the snapshot knows the term of its last entry
+   * @param index in [firstIndex - 1, lastIndex]; the snapshot has the term of its last entry
    */
   long termAt(NodeId node, long index);
 
@@ -57,10 +63,10 @@ public interface ConsensusView {
   long fingerprintAt(NodeId node, long index);
 
   /**
-   * A digest of the client request that an entry carries: client and request id, in 64 bits.
+   * A 64-bit digest of the client and request id of an entry.
    *
    * @param index in [firstIndex, lastIndex]
-   * @return 0 for an entry that no client asked for
+   * @return 0 for an entry without a client request
    */
   long requestAt(NodeId node, long index);
 }

@@ -6,20 +6,20 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Live replicas of a key must come to hold the same within a stated time after the last fault that
- * keeps them apart has ended. Keys that were written a moment ago are left out.
+ * Checks that the live replicas of each key converge within a bound after the last fault ends.
+ * Recently written keys are excluded.
  */
 final class Convergence implements Checker {
 
-  private static final int NAMED = 3;
+  private static final int MAX_LISTED = 3;
   private static final long NEVER = -1;
 
   private final WriteLog log;
   private final CheckOptions options;
   private final Findings findings;
   private long healedNanos = NEVER;
-  private boolean disturbed;
-  private boolean awaited;
+  private boolean faultActive;
+  private boolean pending;
   private double slowestSeconds;
 
   Convergence(WriteLog log, CheckOptions options, Findings findings) {
@@ -29,86 +29,86 @@ final class Convergence implements Checker {
   }
 
   void onHealed(long atNanos) {
-    disturbed = false;
-    awaited = true;
+    faultActive = false;
+    pending = true;
     healedNanos = atNanos;
   }
 
-  void onDisturbed() {
-    disturbed = true;
-    awaited = false;
+  void onFaultStarted() {
+    faultActive = true;
+    pending = false;
   }
 
-  boolean isAwaited() {
-    return awaited;
+  boolean isPending() {
+    return pending;
   }
 
-  void lookAt(long atNanos, StoreView store) {
-    if (!awaited) {
+  void sample(long atNanos, StoreView store) {
+    if (!pending) {
       return;
     }
-    List<String> apart = apart(atNanos, store);
-    if (apart.isEmpty()) {
-      awaited = false;
+    List<String> divergent = divergentKeys(atNanos, store);
+    if (divergent.isEmpty()) {
+      pending = false;
       slowestSeconds = Math.max(slowestSeconds, (atNanos - healedNanos) / 1e9);
       findings.measure("slowest-seconds", slowestSeconds);
     } else if (atNanos - healedNanos > options.convergenceBoundNanos()) {
-      awaited = false;
-      violation(atNanos, apart, store);
+      pending = false;
+      violation(atNanos, divergent, store);
     }
   }
 
   @Override
   public void finish(long atNanos, StoreView store) {
-    List<String> apart = apart(atNanos, store);
-    findings.measure("apart-at-end", apart.size());
-    if (apart.isEmpty()) {
+    List<String> divergent = divergentKeys(atNanos, store);
+    findings.measure("apart-at-end", divergent.size());
+    if (divergent.isEmpty()) {
       return;
     }
-    if (healedNanos == NEVER || disturbed) {
+    if (healedNanos == NEVER || faultActive) {
       findings.undecided(
-          keys(apart.size())
+          keys(divergent.size())
               + " differed between replicas at the end, "
-              + (disturbed ? "with a fault still active" : "and no fault had been cleared"));
+              + (faultActive ? "with a fault still active" : "and no fault had been cleared"));
     } else if (atNanos - healedNanos <= options.convergenceBoundNanos()) {
       findings.undecided(
-          keys(apart.size())
+          keys(divergent.size())
               + " still differed at the end, within the grace period after "
-              + Stories.time(healedNanos));
+              + EvidenceFormat.time(healedNanos));
     } else if (findings.violationCount() == 0) {
-      violation(atNanos, apart, store);
+      violation(atNanos, divergent, store);
     }
   }
 
-  private void violation(long atNanos, List<String> apart, StoreView store) {
+  private void violation(long atNanos, List<String> divergent, StoreView store) {
     StringBuilder evidence = new StringBuilder();
-    for (String key : apart.subList(0, Math.min(NAMED, apart.size()))) {
+    for (String key : divergent.subList(0, Math.min(MAX_LISTED, divergent.size()))) {
       for (NodeId holder : store.holders(key)) {
-        String held = Stories.found(store.values(holder, key));
+        String held = EvidenceFormat.readResult(store.values(holder, key));
         evidence.append(evidence.isEmpty() ? "" : "\n");
         evidence.append(key).append(" on ").append(holder.name()).append(": ").append(held);
       }
     }
     findings.violation(
         atNanos,
-        apart.size()
-            + (apart.size() == 1 ? " key differs" : " keys differ")
+        divergent.size()
+            + (divergent.size() == 1 ? " key differs" : " keys differ")
             + " between replicas although the last fault ended at "
-            + Stories.time(healedNanos),
+            + EvidenceFormat.time(healedNanos),
         evidence.toString());
   }
 
-  private List<String> apart(long atNanos, StoreView store) {
-    List<String> apart = new ArrayList<>();
+  private List<String> divergentKeys(long atNanos, StoreView store) {
+    List<String> divergent = new ArrayList<>();
     Collection<String> keys = store.keys();
     findings.checked(keys.size());
     for (String key : keys) {
-      long quietNanos = atNanos - log.of(key).touchedNanos;
+      long quietNanos = atNanos - log.of(key).lastWriteNanos;
       if (quietNanos > options.convergenceGraceNanos() && differs(key, store)) {
-        apart.add(key);
+        divergent.add(key);
       }
     }
-    return apart;
+    return divergent;
   }
 
   private static boolean differs(String key, StoreView store) {

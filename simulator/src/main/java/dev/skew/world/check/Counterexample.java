@@ -10,70 +10,70 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few operations that prove by themselves that a key was not linearizable.
+ * A minimal set of operations that proves a key's history non-linearizable.
  *
- * <p>An operation can be left out when that cannot turn a right history into a wrong one: a read
- * always can, a write when nobody saw what it wrote. Whatever is still wrong without it goes on
- * without it, one after the other, until each that is left is needed.
+ * <p>An operation can be removed if that cannot make a valid history invalid: any read, and any
+ * write whose value was not observed. Operations are removed one at a time while the violation
+ * remains.
  */
 final class Counterexample {
 
-  private record Event(long at, Call call, boolean isEnd) {}
+  private record Event(long at, KeyOperation call, boolean isEnd) {}
 
   private Counterexample() {}
 
-  /** The operations, a line each, in the order in which they began. */
-  static String of(KeyHistory history, Call last, int budget) {
-    List<Call> calls = new ArrayList<>(history.recent());
+  /** Formats the operations, one per line, in order of invocation. */
+  static String of(KeyHistory history, KeyOperation last, int budget) {
+    List<KeyOperation> calls = new ArrayList<>(history.recent());
     if (!calls.contains(last)) {
       calls.add(0, last);
     }
-    List<Call> needed =
-        isWrong(calls, history.key, budget)
+    List<KeyOperation> needed =
+        isViolation(calls, history.key, budget)
             ? minimize(calls, history.key, budget)
             : calls.subList(Math.max(0, calls.size() - 10), calls.size());
     StringBuilder text = new StringBuilder();
-    for (Call call : needed) {
+    for (KeyOperation call : needed) {
       text.append(text.isEmpty() ? "" : "\n").append(call);
     }
     return text.toString();
   }
 
-  private static List<Call> minimize(List<Call> calls, String key, int budget) {
-    List<Call> kept = new ArrayList<>(calls);
+  private static List<KeyOperation> minimize(List<KeyOperation> calls, String key, int budget) {
+    List<KeyOperation> kept = new ArrayList<>(calls);
     int before;
     do {
       before = kept.size();
-      leaveOut(kept, key, budget);
-    } while (kept.size() < before); // a write can go once whoever saw it has gone
+      removeUnneeded(kept, key, budget);
+    } while (kept.size() < before); // removing a read can make its write removable
     return kept;
   }
 
-  private static void leaveOut(List<Call> kept, String key, int budget) {
+  private static void removeUnneeded(List<KeyOperation> kept, String key, int budget) {
     for (int i = 0; i < kept.size(); ) {
-      Call candidate = kept.remove(i);
-      if (isUnseen(candidate, kept) && isWrong(kept, key, budget)) {
+      KeyOperation candidate = kept.remove(i);
+      if (isUnobserved(candidate, kept) && isViolation(kept, key, budget)) {
         continue;
       }
       kept.add(i++, candidate);
     }
   }
 
-  /** Plays the calls again, with anything that they did not write as what may have been before. */
-  private static boolean isWrong(List<Call> calls, String key, int budget) {
+  /** Replays the calls, allowing any value that they did not write as the initial one. */
+  private static boolean isViolation(List<KeyOperation> calls, String key, int budget) {
     Set<String> initial = new LinkedHashSet<>();
     initial.add("\0something else");
     Set<String> written = new LinkedHashSet<>();
     List<Event> events = new ArrayList<>();
-    for (Call call : calls) {
-      String needed = neededBy(call);
-      if (needed != null) {
-        initial.add(needed);
+    for (KeyOperation call : calls) {
+      String observed = observedBy(call);
+      if (observed != null) {
+        initial.add(observed);
       }
       if (call.write != null) {
         written.add(call.write.produced);
       }
-      events.add(new Event(call.begunAt, call, false));
+      events.add(new Event(call.startedAt, call, false));
       if (call.endedAt > 0) {
         events.add(new Event(call.endedAt, call, true));
       }
@@ -84,16 +84,16 @@ final class Counterexample {
   }
 
   private static boolean isRefuted(List<Event> events, KeyHistory replay) {
-    List<Call> open = new ArrayList<>();
+    List<KeyOperation> open = new ArrayList<>();
     for (Event event : events) {
       if (!event.isEnd) {
         open.add(replay.begin(event.call.invocation));
         continue;
       }
-      for (Call call : open) {
+      for (KeyOperation call : open) {
         if (call.invocation.id() == event.call.invocation.id()) {
-          Completion answer = event.call.answer;
-          if (answer != null && !replay.end(call, answer)) {
+          Completion completion = event.call.completion;
+          if (completion != null && !replay.end(call, completion)) {
             return true;
           }
         }
@@ -102,27 +102,27 @@ final class Counterexample {
     return false;
   }
 
-  private static boolean isUnseen(Call candidate, List<Call> others) {
+  private static boolean isUnobserved(KeyOperation candidate, List<KeyOperation> others) {
     if (candidate.write == null) {
       return true;
     }
-    for (Call other : others) {
-      if (candidate.write.produced.equals(neededBy(other))) {
+    for (KeyOperation other : others) {
+      if (candidate.write.produced.equals(observedBy(other))) {
         return false;
       }
     }
     return true;
   }
 
-  /** The value that a call must have met; null for none, or for one that nobody knows. */
-  private static @Nullable String neededBy(Call call) {
-    Completion answer = call.answer;
+  /** The value that a call must have observed; null if none or unknown. */
+  private static @Nullable String observedBy(KeyOperation call) {
+    Completion completion = call.completion;
     if (call.write != null) {
       return call.write.expected;
     }
-    if (answer == null || answer.outcome() != Outcome.OK) {
+    if (completion == null || completion.outcome() != Outcome.OK) {
       return null;
     }
-    return KeyHistory.valueOf(answer);
+    return KeyHistory.valueOf(completion);
   }
 }

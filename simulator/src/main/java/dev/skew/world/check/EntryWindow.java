@@ -3,51 +3,50 @@ package dev.skew.world.check;
 import java.util.Arrays;
 
 /**
- * A few numbers for each of the latest log indexes: a ring that grows up to a limit and then
- * forgets the lowest index for each new one.
+ * A ring buffer of a few numbers per log index, which grows to a limit and then evicts the lowest
+ * index.
  */
 final class EntryWindow {
 
-  /** No number is kept for an index. */
+  /** Marks an index without a stored number. */
   static final long MISSING = Long.MIN_VALUE;
 
-  private static final int FIRST_CAPACITY = 1 << 10;
+  private static final int INITIAL_CAPACITY = 1 << 10;
 
   private final int limit;
   private final int width;
   private long[] numbers;
-  private int capacity = FIRST_CAPACITY;
+  private int capacity = INITIAL_CAPACITY;
   private long first = 1;
   private long next = 1;
 
   /**
-   * @param limit how many indexes are kept at most, a power of two
-   * @param width how many numbers for each
+   * @param limit the maximum number of indexes, a power of two
+   * @param width the numbers per index
    */
   EntryWindow(int limit, int width) {
     this.limit = limit;
     this.width = width;
-    this.numbers = new long[FIRST_CAPACITY * width];
+    this.numbers = new long[INITIAL_CAPACITY * width];
     Arrays.fill(numbers, MISSING);
   }
 
-  /** A number of an index, {@link #MISSING} when there is none or it was forgotten. */
+  /** Returns a number, or {@link #MISSING} if it is absent or evicted. */
   long get(long index, int column) {
-    return index < first || index >= next ? MISSING : numbers[place(index) + column];
+    return index < first || index >= next ? MISSING : numbers[offset(index) + column];
   }
 
-  /** Keeps a number; does nothing for an index that was forgotten. */
+  /** Stores a number, unless its index has been evicted. */
   void put(long index, int column, long number) {
     if (index >= next) {
       extendTo(index);
     }
     if (index >= first) {
-      numbers[place(index) + column] = number;
+      numbers[offset(index) + column] = number;
     }
   }
 
-  /** Lets go of everything below an index. */
-  void forgetBelow(long index) {
+  void discardBelow(long index) {
     if (index >= next) {
       first = index;
       next = index;
@@ -62,14 +61,14 @@ final class EntryWindow {
 
   private void extendTo(long index) {
     if (index - first >= limit) {
-      forgetBelow(index - limit + 1);
+      discardBelow(index - limit + 1);
     }
     while (index - first >= capacity) {
       grow();
     }
     for (; next <= index; next++) {
-      int place = place(next);
-      Arrays.fill(numbers, place, place + width, MISSING);
+      int offset = offset(next);
+      Arrays.fill(numbers, offset, offset + width, MISSING);
     }
   }
 
@@ -79,11 +78,11 @@ final class EntryWindow {
     capacity *= 2;
     numbers = new long[capacity * width];
     for (long index = first; index < next; index++) {
-      System.arraycopy(old, (int) (index & oldMask) * width, numbers, place(index), width);
+      System.arraycopy(old, (int) (index & oldMask) * width, numbers, offset(index), width);
     }
   }
 
-  private int place(long index) {
+  private int offset(long index) {
     return (int) (index & capacity - 1) * width;
   }
 

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the live replicas of a key hold at the end, all together, and how old that is. */
+/** The union of the final values on a key's live replicas, and its age. */
 final class FinalValues {
 
   private final TreeSet<String> values = new TreeSet<>();
   private final boolean hasOwner;
   private final boolean isAbsentSomewhere;
   private final long settledNanos;
-  private final boolean isUnheardOf;
+  private final boolean hasUnknownValue;
 
-  FinalValues(WriteLog.OfKey writes, WriteLog log, StoreView store) {
+  FinalValues(WriteLog.KeyWrites writes, WriteLog log, StoreView store) {
     boolean absent = false;
     List<NodeId> owners = store.owners(writes.key);
     for (NodeId owner : owners) {
@@ -23,43 +23,43 @@ final class FinalValues {
       values.addAll(held);
     }
     long latest = absent ? writes.absenceSettledNanos() : -1;
-    boolean unheardOf = false;
+    boolean unknown = false;
     for (String value : values) {
       long settled = log.settledNanos(writes, value);
-      unheardOf |= settled == WriteLog.UNHEARD_OF;
+      unknown |= settled == WriteLog.UNKNOWN_VALUE;
       latest = Math.max(latest, settled);
     }
     this.hasOwner = !owners.isEmpty();
     this.isAbsentSomewhere = absent;
     this.settledNanos = latest;
-    this.isUnheardOf = unheardOf;
+    this.hasUnknownValue = unknown;
   }
 
   Set<String> values() {
     return values;
   }
 
-  /** Whether there is a live replica, and nothing on it that nobody has heard of. */
-  boolean canBeJudged() {
-    return hasOwner && !isUnheardOf;
+  /** Whether a live replica exists and all of its values are known. */
+  boolean isCheckable() {
+    return hasOwner && !hasUnknownValue;
   }
 
-  /** Whether a value stands that the log does not know, or no longer knows. */
-  boolean isUnheardOf() {
-    return isUnheardOf;
+  /** Whether a final value is not, or no longer, in the write log. */
+  boolean hasUnknownValue() {
+    return hasUnknownValue;
   }
 
   boolean isAbsentSomewhere() {
     return isAbsentSomewhere;
   }
 
-  /** By when all that stands had been written for certain; whatever began later is missing. */
+  /** The time by which all final values had been written; writes that started later are missing. */
   long settledNanos() {
     return settledNanos;
   }
 
-  /** Whether all that stands was written before a write began. */
+  /** Whether all final values were written before the given write started. */
   boolean areOlderThan(KnownWrite write) {
-    return canBeJudged() && settledNanos < write.begunNanos;
+    return isCheckable() && settledNanos < write.startNanos;
   }
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a checker has found so far. */
+/** Accumulates the results of one checker. */
 final class Findings {
 
-  /** The first few tell the story; the rest are counted. */
-  private static final int KEPT = 20;
+  /** Further violations are only counted. */
+  private static final int MAX_VIOLATIONS = 20;
 
   private final String checker;
   private final ViolationListener listener;
-  private final List<Violation> first = new ArrayList<>();
+  private final List<Violation> violations = new ArrayList<>();
   private final SortedMap<String, Double> measures = new TreeMap<>();
   private long checked;
   private long violationCount;
@@ -35,18 +35,18 @@ final class Findings {
   void violation(long atNanos, String detail, String evidence) {
     violationCount++;
     Violation violation = new Violation(atNanos, checker, detail, evidence);
-    if (first.size() < KEPT) {
-      first.add(violation);
+    if (violations.size() < MAX_VIOLATIONS) {
+      violations.add(violation);
     }
     listener.onViolation(violation);
   }
 
   /** Whether the next violation is kept, and its evidence with it. */
   boolean wantsEvidence() {
-    return first.size() < KEPT;
+    return violations.size() < MAX_VIOLATIONS;
   }
 
-  /** Something could not be examined; the first reason given is kept. */
+  /** Marks the check as incomplete; only the first reason is kept. */
   void undecided(String reason) {
     if (note.isEmpty()) {
       note = reason;
@@ -70,6 +70,6 @@ final class Findings {
   CheckReport report() {
     Verdict verdict =
         violationCount > 0 ? Verdict.FAILED : note.isEmpty() ? Verdict.PASSED : Verdict.UNDECIDED;
-    return new CheckReport(checker, verdict, checked, violationCount, first, measures, note);
+    return new CheckReport(checker, verdict, checked, violationCount, violations, measures, note);
   }
 }

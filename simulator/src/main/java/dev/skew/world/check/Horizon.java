@@ -5,16 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which instants of the past can still be told apart. Only what is under way looks back, and it
- * only asks whether something was before it began: instants with the same beginnings before them
- * are one.
+ * The past logical times that can still be distinguished. A pending operation only tests whether an
+ * event preceded its start, so times between the same two starts are equivalent.
  */
 final class Horizon {
 
-  /** Beginnings of those that look for values: reads and conditional writes. */
+  /** The start times of operations that observe values: reads and conditional writes. */
   private final long[] readers;
 
-  /** Beginnings of those too that look for a place before an overwriting write. */
+  /** Those, and the start times of open overwrites. */
   private final long[] all;
 
   private Horizon(long[] readers, long[] all) {
@@ -25,36 +24,36 @@ final class Horizon {
   /**
    * @param open writes that may take effect; null where there is none
    */
-  static Horizon of(ReadersUnderWay readers, List<@Nullable OpenWrite> open) {
+  static Horizon of(PendingReaders readers, List<@Nullable OpenWrite> open) {
     long[] overwriting = new long[open.size()];
     long[] conditional = new long[open.size()];
     int overwritingCount = 0;
     int conditionalCount = 0;
     for (OpenWrite write : open) {
       if (write != null && write.overwrites()) {
-        overwriting[overwritingCount++] = write.begunAt;
+        overwriting[overwritingCount++] = write.startedAt;
       } else if (write != null) {
-        conditional[conditionalCount++] = write.begunAt;
+        conditional[conditionalCount++] = write.startedAt;
       }
     }
-    long[] looking = sorted(readers.begunAt(), conditional, conditionalCount);
-    return new Horizon(looking, sorted(looking, overwriting, overwritingCount));
+    long[] observers = sorted(readers.startTimes(), conditional, conditionalCount);
+    return new Horizon(observers, sorted(observers, overwriting, overwritingCount));
   }
 
-  /** The first instant at which a value went that is like this one to all that look for values. */
-  long ofSighting(long until) {
-    return firstLike(until, readers);
+  /** The earliest time equivalent to {@code until} for all operations that observe values. */
+  long normalizeObservation(long until) {
+    return earliestEquivalent(until, readers);
   }
 
-  /** The first instant of an overwriting write that is like this one to all under way. */
-  long ofOverwriting(long at) {
-    return firstLike(at, all);
+  /** The earliest time equivalent to an overwrite's for all pending operations. */
+  long normalizeOverwrite(long at) {
+    return earliestEquivalent(at, all);
   }
 
-  private static long firstLike(long instant, long[] begun) {
-    int place = Arrays.binarySearch(begun, instant - 1);
-    int before = place >= 0 ? place + 1 : -place - 1;
-    return before == 0 ? Math.min(instant, 0) : begun[before - 1] + 1;
+  private static long earliestEquivalent(long time, long[] starts) {
+    int position = Arrays.binarySearch(starts, time - 1);
+    int before = position >= 0 ? position + 1 : -position - 1;
+    return before == 0 ? Math.min(time, 0) : starts[before - 1] + 1;
   }
 
   private static long[] sorted(long[] some, long[] more, int count) {

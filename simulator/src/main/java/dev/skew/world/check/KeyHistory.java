@@ -10,16 +10,16 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Translates the operations on one key for its {@link KeyLinearizer}, and keeps the last few of
- * them, from which a counterexample is cut.
+ * Feeds the operations on one key to its {@link KeyLinearizer}, and retains the latest for a
+ * counterexample.
  */
 final class KeyHistory {
 
-  private static final int KEPT = 64;
+  private static final int MAX_RECENT = 64;
 
   final String key;
   private final KeyLinearizer linearizer;
-  private final ArrayDeque<Call> recent = new ArrayDeque<>();
+  private final ArrayDeque<KeyOperation> recent = new ArrayDeque<>();
   private long events;
   private long reportedBytes;
 
@@ -32,25 +32,25 @@ final class KeyHistory {
     this.linearizer = new KeyLinearizer(budget, initial);
   }
 
-  Call begin(Invocation invocation) {
-    Call call = new Call(invocation, ++events);
-    enter(call);
-    if (recent.size() == KEPT) {
+  KeyOperation begin(Invocation invocation) {
+    KeyOperation call = new KeyOperation(invocation, ++events);
+    startInLinearizer(call);
+    if (recent.size() == MAX_RECENT) {
       recent.remove();
     }
     recent.add(call);
     return call;
   }
 
-  /** Returns false when no order explains the answer. */
-  boolean end(Call call, Completion answer) {
+  /** Returns false if no linearization explains the response. */
+  boolean end(KeyOperation call, Completion completion) {
     call.endedAt = ++events;
-    call.answer = answer;
+    call.completion = completion;
     OpenWrite write = call.write;
     if (write == null) {
-      return endRead(call, answer);
+      return endRead(call, completion);
     }
-    return switch (answer.outcome()) {
+    return switch (completion.outcome()) {
       case OK -> linearizer.completeWrite(write);
       case FAILED -> linearizer.failWrite(write);
       case UNKNOWN -> {
@@ -61,46 +61,46 @@ final class KeyHistory {
   }
 
   /**
-   * A server acknowledged a write that its client had given up: it has taken effect by now. Of
-   * writes that depend on what they find, and of refusals, no use is made: the search has let go of
-   * orders that would have to be told apart.
+   * Handles the acknowledgment of a write that had timed out, which has now taken effect. Late
+   * failures and conditional writes are ignored, because the search has discarded the orders that
+   * they would distinguish.
    */
-  boolean endLate(Call call, Completion answer) {
+  boolean endLate(KeyOperation call, Completion completion) {
     OpenWrite write = call.write;
-    if (write == null || write.closed || write.exchanged || !write.overwrites()) {
+    if (write == null || write.closed || write.substituted || !write.overwrites()) {
       return true;
     }
-    if (answer.outcome() != Outcome.OK) {
+    if (completion.outcome() != Outcome.OK) {
       return true;
     }
     call.endedAt = ++events;
-    call.answer = answer;
+    call.completion = completion;
     return linearizer.completeWrite(write);
   }
 
   boolean isUndecided() {
-    return linearizer.isExceeded();
+    return linearizer.isBudgetExceeded();
   }
 
-  /** The last operations, in the order in which they began. */
-  List<Call> recent() {
+  /** The latest operations, in order of invocation. */
+  List<KeyOperation> recent() {
     return List.copyOf(recent);
   }
 
-  /** What a read found, as the linearizer calls it. */
-  static String valueOf(Completion answer) {
-    return answer.values().isEmpty() ? KeyLinearizer.ABSENT : answer.values().get(0);
+  /** The result of a read, as a value of the linearizer. */
+  static String valueOf(Completion completion) {
+    return completion.values().isEmpty() ? KeyLinearizer.ABSENT : completion.values().get(0);
   }
 
-  private boolean endRead(Call call, Completion answer) {
-    if (answer.outcome() == Outcome.OK) {
-      return linearizer.completeRead(call.readBegunAt, valueOf(answer));
+  private boolean endRead(KeyOperation call, Completion completion) {
+    if (completion.outcome() == Outcome.OK) {
+      return linearizer.completeRead(call.readStartedAt, valueOf(completion));
     }
-    linearizer.dropRead(call.readBegunAt);
+    linearizer.dropRead(call.readStartedAt);
     return true;
   }
 
-  private void enter(Call call) {
+  private void startInLinearizer(KeyOperation call) {
     Operation operation = call.invocation.operation();
     if (operation instanceof Operation.Put put) {
       call.write = linearizer.beginWrite(null, put.value());
@@ -112,11 +112,11 @@ final class KeyHistory {
     } else if (operation instanceof Operation.Transaction transaction) {
       call.write = linearizer.beginWrite(null, lastValue(transaction));
     } else {
-      call.readBegunAt = linearizer.beginRead();
+      call.readStartedAt = linearizer.beginRead();
     }
   }
 
-  /** Of two puts of one key in a transaction the second stays. */
+  /** The last put of a key in a transaction wins. */
   private String lastValue(Operation.Transaction transaction) {
     List<String> values = new ArrayList<>(1);
     for (Operation.Put put : transaction.puts()) {

@@ -9,71 +9,68 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides, event by event, whether the operations on one key can be put in an order that respects
- * real time and in which every answer is right.
+ * Checks incrementally whether the operations on one key are linearizable.
  *
  * <p>This is the search of Wing and Gong ("Testing and verifying concurrent objects", 1993) in the
- * just-in-time form of Lowe ("Testing for linearizability", 2017): an operation is given its place
- * when it is answered and not before, together with the open writes that it needs before it, and
- * all configurations that come out equal are kept once. Three things make it fast for a register. A
- * write that nobody saw is not placed in advance, at every place it might have had, but when it is
- * answered: it fits in just before any overwriting write that took its place since it began. A
- * value that went is remembered as long as a reader is under way that may return it. And of the
- * past only what came before whose beginning is known ({@link Horizon}): in which order two writes
- * went by while no reader began between them is forgotten, else a read that hangs would double the
- * orders with each pair of writes. So the number of configurations stays near the number of writes
- * under way, and at a quiet moment it is one.
+ * just-in-time form of Lowe ("Testing for linearizability", 2017): an operation is linearized only
+ * when it completes, together with the open writes that must precede it, and equal configurations
+ * are merged. Three optimizations apply to a register. An unobserved write is placed only when it
+ * completes, just before any overwrite linearized since it started. An overwritten value is
+ * retained while a pending read may return it. And past times are kept only relative to the starts
+ * of pending operations ({@link Horizon}); otherwise a hanging read would double the orders with
+ * each pair of writes. So the number of configurations stays near the number of pending writes, and
+ * is one when the key is idle.
  *
- * <p>A write without an answer may take effect at any time after it began, or never; it stays open
- * until every configuration has placed it, and costs no order before somebody has read its value.
- * Values need not be unique, but search is cheapest when they are.
+ * <p>An indeterminate write may take effect at any time after its start, or never; it stays open
+ * until every configuration has linearized it, and adds no configuration until its value is read.
+ * Values need not be unique, but unique values are cheapest.
  *
- * <p>Instants are counted by beginnings: an end lies between two of them, and nobody could tell two
- * such ends apart.
+ * <p>Logical time counts invocations, because completions between the same two invocations are
+ * indistinguishable.
  *
- * <p>Cost: one answer may explore at most {@code budget} configurations. Beyond that the key is
- * {@link #isExceeded}: undecided from there on.
+ * <p>One response may explore at most {@code budget} configurations. Beyond that the key is
+ * permanently undecided ({@link #isBudgetExceeded}).
  */
 final class KeyLinearizer {
 
-  /** What a key holds that holds nothing. */
+  /** The value of an absent key. */
   static final String ABSENT = "\0absent";
 
-  /** So many configurations are not worth making fewer. */
-  private static final int FEW = 3;
+  /** Up to this many configurations are not worth merging. */
+  private static final int MERGE_THRESHOLD = 3;
 
-  /** Comparing so many configurations costs about as much as making one. */
+  /** This many comparisons cost about as much as creating one configuration. */
   private static final int COMPARISONS_PER_STEP = 8;
 
   private final int budget;
   private final List<@Nullable OpenWrite> open = new ArrayList<>();
   private final List<Integer> freeSlots = new ArrayList<>();
   private final Map<String, List<OpenWrite>> producers = new HashMap<>();
-  private final ReadersUnderWay readers = new ReadersUnderWay();
+  private final PendingReaders readers = new PendingReaders();
   private List<Configuration> configurations = new ArrayList<>(1);
-  private long begun;
+  private long invocations;
   private int explored;
-  private boolean exceeded;
+  private boolean budgetExceeded;
 
-  /** A key that held nothing before its first operation. */
+  /** Creates a linearizer for an initially absent key. */
   KeyLinearizer(int budget) {
     this(budget, List.of(ABSENT));
   }
 
   /**
-   * @param initial what the key may have held before its first operation
+   * @param initial the possible initial values of the key
    */
   KeyLinearizer(int budget, Collection<String> initial) {
     this.budget = budget;
     for (String state : initial) {
-      configurations.add(Configuration.holding(state));
+      configurations.add(Configuration.withValue(state));
     }
   }
 
-  /** A write begins; {@code expected} is null when it overwrites whatever is there. */
+  /** Starts a write; {@code expected} is null if it is unconditional. */
   OpenWrite beginWrite(@Nullable String expected, String produced) {
-    long at = ++begun;
-    if (exceeded) {
+    long at = ++invocations;
+    if (budgetExceeded) {
       return new OpenWrite(expected, produced, at, 0);
     }
     int slot = freeSlots.isEmpty() ? open.size() : freeSlots.remove(freeSlots.size() - 1);
@@ -90,73 +87,73 @@ final class KeyLinearizer {
     return write;
   }
 
-  /** A read begins; its instant names it. */
+  /** Starts a read and returns its logical time, which identifies it. */
   long beginRead() {
-    readers.add(++begun);
-    return begun;
+    readers.add(++invocations);
+    return invocations;
   }
 
-  /** A read ends without a value. */
-  void dropRead(long begunAt) {
-    readers.remove(begunAt);
-    forgetDetails();
+  /** Ends a read without a value. */
+  void dropRead(long startedAt) {
+    readers.remove(startedAt);
+    mergeEquivalent();
   }
 
   /**
-   * A read was answered; returns false when no order explains the answer. Then all goes on as if
-   * the read had not been made, or as if the key had held since what it found.
+   * Completes a read; returns false if no linearization explains it. The check then continues both
+   * without the read and with its value assumed.
    */
-  boolean completeRead(long begunAt, String value) {
+  boolean completeRead(long startedAt, String value) {
     long at = now();
-    readers.remove(begunAt);
-    if (exceeded) {
+    readers.remove(startedAt);
+    if (budgetExceeded) {
       return true;
     }
     explored = 0;
     List<Configuration> next = new ArrayList<>(configurations.size());
     for (Configuration configuration : configurations) {
       if (configuration.state.equals(value)
-          || Sighting.find(configuration.seen, value, begunAt, false) != null) {
+          || PastValue.find(configuration.seen, value, startedAt, false) != null) {
         add(next, configuration);
       } else {
-        for (Placement placement : unseenBefore(configuration, value, begunAt)) {
+        for (Placement placement : placeInPast(configuration, value, startedAt)) {
           add(next, placement.configuration());
         }
-        for (Configuration moved : moveTo(configuration, value, at)) {
+        for (Configuration moved : placeAtEnd(configuration, value, at)) {
           add(next, moved);
         }
       }
     }
     if (!next.isEmpty() || isOverBudget()) {
-      return replaceBy(next);
+      return replaceWith(next);
     }
     List<Configuration> either = new ArrayList<>(configurations);
     for (Configuration configuration : configurations) {
       add(either, configuration.assume(value));
     }
-    replaceBy(either);
+    replaceWith(either);
     return false;
   }
 
   /**
-   * A write was acknowledged, in time or after its client gave up; returns false when no order
-   * explains it. Then the key is taken to hold what was written.
+   * Completes an acknowledged write, even after a timeout; returns false if no linearization
+   * explains it. The written value is then assumed.
    */
   boolean completeWrite(OpenWrite write) {
     long at = now();
-    if (!write.overwrites() && !write.unanswered) {
-      readers.remove(write.begunAt);
+    if (!write.overwrites() && !write.indeterminate) {
+      readers.remove(write.startedAt);
     }
-    if (exceeded) {
+    if (budgetExceeded) {
       return true;
     }
     explored = 0;
     List<Configuration> next = new ArrayList<>(configurations.size());
     for (Configuration configuration : configurations) {
-      if (configuration.hasTaken(write)) {
+      if (configuration.hasLinearized(write)) {
         add(next, configuration.release(write));
       } else if (write.overwrites()) {
-        if (write.begunAt < configuration.overwrittenAt) {
+        if (write.startedAt < configuration.overwrittenAt) {
           add(next, configuration.hide(write, readers.any()));
         }
         add(next, configuration.apply(write, at, readers.any()));
@@ -166,70 +163,70 @@ final class KeyLinearizer {
     }
     close(write);
     if (!next.isEmpty() || explored > budget) {
-      return replaceBy(next);
+      return replaceWith(next);
     }
     for (Configuration configuration : configurations) {
       add(next, configuration.apply(write, at, readers.any()).release(write));
     }
-    replaceBy(next);
+    replaceWith(next);
     return false;
   }
 
   /**
-   * A write under way was refused for good; returns false when its effect was seen nevertheless.
-   * Then it is taken to have happened.
+   * Fails a write definitely; returns false if its effect was observed anyway. The write is then
+   * assumed to have happened.
    */
   boolean failWrite(OpenWrite write) {
     if (!write.overwrites()) {
-      readers.remove(write.begunAt);
+      readers.remove(write.startedAt);
     }
-    if (exceeded) {
+    if (budgetExceeded) {
       return true;
     }
     explored = 0;
     List<Configuration> next = new ArrayList<>(configurations.size());
     for (Configuration configuration : configurations) {
-      if (!configuration.hasTaken(write)) {
+      if (!configuration.hasLinearized(write)) {
         add(next, configuration);
       }
     }
     close(write);
     if (!next.isEmpty() || explored > budget) {
-      return replaceBy(next);
+      return replaceWith(next);
     }
     for (Configuration configuration : configurations) {
       add(next, configuration.release(write));
     }
-    replaceBy(next);
+    replaceWith(next);
     return false;
   }
 
-  /** The client of a write gave up on it. */
+  /** Marks a write as indeterminate after its client timed out. */
   void abandonWrite(OpenWrite write) {
     if (!write.overwrites()) {
-      readers.remove(write.begunAt);
+      readers.remove(write.startedAt);
     }
-    if (exceeded) {
+    if (budgetExceeded) {
       return;
     }
-    write.unanswered = true;
+    write.indeterminate = true;
     if (write.certain) {
-      forget(write);
+      discard(write);
     }
-    forgetDetails();
+    mergeEquivalent();
   }
 
-  boolean isExceeded() {
-    return exceeded;
+  boolean isBudgetExceeded() {
+    return budgetExceeded;
   }
 
   int configurationCount() {
     return configurations.size();
   }
 
-  /** The present instant: after all that has begun, not before what begins next. */
+  /** The current logical time: after all past invocations and not after the next. */
   private long now() {
-    return begun + 1;
+    return invocations + 1;
   }
 
   private void completeConditional(
@@ -239,41 +236,41 @@ final class KeyLinearizer {
     if (configuration.state.equals(expected)) {
       add(next, configuration.apply(write, at, readers.any()));
     }
-    for (Configuration moved : moveTo(configuration, expected, at)) {
+    for (Configuration moved : placeAtEnd(configuration, expected, at)) {
       add(next, moved.apply(write, at, readers.any()));
     }
-    for (Placement placement : unseenBefore(configuration, expected, write.begunAt)) {
+    for (Placement placement : placeInPast(configuration, expected, write.startedAt)) {
       add(next, placement.extend(write.produced).configuration());
     }
     write.onPath = false;
   }
 
-  /** Every way to give open writes a place at the end, now, so that the key holds the value. */
-  private List<Configuration> moveTo(Configuration from, String value, long at) {
+  /** All ways to linearize open writes at the end of the order so that the key has the value. */
+  private List<Configuration> placeAtEnd(Configuration from, String value, long at) {
     List<OpenWrite> writes = producers.get(value);
     if (writes == null) {
       return List.of();
     }
     List<Configuration> found = new ArrayList<>(2);
-    boolean unansweredTried = false;
+    boolean indeterminateTried = false;
     for (OpenWrite write : writes) {
-      if (write.onPath || from.hasTaken(write) || isOverBudget()) {
+      if (write.onPath || from.hasLinearized(write) || isOverBudget()) {
         continue;
       }
       if (write.overwrites()) {
-        if (isFirstOfItsKind(write, unansweredTried)) {
-          found.add(from.apply(write, at, true).take(write));
-          unansweredTried |= write.unanswered;
+        if (shouldTry(write, indeterminateTried)) {
+          found.add(from.apply(write, at, true).markLinearized(write));
+          indeterminateTried |= write.indeterminate;
         }
         continue;
       }
       String expected = expectedBy(write);
       write.onPath = true;
       if (from.state.equals(expected)) {
-        found.add(from.apply(write, at, true).take(write));
+        found.add(from.apply(write, at, true).markLinearized(write));
       }
-      for (Configuration moved : moveTo(from, expected, at)) {
-        found.add(moved.apply(write, at, true).take(write));
+      for (Configuration moved : placeAtEnd(from, expected, at)) {
+        found.add(moved.apply(write, at, true).markLinearized(write));
       }
       write.onPath = false;
     }
@@ -281,33 +278,35 @@ final class KeyLinearizer {
   }
 
   /**
-   * Every way to give open writes a place in the past, just before an overwriting write, so that
-   * the key held the value at a moment after instant {@code after}.
+   * All ways to linearize open writes just before a past overwrite so that the key had the value
+   * after time {@code after}.
    */
-  private List<Placement> unseenBefore(Configuration from, String value, long after) {
+  private List<Placement> placeInPast(Configuration from, String value, long after) {
     List<Placement> found = new ArrayList<>(2);
-    for (Sighting at = from.seen; at != null && at.until > after; at = at.older) {
+    for (PastValue at = from.seen; at != null && at.until > after; at = at.older) {
       if (at.overwritten && at.value.equals(value)) {
         found.add(new Placement(from, at));
       }
     }
     List<OpenWrite> writes = producers.getOrDefault(value, List.of());
-    boolean unansweredTried = false;
+    boolean indeterminateTried = false;
     for (OpenWrite write : writes) {
-      long since = Math.max(after, write.begunAt);
-      if (write.onPath || from.hasTaken(write) || isOverBudget()) {
+      long since = Math.max(after, write.startedAt);
+      if (write.onPath || from.hasLinearized(write) || isOverBudget()) {
         continue;
       }
       if (write.overwrites()) {
-        if (from.overwrittenAt > since && isFirstOfItsKind(write, unansweredTried)) {
-          found.add(Placement.of(from.take(write).hide(write, true), value, from.overwrittenAt));
-          unansweredTried |= write.unanswered;
+        if (from.overwrittenAt > since && shouldTry(write, indeterminateTried)) {
+          found.add(
+              Placement.of(
+                  from.markLinearized(write).hide(write, true), value, from.overwrittenAt));
+          indeterminateTried |= write.indeterminate;
         }
         continue;
       }
       write.onPath = true;
       String expected = expectedBy(write);
-      for (Placement placement : unseenBefore(from, expected, since)) {
+      for (Placement placement : placeInPast(from, expected, since)) {
         found.add(placement.extend(value).take(write));
       }
       write.onPath = false;
@@ -315,10 +314,10 @@ final class KeyLinearizer {
     return found;
   }
 
-  /** Of writes of one value that nobody will answer any more the first will do. */
-  private static boolean isFirstOfItsKind(OpenWrite write, boolean unansweredTried) {
-    write.exchanged |= write.unanswered && unansweredTried;
-    return !(write.unanswered && unansweredTried);
+  /** Indeterminate writes of the same value are interchangeable, so only the first is tried. */
+  private static boolean shouldTry(OpenWrite write, boolean indeterminateTried) {
+    write.substituted |= write.indeterminate && indeterminateTried;
+    return !(write.indeterminate && indeterminateTried);
   }
 
   private static String expectedBy(OpenWrite conditional) {
@@ -357,7 +356,7 @@ final class KeyLinearizer {
     }
   }
 
-  private boolean replaceBy(List<Configuration> next) {
+  private boolean replaceWith(List<Configuration> next) {
     if (explored > budget) {
       giveUp();
       return true;
@@ -366,23 +365,23 @@ final class KeyLinearizer {
     if (explained) {
       configurations = next;
     }
-    forgetDetails();
-    if (explained && !exceeded) {
-      noteCertain();
+    mergeEquivalent();
+    if (explained && !budgetExceeded) {
+      markCertainWrites();
     }
     return explained;
   }
 
   private void giveUp() {
-    exceeded = true;
+    budgetExceeded = true;
     configurations = new ArrayList<>();
     producers.clear();
     open.clear();
   }
 
-  /** Makes configurations equal that differ in nothing that can still matter. */
-  private void forgetDetails() {
-    if (configurations.size() <= FEW && !remembersMuch()) {
+  /** Merges configurations that no pending operation can distinguish. */
+  private void mergeEquivalent() {
+    if (configurations.size() <= MERGE_THRESHOLD && !hasStalePastValues()) {
       return;
     }
     explored = 0;
@@ -394,7 +393,7 @@ final class KeyLinearizer {
       longest = Math.max(longest, rest.seen == null ? 0 : rest.seen.length);
       add(next, rest);
     }
-    readers.keptSightings(longest);
+    readers.onPruned(longest);
     if (explored > budget) {
       giveUp();
     } else {
@@ -402,35 +401,35 @@ final class KeyLinearizer {
     }
   }
 
-  private boolean remembersMuch() {
-    boolean much = false;
+  private boolean hasStalePastValues() {
+    boolean stale = false;
     for (int i = 0; i < configurations.size(); i++) {
-      Sighting seen = configurations.get(i).seen;
-      much |= seen != null && (!readers.any() || seen.length > readers.forgetBeyond());
+      PastValue seen = configurations.get(i).seen;
+      stale |= seen != null && (!readers.any() || seen.length > readers.pruneThreshold());
     }
-    return much;
+    return stale;
   }
 
-  private void noteCertain() {
-    long[] common = configurations.get(0).taken;
+  private void markCertainWrites() {
+    long[] common = configurations.get(0).linearized;
     for (int i = 1; common.length > 0 && i < configurations.size(); i++) {
-      common = Bits.both(common, configurations.get(i).taken);
+      common = Bits.intersection(common, configurations.get(i).linearized);
     }
     for (int word = 0; word < common.length; word++) {
       for (long rest = common[word]; rest != 0; rest &= rest - 1) {
         OpenWrite write = open.get((word << 6) + Long.numberOfTrailingZeros(rest));
         if (write != null && !write.certain) {
           write.certain = true;
-          if (write.unanswered) {
-            forget(write);
+          if (write.indeterminate) {
+            discard(write);
           }
         }
       }
     }
   }
 
-  /** Every order has placed the write and nobody will ever answer it. */
-  private void forget(OpenWrite write) {
+  /** Discards an indeterminate write that every configuration has linearized. */
+  private void discard(OpenWrite write) {
     configurations.replaceAll(configuration -> configuration.release(write));
     close(write);
   }
@@ -448,29 +447,29 @@ final class KeyLinearizer {
     }
   }
 
-  /** A configuration and the sighting in it that whatever comes next follows. */
-  private record Placement(Configuration configuration, Sighting sighting) {
+  /** A configuration and the past value in it after which the next write is placed. */
+  private record Placement(Configuration configuration, PastValue pastValue) {
 
     static Placement of(Configuration configuration, String value, long until) {
-      Sighting sighting = Sighting.find(configuration.seen, value, until - 1, true);
-      if (sighting == null) {
-        throw new AssertionError("no sighting of " + value + " until instant " + until);
+      PastValue pastValue = PastValue.find(configuration.seen, value, until - 1, true);
+      if (pastValue == null) {
+        throw new AssertionError("no past value " + value + " until time " + until);
       }
-      return new Placement(configuration, sighting);
+      return new Placement(configuration, pastValue);
     }
 
     Placement extend(String produced) {
-      Sighting seen = configuration.seen;
+      PastValue seen = configuration.seen;
       if (seen == null) {
-        throw new AssertionError("no sightings to extend");
+        throw new AssertionError("no past values to extend");
       }
-      long until = sighting.until;
-      Configuration extended = configuration.withSeen(Sighting.extend(seen, sighting, produced));
+      long until = pastValue.until;
+      Configuration extended = configuration.withSeen(PastValue.extend(seen, pastValue, produced));
       return of(extended, produced, until);
     }
 
     Placement take(OpenWrite write) {
-      return new Placement(configuration.take(write), sighting);
+      return new Placement(configuration.markLinearized(write), pastValue);
     }
   }
 

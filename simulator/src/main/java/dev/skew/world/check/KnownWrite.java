@@ -4,74 +4,75 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Invocation;
 import org.jspecify.annotations.Nullable;
 
-/** A write of one key, as its client began it and as far as its fate is known. */
+/** A client's write to one key, and its outcome as far as known. */
 final class KnownWrite {
 
-  /** The end of a write that may still be to come. */
+  /** The settle time of a write that may still take effect. */
   static final long NEVER = Long.MAX_VALUE;
 
   static final KnownWrite[] NONE = {};
 
   /** All writes of its key. */
-  final WriteLog.OfKey ofKey;
+  final WriteLog.KeyWrites keyWrites;
 
-  /** What was written; of a deletion a name of its own. */
+  /** The written value, or a unique placeholder for a deletion. */
   final String value;
 
   final boolean isDeletion;
 
-  /** Of its invocation, which is let go: a run keeps most of its writes. */
+  /** The invocation's id; the invocation is not retained, to save memory. */
   final long id;
 
   private final NodeId client;
   private final int session;
-  final long begunNanos;
+  final long startNanos;
 
-  /** It had taken effect by then for certain: it was acknowledged, or seen; else {@link #NEVER}. */
+  /** The time at which it was first acknowledged or read, otherwise {@link #NEVER}. */
   long settledNanos = NEVER;
 
-  /** Its client was told in time that it happened. */
+  /** Whether it was acknowledged before the client's timeout. */
   boolean acknowledged;
 
-  /** Its client was told that it did not happen and never will. */
-  boolean refused;
+  /** Whether it failed definitely. */
+  boolean rejected;
 
-  /** Somebody read it. */
-  boolean seen;
+  /** Whether a read has returned it. */
+  boolean observed;
 
-  /** The next one of its key by when they began, while both are kept whole. */
+  /** The next write of its key by start time, while both are retained in full. */
   @Nullable KnownWrite newer;
 
   @Nullable KnownWrite older;
 
-  /** What its session knew of other keys when it began: writes that come before this one. */
+  /** The writes that causally precede this one, as known to its session at its start. */
   KnownWrite[] causes = NONE;
 
-  KnownWrite(WriteLog.OfKey ofKey, String value, boolean isDeletion, Invocation invocation) {
-    this.ofKey = ofKey;
+  KnownWrite(
+      WriteLog.KeyWrites keyWrites, String value, boolean isDeletion, Invocation invocation) {
+    this.keyWrites = keyWrites;
     this.value = value;
     this.isDeletion = isDeletion;
     this.id = invocation.id();
     this.client = invocation.client();
     this.session = invocation.session();
-    this.begunNanos = invocation.invokedNanos();
+    this.startNanos = invocation.invokedNanos();
   }
 
-  boolean isOfSameSessionAs(KnownWrite other) {
+  boolean hasSameSessionAs(KnownWrite other) {
     return session == other.session && client.equals(other.client);
   }
 
-  /** The one that began later; {@code one} when both began at once. */
+  /** The write that started later; {@code one} on a tie. */
   static KnownWrite later(KnownWrite one, KnownWrite other) {
-    return other.begunNanos > one.begunNanos ? other : one;
+    return other.startNanos > one.startNanos ? other : one;
   }
 
-  /** One line for evidence. */
+  /** Formats the write as one line of evidence. */
   @Override
   public String toString() {
-    return Stories.span(begunNanos, settledNanos)
+    return EvidenceFormat.span(startNanos, settledNanos)
         + " "
-        + Stories.session(client, session)
-        + (isDeletion ? " deleted " + ofKey.key : " wrote " + ofKey.key + " = " + value);
+        + EvidenceFormat.session(client, session)
+        + (isDeletion ? " deleted " + keyWrites.key : " wrote " + keyWrites.key + " = " + value);
   }
 }

@@ -12,28 +12,27 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether each key looks as if there were one copy of it, with one operation at a time.
+ * Checks that the history of each key is linearizable.
  *
- * <p>Keys are judged apart, which is enough: a history is linearizable when it is so for each
- * object (Herlihy and Wing, "Linearizability: a correctness condition for concurrent objects",
- * 1990). So the halves of a transaction are each judged as a write of its key; that both take
- * effect at one instant is not. A comparison that failed is taken for an operation that did
- * nothing; that the values really differed is not judged.
+ * <p>Keys are checked separately, because linearizability is local (Herlihy and Wing,
+ * "Linearizability: a correctness condition for concurrent objects", 1990). So each put of a
+ * transaction is checked as a write of its key, and its atomicity is not. A failed compare-and-set
+ * counts as a no-op, without a check that the values differed.
  */
 final class Linearizability implements Checker {
 
-  /** Late answers are heard for the last so many writes that were given up. */
-  private static final int GIVEN_UP = 10_000;
+  /** The number of timed-out writes for which late responses are processed. */
+  private static final int MAX_TIMED_OUT = 10_000;
 
   private final CheckOptions options;
   private final Findings findings;
   private final Map<String, KeyHistory> keys = new HashMap<>();
-  private final SequenceMap<List<Part>> underWay = new SequenceMap<>();
-  private final Map<Long, List<Part>> givenUp = new LinkedHashMap<>();
+  private final SequenceMap<List<Part>> inFlight = new SequenceMap<>();
+  private final Map<Long, List<Part>> timedOut = new LinkedHashMap<>();
   private long keyBytes;
 
-  /** What an operation does to one of its keys. */
-  private record Part(KeyHistory key, Call call) {}
+  /** The part of an operation that affects one key. */
+  private record Part(KeyHistory key, KeyOperation call) {}
 
   Linearizability(CheckOptions options, Findings findings) {
     this.options = options;
@@ -49,7 +48,7 @@ final class Linearizability implements Checker {
     }
     List<String> names = operation.keys();
     if (names.size() == 1) {
-      underWay.put(invocation.id(), List.of(begin(names.get(0), invocation)));
+      inFlight.put(invocation.id(), List.of(begin(names.get(0), invocation)));
       return;
     }
     List<Part> parts = new ArrayList<>(names.size());
@@ -58,12 +57,12 @@ final class Linearizability implements Checker {
         parts.add(begin(names.get(i), invocation));
       }
     }
-    underWay.put(invocation.id(), parts);
+    inFlight.put(invocation.id(), parts);
   }
 
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
-    List<Part> parts = underWay.remove(invocation.id());
+    List<Part> parts = inFlight.remove(invocation.id());
     if (parts == null) {
       return;
     }
@@ -73,20 +72,20 @@ final class Linearizability implements Checker {
       if (!part.key.end(part.call, completion)) {
         report(part, completion);
       }
-      noteUndecided(part.key);
+      reportIfUndecided(part.key);
       keyBytes += part.key.takeGrowthBytes();
     }
     if (completion.outcome() == Outcome.UNKNOWN && invocation.operation().isWrite()) {
-      if (givenUp.size() == GIVEN_UP) {
-        givenUp.remove(givenUp.keySet().iterator().next());
+      if (timedOut.size() == MAX_TIMED_OUT) {
+        timedOut.remove(timedOut.keySet().iterator().next());
       }
-      givenUp.put(invocation.id(), parts);
+      timedOut.put(invocation.id(), parts);
     }
   }
 
   @Override
   public void onLateAnswer(Invocation invocation, Completion completion) {
-    List<Part> parts = givenUp.remove(invocation.id());
+    List<Part> parts = timedOut.remove(invocation.id());
     if (parts == null) {
       return;
     }
@@ -94,7 +93,7 @@ final class Linearizability implements Checker {
       if (!part.key.endLate(part.call, completion)) {
         report(part, completion);
       }
-      noteUndecided(part.key);
+      reportIfUndecided(part.key);
     }
   }
 
@@ -107,7 +106,7 @@ final class Linearizability implements Checker {
     return new Part(key, key.begin(invocation));
   }
 
-  private void noteUndecided(KeyHistory key) {
+  private void reportIfUndecided(KeyHistory key) {
     if (key.isUndecided()) {
       findings.undecided(
           "more than "
@@ -120,22 +119,22 @@ final class Linearizability implements Checker {
 
   private void report(Part part, Completion completion) {
     Operation operation = part.call.invocation.operation();
-    String what =
+    String subject =
         operation.isWrite()
             ? "the response \"" + completion.outcome().label() + "\" to a write"
-            : "a read returning " + Stories.found(completion.values());
+            : "a read returning " + EvidenceFormat.readResult(completion.values());
     String evidence =
         findings.wantsEvidence()
             ? Counterexample.of(part.key, part.call, options.linearizabilityBudget())
             : "";
     findings.violation(
         completion.atNanos(),
-        "no linearization explains " + what + " on " + part.key.key,
+        "no linearization explains " + subject + " on " + part.key.key,
         evidence);
   }
 
   @Override
   public long estimatedBytes() {
-    return keyBytes + givenUp.size() * 250L;
+    return keyBytes + timedOut.size() * 250L;
   }
 }

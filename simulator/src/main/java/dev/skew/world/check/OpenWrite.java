@@ -2,39 +2,42 @@ package dev.skew.world.check;
 
 import org.jspecify.annotations.Nullable;
 
-/** A write of one key that may take effect: under way, or given up by its client. */
+/** A write of one key that may still take effect: in flight, or timed out at its client. */
 final class OpenWrite {
 
-  /** What the key must hold for the write to take effect; null overwrites whatever is there. */
+  /** The value required for the write to take effect; null if it is unconditional. */
   final @Nullable String expected;
 
-  /** What the key holds afterwards. */
+  /** The value of the key after the write. */
   final String produced;
 
-  /** Instant of its beginning. */
-  final long begunAt;
+  /** The logical time of its invocation. */
+  final long startedAt;
 
   final int slot;
 
-  /** Its client gave up: it may take effect at any time from now on, or never. */
-  boolean unanswered;
+  /** Whether its client timed out, so that it may take effect at any later time, or never. */
+  boolean indeterminate;
 
-  /** Every possible order has it take effect before now. */
+  /** Whether every configuration has linearized it. */
   boolean certain;
 
-  /** It has its place for good, or never will have one. */
+  /** Whether it is permanently linearized or excluded. */
   boolean closed;
 
-  /** Another write of the same value was given a place in its stead: which is which is lost. */
-  boolean exchanged;
+  /**
+   * Whether another write of the same value was linearized in its place, making them
+   * indistinguishable.
+   */
+  boolean substituted;
 
-  /** A search is using it. */
+  /** Whether it is on the current search path. */
   boolean onPath;
 
-  OpenWrite(@Nullable String expected, String produced, long begunAt, int slot) {
+  OpenWrite(@Nullable String expected, String produced, long startedAt, int slot) {
     this.expected = expected;
     this.produced = produced;
-    this.begunAt = begunAt;
+    this.startedAt = startedAt;
     this.slot = slot;
   }
 

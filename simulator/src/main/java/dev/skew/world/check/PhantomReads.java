@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * No read returns what nobody wrote under that key, or what its writer was told had not happened;
- * and none returns one write twice. However stale a read may be, it may not do that.
+ * Checks that no read, however stale, returns a value that was never written to its key or whose
+ * write failed, or returns one write twice.
  */
 final class PhantomReads implements Checker {
 
@@ -19,7 +19,7 @@ final class PhantomReads implements Checker {
   private final Findings duplicates;
 
   /**
-   * @param duplicates told when a read returns one write twice
+   * @param duplicates receives the reads that return one write twice
    */
   PhantomReads(WriteLog log, Findings phantoms, Findings duplicates) {
     this.log = log;
@@ -30,38 +30,39 @@ final class PhantomReads implements Checker {
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
     if (completion.outcome() == Outcome.FAILED) {
-      refused(log.writesOf(invocation), completion.atNanos());
+      onRejected(log.writesOf(invocation), completion.atNanos());
     }
     if (completion.outcome() == Outcome.OK && invocation.operation() instanceof Operation.Get get) {
-      WriteLog.OfKey writes = log.of(get.key());
-      if (writes.merges) {
+      WriteLog.KeyWrites writes = log.of(get.key());
+      if (writes.isCrdt) {
         phantoms.undecided("counters and sets are not checked, such as " + get.key());
         return;
       }
       phantoms.checked();
       List<String> values = completion.values();
       for (int i = 0; i < values.size(); i++) {
-        judge(writes, values.get(i), invocation, completion);
+        checkValue(writes, values.get(i), invocation, completion);
       }
       if (values.size() > 1) {
-        judgeTwice(invocation, completion);
+        checkDuplicates(invocation, completion);
       }
     }
   }
 
-  private void judge(WriteLog.OfKey writes, String value, Invocation read, Completion completion) {
+  private void checkValue(
+      WriteLog.KeyWrites writes, String value, Invocation read, Completion completion) {
     KnownWrite write = writes.find(value);
-    if (write != null && !write.refused) {
-      log.see(write, completion.atNanos());
+    if (write != null && !write.rejected) {
+      log.markObserved(write, completion.atNanos());
       return;
     }
-    if (log.isRefused(writes, value)) {
+    if (log.isRejected(writes, value)) {
       phantoms.violation(
           completion.atNanos(),
           "a read of " + writes.key + " returned " + value + " from a rejected write",
-          (write == null ? "" : write + " -> failed\n") + Stories.line(read, completion));
-    } else if (log.settledNanos(writes, value) == WriteLog.UNHEARD_OF) {
-      if (log.mayHaveForgotten()) {
+          (write == null ? "" : write + " -> failed\n") + EvidenceFormat.line(read, completion));
+    } else if (log.settledNanos(writes, value) == WriteLog.UNKNOWN_VALUE) {
+      if (log.hasEvicted()) {
         phantoms.beyondRetention(
             1,
             value + ", read from " + writes.key + ", may predate the retained history",
@@ -75,30 +76,30 @@ final class PhantomReads implements Checker {
               + " returned "
               + value
               + ", which was never written to that key",
-          Stories.line(read, completion));
+          EvidenceFormat.line(read, completion));
     }
   }
 
-  private void refused(List<KnownWrite> writes, long atNanos) {
+  private void onRejected(List<KnownWrite> writes, long atNanos) {
     for (KnownWrite write : writes) {
-      if (write.seen) {
+      if (write.observed) {
         phantoms.violation(
             atNanos,
-            "a write to " + write.ofKey.key + " was rejected after its value had been read",
-            write + " -> failed at " + Stories.time(atNanos));
+            "a write to " + write.keyWrites.key + " was rejected after its value had been read",
+            write + " -> failed at " + EvidenceFormat.time(atNanos));
       }
     }
   }
 
-  private void judgeTwice(Invocation read, Completion completion) {
+  private void checkDuplicates(Invocation read, Completion completion) {
     duplicates.checked();
-    Set<String> met = new HashSet<>();
+    Set<String> seen = new HashSet<>();
     for (String value : completion.values()) {
-      if (!met.add(value)) {
+      if (!seen.add(value)) {
         duplicates.violation(
             completion.atNanos(),
             "a read returned the same write twice: " + value,
-            Stories.line(read, completion));
+            EvidenceFormat.line(read, completion));
         return;
       }
     }

@@ -1,37 +1,36 @@
 package dev.skew.world.check;
 
 /**
- * Numbers by 64-bit digests, of the latest so many digests at least: two hash tables, of which the
- * older is dropped when the younger is full. Memory is bounded, and what was forgotten is known to
- * have been.
+ * A bounded map from 64-bit digests to numbers. It has two generations, and drops the older one
+ * when the newer one is full.
  */
 final class RecentMap {
 
-  /** No number is kept for a digest. */
+  /** Marks a digest without a stored number. */
   static final long MISSING = Long.MIN_VALUE;
 
-  private static final int FIRST_CAPACITY = 1 << 10;
+  private static final int INITIAL_CAPACITY = 1 << 10;
 
-  private final int remembered;
-  private Table young = new Table(FIRST_CAPACITY);
+  private final int generationSize;
+  private Table young = new Table(INITIAL_CAPACITY);
   private Table old = new Table(2);
-  private boolean hasForgotten;
+  private boolean hasEvicted;
 
   /**
-   * @param remembered how many digests are remembered at least
+   * @param generationSize the minimum number of digests retained
    */
-  RecentMap(int remembered) {
-    this.remembered = remembered;
+  RecentMap(int generationSize) {
+    this.generationSize = generationSize;
   }
 
-  /** Keeps a number; the one kept before for the same digest is replaced. */
+  /** Stores a number, replacing any previous one. */
   void put(long digest, long number) {
-    if (young.size == remembered) {
-      hasForgotten |= old.size > 0;
+    if (young.size == generationSize) {
+      hasEvicted |= old.size > 0;
       old = young;
-      young = new Table(FIRST_CAPACITY);
+      young = new Table(INITIAL_CAPACITY);
     }
-    if (young.isCrowded()) {
+    if (young.needsResize()) {
       young = young.grown();
     }
     young.put(nonZero(digest), number);
@@ -42,9 +41,9 @@ final class RecentMap {
     return number == MISSING ? old.get(nonZero(digest)) : number;
   }
 
-  /** Whether a digest that is missing may have been there once. */
-  boolean hasForgotten() {
-    return hasForgotten;
+  /** Whether a missing digest may have been evicted. */
+  boolean hasEvicted() {
+    return hasEvicted;
   }
 
   private static long nonZero(long digest) {
@@ -64,7 +63,7 @@ final class RecentMap {
       this.mask = capacity - 1;
     }
 
-    boolean isCrowded() {
+    boolean needsResize() {
       return size * 3L >= digests.length * 2L;
     }
 
@@ -79,26 +78,26 @@ final class RecentMap {
     }
 
     void put(long digest, long number) {
-      int place = placeOf(digest);
-      if (digests[place] == 0) {
-        digests[place] = digest;
+      int slot = slotOf(digest);
+      if (digests[slot] == 0) {
+        digests[slot] = digest;
         size++;
       }
-      numbers[place] = number;
+      numbers[slot] = number;
     }
 
     long get(long digest) {
-      int place = placeOf(digest);
-      return digests[place] == 0 ? MISSING : numbers[place];
+      int slot = slotOf(digest);
+      return digests[slot] == 0 ? MISSING : numbers[slot];
     }
 
-    private int placeOf(long digest) {
+    private int slotOf(long digest) {
       long mixed = digest * 0x9e3779b97f4a7c15L;
-      int place = (int) (mixed >>> 32) & mask;
-      while (digests[place] != 0 && digests[place] != digest) {
-        place = place + 1 & mask;
+      int slot = (int) (mixed >>> 32) & mask;
+      while (digests[slot] != 0 && digests[slot] != digest) {
+        slot = slot + 1 & mask;
       }
-      return place;
+      return slot;
     }
   }
 

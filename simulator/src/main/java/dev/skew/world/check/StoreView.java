@@ -4,20 +4,20 @@ import dev.skew.world.topology.NodeId;
 import java.util.Collection;
 import java.util.List;
 
-/** What replicas hold, as an outsider who sees all may look at them. Read-only. */
+/** A read-only, global view of the data on replicas. */
 public interface StoreView {
 
   /** Every key that some replica holds, in a total order. */
   Collection<String> keys();
 
-  /** The replicas that are responsible for a key and alive, always in the same order. */
+  /** The live replicas that own a key, in a stable order. */
   List<NodeId> owners(String key);
 
-  /** Who is alive and should come to hold a key: its owners, and whoever copies from them. */
+  /** The live nodes that should eventually hold a key: its owners and their replicas. */
   default List<NodeId> holders(String key) {
     return owners(key);
   }
 
-  /** What a replica holds: empty for an absent key, more than one value for siblings, in order. */
+  /** The ordered values on a replica: none for an absent key, several for siblings. */
   List<String> values(NodeId owner, String key);
 }

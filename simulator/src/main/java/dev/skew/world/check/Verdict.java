@@ -2,9 +2,9 @@ package dev.skew.world.check;
 
 import dev.skew.kernel.text.Keyword;
 
-/** What a checker concludes. */
+/** The conclusion of a checker. */
 public enum Verdict implements Keyword {
-  /** Everything was examined and nothing was wrong. */
+  /** Everything was examined and no violation was found. */
   PASSED,
   /** At least one violation was found. */
   FAILED,

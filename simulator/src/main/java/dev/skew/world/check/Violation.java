@@ -3,12 +3,12 @@ package dev.skew.world.check;
 import dev.skew.kernel.SimTime;
 
 /**
- * A promise that was broken.
+ * A violation of an invariant.
  *
- * @param atNanos virtual time at which it was certain
- * @param invariant name of the promise, in kebab-case
- * @param detail one sentence for people
- * @param evidence the few operations or entries that prove it, a line each; may be empty
+ * @param atNanos the virtual time at which it became certain
+ * @param invariant the invariant's name, in kebab-case
+ * @param detail a one-sentence description
+ * @param evidence the operations or entries that prove it, one per line; may be empty
  */
 public record Violation(long atNanos, String invariant, String detail, String evidence) {
 

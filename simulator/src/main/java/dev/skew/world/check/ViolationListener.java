@@ -1,6 +1,6 @@
 package dev.skew.world.check;
 
-/** Told of every violation when it becomes certain; may stop the run, must not change it. */
+/** Receives each violation when it becomes certain; it may stop the run but must not change it. */
 @FunctionalInterface
 public interface ViolationListener {
 

@@ -14,54 +14,53 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was written under each key, by whom and when: what the judges of reads share.
+ * The writes to each key, with their sessions and times, shared by the checkers.
  *
- * <p>The latest writes of a key are kept whole. Of older ones a digest and the time at which they
- * were settled remain, up to a limit; beyond that they are forgotten, and {@link #mayHaveForgotten}
- * says so.
+ * <p>The latest writes of a key are retained in full. Older ones are reduced to a digest and a
+ * settle time, up to a limit; beyond it they are evicted, as {@link #hasEvicted} reports.
  */
 final class WriteLog implements HistoryObserver {
 
-  /** Nobody wrote the value, as far as the log goes back. */
-  static final long UNHEARD_OF = RecentMap.MISSING;
+  /** The value is not in the retained history. */
+  static final long UNKNOWN_VALUE = RecentMap.MISSING;
 
-  private static final int WHOLE_PER_KEY = 64;
-  static final int DIGESTS = 1 << 20;
-  private static final long REFUSED = -2;
+  private static final int FULL_WRITES_PER_KEY = 64;
+  static final int DEFAULT_DIGEST_LIMIT = 1 << 20;
+  private static final long REJECTED = -2;
   private static final long BEFORE_ALL = -1;
 
   /** The writes of one key. */
-  static final class OfKey {
+  static final class KeyWrites {
 
     final String key;
 
-    /** Of its log's keys, from 0 in the order of their first use. */
+    /** The key's position in order of first use, from 0. */
     final int number;
 
-    /** Whether the key was written as a counter or a set, which merges by itself. */
-    boolean merges;
+    /** Whether the key was written as a counter or a set (a CRDT). */
+    boolean isCrdt;
 
-    /** When the key was written last, or may have been. */
-    long touchedNanos = BEFORE_ALL;
+    /** The latest time at which the key may have been written. */
+    long lastWriteNanos = BEFORE_ALL;
 
-    final Acknowledged acknowledged = new Acknowledged();
+    final AcknowledgedTimes acknowledged = new AcknowledgedTimes();
 
     private @Nullable KnownWrite newest;
-    private final ArrayDeque<KnownWrite> answered = new ArrayDeque<>();
+    private final ArrayDeque<KnownWrite> completed = new ArrayDeque<>();
     private long deletedNanos = BEFORE_ALL;
     private int openDeletions;
 
-    OfKey(String key, int number) {
+    KeyWrites(String key, int number) {
       this.key = key;
       this.number = number;
     }
 
     /**
-     * The write of a value, if it is kept whole. Clients write each value once, and most reads ask
-     * for one of the newest.
+     * The write of a value, if it is retained in full. Values are unique, and most reads return a
+     * recent one.
      */
     @Nullable KnownWrite find(String value) {
-      int hash = value.hashCode(); // known by now, and tells most that differ apart
+      int hash = value.hashCode(); // cached, and rejects most unequal strings
       KnownWrite write = newest;
       while (write != null && (write.value.hashCode() != hash || !write.value.equals(value))) {
         write = write.older;
@@ -90,23 +89,23 @@ final class WriteLog implements HistoryObserver {
       write.older = null;
     }
 
-    /** Those kept whole, oldest answer first, without those that are under way. */
-    Iterable<KnownWrite> answered() {
-      return answered;
+    /** The completed writes that are retained in full, in order of completion. */
+    Iterable<KnownWrite> completed() {
+      return completed;
     }
 
-    /** Since when at the latest the key is known to have been absent, for the last time. */
+    /** The time by which the key was last known to be absent. */
     long absenceSettledNanos() {
       return openDeletions > 0 ? KnownWrite.NEVER : deletedNanos;
     }
   }
 
-  private final Map<String, OfKey> keys = new LinkedHashMap<>();
-  private OfKey latest = new OfKey("", 0);
+  private final Map<String, KeyWrites> keys = new LinkedHashMap<>();
+  private KeyWrites latest = new KeyWrites("", 0);
   private @Nullable String latestKey;
-  private final SequenceMap<List<KnownWrite>> underWay = new SequenceMap<>();
+  private final SequenceMap<List<KnownWrite>> inFlight = new SequenceMap<>();
   private final RecentMap digests;
-  private long wholeCount;
+  private long fullWriteCount;
 
   WriteLog(int digestLimit) {
     this.digests = new RecentMap(digestLimit);
@@ -116,13 +115,13 @@ final class WriteLog implements HistoryObserver {
     return keys.size();
   }
 
-  /** The writes of a key, none at first. */
-  @SuppressWarnings("ReferenceEquality") // several judges ask in turn for one operation's key
-  OfKey of(String key) {
+  /** The writes of a key, created on first use. */
+  @SuppressWarnings("ReferenceEquality") // several checkers look up the same key in turn
+  KeyWrites of(String key) {
     if (latestKey != key) {
-      OfKey writes = keys.get(key);
+      KeyWrites writes = keys.get(key);
       if (writes == null) {
-        writes = new OfKey(key, keys.size());
+        writes = new KeyWrites(key, keys.size());
         keys.put(key, writes);
       }
       latest = writes;
@@ -131,40 +130,41 @@ final class WriteLog implements HistoryObserver {
     return latest;
   }
 
-  /** Every key that was touched, in the order of its first use. */
-  Iterable<OfKey> keys() {
+  /** All keys, in order of first use. */
+  Iterable<KeyWrites> keys() {
     return keys.values();
   }
 
-  /** The writes of an operation that has not been answered, or is being answered just now. */
+  /** The writes of an operation that is in flight or currently completing. */
   List<KnownWrite> writesOf(Invocation invocation) {
-    List<KnownWrite> writes = underWay.get(invocation.id());
+    List<KnownWrite> writes = inFlight.get(invocation.id());
     return writes == null ? List.of() : writes;
   }
 
-  /** Whether some digest had to be forgotten, so that a value unheard of may have been written. */
-  boolean mayHaveForgotten() {
-    return digests.hasForgotten();
+  /** Whether digests were evicted, so that an unknown value may have been written. */
+  boolean hasEvicted() {
+    return digests.hasEvicted();
   }
 
-  /** Whether whoever wrote a value was told that it did not happen. */
-  boolean isRefused(OfKey writes, String value) {
+  /** Whether the write of a value failed definitely. */
+  boolean isRejected(KeyWrites writes, String value) {
     KnownWrite write = writes.find(value);
-    return write != null ? write.refused : digests.get(digest(writes.key, value)) == REFUSED;
+    return write != null ? write.rejected : digests.get(digest(writes.key, value)) == REJECTED;
   }
 
   /**
-   * By when a value had been written for certain.
+   * The time by which a value had definitely been written.
    *
-   * @return {@link #UNHEARD_OF} when nobody wrote it, {@link KnownWrite#NEVER} when nobody can say
+   * @return {@link #UNKNOWN_VALUE} if it was not written, {@link KnownWrite#NEVER} if that is
+   *     indeterminate
    */
-  long settledNanos(OfKey writes, String value) {
+  long settledNanos(KeyWrites writes, String value) {
     KnownWrite write = writes.find(value);
     if (write != null) {
-      return write.refused ? UNHEARD_OF : write.settledNanos;
+      return write.rejected ? UNKNOWN_VALUE : write.settledNanos;
     }
     long settled = digests.get(digest(writes.key, value));
-    return settled == REFUSED ? UNHEARD_OF : settled;
+    return settled == REJECTED ? UNKNOWN_VALUE : settled;
   }
 
   @Override
@@ -189,86 +189,86 @@ final class WriteLog implements HistoryObserver {
     for (int i = 0; i < writes.size(); i++) {
       begin(writes.get(i));
     }
-    underWay.put(invocation.id(), writes);
+    inFlight.put(invocation.id(), writes);
   }
 
-  /** To be called before other judges are told. */
+  /** Must be called before the checkers are notified. */
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
-    List<KnownWrite> answered = writesOf(invocation);
-    for (int i = 0; i < answered.size(); i++) {
-      KnownWrite write = answered.get(i);
-      OfKey writes = write.ofKey;
-      answer(write, completion);
+    List<KnownWrite> completed = writesOf(invocation);
+    for (int i = 0; i < completed.size(); i++) {
+      KnownWrite write = completed.get(i);
+      KeyWrites writes = write.keyWrites;
+      complete(write, completion);
       write.acknowledged = completion.outcome() == Outcome.OK;
-      writes.answered.add(write);
-      wholeCount++;
-      if (writes.answered.size() > WHOLE_PER_KEY) {
-        shorten(writes, writes.answered.remove());
+      writes.completed.add(write);
+      fullWriteCount++;
+      if (writes.completed.size() > FULL_WRITES_PER_KEY) {
+        reduceToDigest(writes, writes.completed.remove());
       }
     }
   }
 
-  /** To be called after other judges were told of an answer. */
-  void forget(Invocation invocation) {
-    underWay.remove(invocation.id());
+  /** Must be called after the checkers were notified of the completion. */
+  void release(Invocation invocation) {
+    inFlight.remove(invocation.id());
   }
 
   @Override
   public void onLateAnswer(Invocation invocation, Completion completion) {
     for (String key : invocation.operation().keys()) {
-      OfKey writes = of(key);
-      for (KnownWrite write : writes.answered) {
+      KeyWrites writes = of(key);
+      for (KnownWrite write : writes.completed) {
         if (write.id == invocation.id()) {
-          answer(write, completion);
+          complete(write, completion);
         }
       }
     }
   }
 
-  /** A read returned a write: by now it has taken effect. */
-  void see(KnownWrite write, long atNanos) {
-    write.seen = true;
+  /** Records that a read returned a write, which has therefore taken effect. */
+  void markObserved(KnownWrite write, long atNanos) {
+    write.observed = true;
     write.settledNanos = Math.min(write.settledNanos, atNanos);
   }
 
   private void begin(KnownWrite write) {
-    OfKey writes = write.ofKey;
+    KeyWrites writes = write.keyWrites;
     writes.add(write);
-    writes.touchedNanos = write.begunNanos;
-    writes.merges |= isMergeable(write.value);
+    writes.lastWriteNanos = write.startNanos;
+    writes.isCrdt |= isMergeable(write.value);
     if (write.isDeletion) {
       writes.openDeletions++;
     }
   }
 
-  private static void answer(KnownWrite write, Completion completion) {
-    OfKey writes = write.ofKey;
-    writes.touchedNanos = completion.atNanos();
-    boolean wasOpen = write.settledNanos == KnownWrite.NEVER && !write.refused;
+  private static void complete(KnownWrite write, Completion completion) {
+    KeyWrites writes = write.keyWrites;
+    writes.lastWriteNanos = completion.atNanos();
+    boolean wasOpen = write.settledNanos == KnownWrite.NEVER && !write.rejected;
     if (completion.outcome() == Outcome.OK) {
       write.settledNanos = Math.min(write.settledNanos, completion.atNanos());
     } else if (completion.outcome() == Outcome.FAILED) {
-      write.refused = true;
+      write.rejected = true;
     }
     if (write.isDeletion && wasOpen && completion.outcome() != Outcome.UNKNOWN) {
       writes.openDeletions--;
-      if (!write.refused) {
+      if (!write.rejected) {
         writes.deletedNanos = completion.atNanos();
       }
     }
   }
 
-  private void shorten(OfKey writes, KnownWrite write) {
-    wholeCount--;
+  private void reduceToDigest(KeyWrites writes, KnownWrite write) {
+    fullWriteCount--;
     write.causes = KnownWrite.NONE;
     writes.remove(write);
     if (!write.isDeletion) {
-      digests.put(digest(writes.key, write.value), write.refused ? REFUSED : write.settledNanos);
+      digests.put(digest(writes.key, write.value), write.rejected ? REJECTED : write.settledNanos);
     }
   }
 
-  /** What a keyspace that merges takes for counting and for changes of a set. */
+  /** Whether a CRDT keyspace interprets a value as a counter or set operation. */
   private static boolean isMergeable(String value) {
     if (value.startsWith("add ") || value.startsWith("remove ")) {
       return true;
@@ -299,6 +299,6 @@ final class WriteLog implements HistoryObserver {
 
   /** Estimated heap of keys, writes and digests. */
   long estimatedBytes() {
-    return keys.size() * 400L + wholeCount * 190 + digests.estimatedBytes();
+    return keys.size() * 400L + fullWriteCount * 190 + digests.estimatedBytes();
   }
 }

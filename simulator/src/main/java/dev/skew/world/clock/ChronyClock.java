@@ -27,7 +27,7 @@ final class ChronyClock {
   /** The part of the correction that did not fit into the slew. */
   private double backlog;
 
-  /** When the kernel was last told its error; -1 if it has been reset since. */
+  /** When the error was last reported to the kernel; -1 if it has been reset since. */
   private long reportedNanos = -1;
 
   private double maxError;
@@ -85,7 +85,7 @@ final class ChronyClock {
     markUnsynchronized();
   }
 
-  /** Tells the kernel the error of the clock, which includes the outstanding correction. */
+  /** Reports the clock's error, including the outstanding correction, to the kernel. */
   void markSynchronized(long nowNanos, double offsetError, double errorBound) {
     reportedNanos = nowNanos;
     estimatedError = Math.min(Timex.MAX_ERROR_NANOS / 1e9, offsetError);

@@ -2,7 +2,7 @@ package dev.skew.world.clock;
 
 import dev.skew.kernel.text.Keyword;
 
-/** What chronyd logs, apart from its steps. */
+/** The log messages of chronyd, other than steps. */
 public enum ChronyMessage implements Keyword {
   STARTING,
   EXITING,

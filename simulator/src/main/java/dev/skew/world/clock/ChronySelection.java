@@ -45,7 +45,7 @@ final class ChronySelection {
   /**
    * Sets the state of every source.
    *
-   * @param updated the source that has just answered, if any
+   * @param updated the source that has just replied, if any
    */
   Outcome select(List<ChronySource> sources, @Nullable ChronySource updated, double now) {
     ChronySource previous = selected;
@@ -67,7 +67,7 @@ final class ChronySelection {
     agreeing.forEach(source -> source.state = State.NOT_COMBINED);
     ChronySource best = best(agreeing, previous, updated, now);
     if (!best.equals(previous)) {
-      if (!best.hasNews) {
+      if (!best.hasNewSample) {
         return Outcome.WAIT;
       }
       sources.forEach(source -> source.score = 1);
@@ -77,7 +77,7 @@ final class ChronySelection {
         .filter(source -> isCloseTo(source, best, now))
         .forEach(source -> source.state = State.COMBINED);
     best.state = State.SELECTED;
-    return best.hasNews ? Outcome.UPDATE : Outcome.WAIT;
+    return best.hasNewSample ? Outcome.UPDATE : Outcome.WAIT;
   }
 
   /** Averages offsets by root distance, and frequencies by their variance. */
@@ -92,10 +92,11 @@ final class ChronySelection {
       if (source.state == State.SELECTED || source.state == State.COMBINED) {
         SampleHistory line = source.history;
         double weight = 1 / distance(source, now);
-        double apart = line.offsetAt(now) - selected.history.offsetAt(now);
+        double difference = line.offsetAt(now) - selected.history.offsetAt(now);
         offsetWeights += weight;
         offsets += weight * line.offsetAt(now);
-        offsetVariances += weight * (line.offsetError() * line.offsetError() + apart * apart);
+        offsetVariances +=
+            weight * (line.offsetError() * line.offsetError() + difference * difference);
         double precision = 1 / (line.frequencyError() * line.frequencyError());
         frequencyWeights += precision;
         frequencies += precision * line.frequency();
@@ -113,25 +114,26 @@ final class ChronySelection {
   /** An unreachable source stays usable until the others have only newer samples. */
   private static List<ChronySource> usable(List<ChronySource> sources, double now) {
     for (ChronySource source : sources) {
-      boolean isJittery = isNear(source, now) && source.history.deviation() > MAX_JITTER;
+      boolean isJittery =
+          isWithinMaxDistance(source, now) && source.history.deviation() > MAX_JITTER;
       source.state = isJittery ? State.JITTERY : State.UNUSABLE;
     }
-    List<ChronySource> sound =
+    List<ChronySource> candidates =
         sources.stream()
-            .filter(source -> isNear(source, now) && source.state != State.JITTERY)
+            .filter(source -> isWithinMaxDistance(source, now) && source.state != State.JITTERY)
             .toList();
     double oldest =
-        sound.stream()
+        candidates.stream()
             .filter(source -> source.reach != 0)
             .mapToDouble(source -> source.history.oldestTime())
             .min()
             .orElse(now);
-    return sound.stream()
+    return candidates.stream()
         .filter(source -> source.reach != 0 || source.history.newestTime() >= oldest)
         .toList();
   }
 
-  private static boolean isNear(ChronySource source, double now) {
+  private static boolean isWithinMaxDistance(ChronySource source, double now) {
     return source.history.isFitted() && distance(source, now) <= MAX_DISTANCE;
   }
 

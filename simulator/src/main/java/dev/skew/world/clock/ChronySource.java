@@ -2,13 +2,13 @@ package dev.skew.world.clock;
 
 import dev.skew.world.clock.SourceStatus.State;
 
-/** What chronyd knows of one source, and when it polls it. Times are in seconds. */
+/** chronyd's state and poll schedule for one source. Times are in seconds. */
 final class ChronySource {
 
   static final int REACH_BITS = 8;
 
-  /** {@code iburst} ends after this many answers, or after {@link #REACH_BITS} polls. */
-  private static final int BURST_ANSWERS = 4;
+  /** {@code iburst} ends after this many replies, or after {@link #REACH_BITS} polls. */
+  private static final int BURST_REPLIES = 4;
 
   private static final double BURST_INTERVAL = 2;
 
@@ -23,7 +23,7 @@ final class ChronySource {
   int polls;
 
   /** Whether it has a sample that no clock update has considered. */
-  boolean hasNews;
+  boolean hasNewSample;
 
   /** Grows while it is closer than the selected source. */
   double score = 1;
@@ -34,14 +34,14 @@ final class ChronySource {
   double correctionAtPoll;
 
   private final NtpSettings settings;
-  private int burstAnswersLeft;
+  private int burstRepliesLeft;
   private double poll;
 
   ChronySource(NtpServer server, NtpSettings settings) {
     this.server = server;
     this.settings = settings;
     this.poll = settings.minPoll();
-    this.burstAnswersLeft = settings.isBurstAtStart() ? BURST_ANSWERS : 0;
+    this.burstRepliesLeft = settings.isBurstAtStart() ? BURST_REPLIES : 0;
   }
 
   int pollExponent() {
@@ -49,7 +49,7 @@ final class ChronySource {
   }
 
   double secondsToNextPoll() {
-    return burstAnswersLeft > 0 && polls < REACH_BITS - 1 ? BURST_INTERVAL : 1L << pollExponent();
+    return burstRepliesLeft > 0 && polls < REACH_BITS - 1 ? BURST_INTERVAL : 1L << pollExponent();
   }
 
   void onMissedReply() {
@@ -61,14 +61,14 @@ final class ChronySource {
   void onReply(double now, NtpSample sample) {
     double offset = sample.offsetNanos() / 1e9 - correctionAtPoll;
     double delay = sample.delayNanos() / 1e9;
-    double surprise =
+    double predictionError =
         Math.abs(offset - history.offsetAt(now)) / (delay / 2 + SampleHistory.PRECISION);
     history.add(now, offset, delay);
     record(1);
-    hasNews = true;
-    burstAnswersLeft = Math.max(0, burstAnswersLeft - 1);
-    if (surprise > 1) {
-      adjustPoll(-StrictMath.log(surprise) / StrictMath.log(2));
+    hasNewSample = true;
+    burstRepliesLeft = Math.max(0, burstRepliesLeft - 1);
+    if (predictionError > 1) {
+      adjustPoll(-StrictMath.log(predictionError) / StrictMath.log(2));
     } else {
       double excess = (history.size() / POLL_TARGET - 1) / POLL_TARGET;
       adjustPoll(excess < 0 ? 2 * excess : excess);

@@ -41,7 +41,7 @@ public final class Chronyd implements TimeProgram {
   private @Nullable NtpServer reference;
   private Update last = Update.NONE;
 
-  /** What a clock update leaves behind. Times are in seconds. */
+  /** The result of a clock update. Times are in seconds. */
   private record Update(
       double time,
       double interval,
@@ -91,7 +91,7 @@ public final class Chronyd implements TimeProgram {
         setTimer(index, POLL_SEPARATION * (index + 1));
       }
     }
-    return take();
+    return drainEffects();
   }
 
   @Override
@@ -99,7 +99,7 @@ public final class Chronyd implements TimeProgram {
     if (running) {
       exit();
     }
-    return take();
+    return drainEffects();
   }
 
   @Override
@@ -119,7 +119,7 @@ public final class Chronyd implements TimeProgram {
     if (isMissed && source.equals(selection.selected())) {
       select(nowNanos, null);
     }
-    return take();
+    return drainEffects();
   }
 
   @Override
@@ -134,7 +134,7 @@ public final class Chronyd implements TimeProgram {
       setTimer(index, source.secondsToNextPoll());
     }
     select(nowNanos, source);
-    return take();
+    return drainEffects();
   }
 
   /** A smaller step goes unnoticed, and shows up in the samples. */
@@ -154,7 +154,7 @@ public final class Chronyd implements TimeProgram {
       }
       select(nowNanos, null);
     }
-    return take();
+    return drainEffects();
   }
 
   @Override
@@ -167,7 +167,7 @@ public final class Chronyd implements TimeProgram {
     if (running) {
       setTimer(index, POLL_SEPARATION);
     }
-    return take();
+    return drainEffects();
   }
 
   @Override
@@ -176,13 +176,13 @@ public final class Chronyd implements TimeProgram {
     if (running && sources.get(index).equals(selection.selected())) {
       select(nowNanos, null);
     }
-    return take();
+    return drainEffects();
   }
 
   /** {@code chronyc makestep}: steps by the remaining correction. It takes no new measurement. */
   public List<NtpEffect> makeStep(long nowNanos) {
     clock.step(clock.correction(nowNanos));
-    return take();
+    return drainEffects();
   }
 
   @Override
@@ -198,7 +198,7 @@ public final class Chronyd implements TimeProgram {
 
   @Override
   public List<SourceStatus> sources(long nowNanos) {
-    return present().stream().map(source -> source.status(nowNanos / 1e9)).toList();
+    return activeSources().stream().map(source -> source.status(nowNanos / 1e9)).toList();
   }
 
   @Override
@@ -225,32 +225,29 @@ public final class Chronyd implements TimeProgram {
     return 400 + sources.stream().mapToLong(each -> 100 + each.history.estimatedBytes()).sum();
   }
 
-  private List<ChronySource> present() {
+  private List<ChronySource> activeSources() {
     return sources.stream().filter(source -> !source.isRemoved).toList();
   }
 
   /** Only a lost majority resets the reference; without sources, the last one stays in effect. */
   private void select(long nowNanos, @Nullable ChronySource updated) {
     ChronySource before = selection.selected();
-    List<ChronySource> present = present();
-    Outcome outcome = selection.select(present, updated, nowNanos / 1e9);
+    List<ChronySource> active = activeSources();
+    Outcome outcome = selection.select(active, updated, nowNanos / 1e9);
     ChronySource selected = selection.selected();
     if (selected != null) {
       if (!selected.equals(before)) {
         log(ChronyMessage.SELECTED_SOURCE, selected.server.describe(), 0);
       }
       if (outcome == Outcome.UPDATE) {
-        present.forEach(source -> source.hasNews = false);
-        update(nowNanos, selected, ChronySelection.combine(present, selected, nowNanos / 1e9));
+        active.forEach(source -> source.hasNewSample = false);
+        update(nowNanos, selected, ChronySelection.combine(active, selected, nowNanos / 1e9));
       }
     } else if (before != null && outcome == Outcome.NO_MAJORITY) {
       log(ChronyMessage.NO_MAJORITY, "", 0);
       loseReference();
     } else if (before != null && outcome == Outcome.NO_SELECTABLE_SOURCES) {
-      log(
-          present.isEmpty() ? ChronyMessage.NO_SOURCES : ChronyMessage.NO_SELECTABLE_SOURCES,
-          "",
-          0);
+      log(active.isEmpty() ? ChronyMessage.NO_SOURCES : ChronyMessage.NO_SELECTABLE_SOURCES, "", 0);
     }
   }
 
@@ -349,7 +346,7 @@ public final class Chronyd implements TimeProgram {
     effects.add(new NtpEffect.Logged(message, source, Math.round(offset * 1e9), 0));
   }
 
-  private List<NtpEffect> take() {
+  private List<NtpEffect> drainEffects() {
     List<NtpEffect> taken = List.copyOf(effects);
     effects.clear();
     return taken;

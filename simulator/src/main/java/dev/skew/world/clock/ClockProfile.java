@@ -1,17 +1,17 @@
 package dev.skew.world.clock;
 
 /**
- * What a node's oscillator is like when the sandbox begins.
+ * The initial state of a node's oscillator.
  *
- * @param offsetNanos how far ahead of the truth the clock is set
+ * @param offsetNanos how far the clock is ahead of true time
  * @param driftPpb how much too fast it runs, in parts per billion
- * @param walk how the drift wanders
+ * @param walk the random walk of the drift
  */
 public record ClockProfile(long offsetNanos, long driftPpb, Walk walk) {
 
   public static final ClockProfile PERFECT = new ClockProfile(0, 0, Walk.NONE);
 
-  /** Beyond this a machine is not slow or fast but broken, and arithmetic would have to widen. */
+  /** A larger rate is unrealistic and would overflow the arithmetic. */
   static final long MAX_RATE_PPB = 500_000_000L;
 
   public ClockProfile {
@@ -21,22 +21,22 @@ public record ClockProfile(long offsetNanos, long driftPpb, Walk walk) {
     }
   }
 
-  /** Parts per billion of a drift in parts per million. */
+  /** Converts parts per million to parts per billion. */
   public static long ppbOfPpm(double ppm) {
     return Math.round(ppm * 1_000);
   }
 
-  /** Parts per billion of a drift as runbooks say it: +50 ms a minute is 833.3 ppm. */
+  /** Converts milliseconds per minute to parts per billion: +50 ms/min is 833.3 ppm. */
   public static long ppbOfMillisPerMinute(double millis) {
     return Math.round(millis * 1_000_000_000.0 / 60_000);
   }
 
   /**
-   * A random walk of the drift, with a reflecting bound: temperature and age, roughly.
+   * A random walk of the drift with a reflecting bound, which approximates temperature and aging.
    *
    * @param intervalNanos virtual time between steps, 0 for no walk
    * @param stepPpb standard deviation of one step
-   * @param boundPpb the walk's part of the drift stays within plus and minus this
+   * @param boundPpb the largest magnitude of the walk's part of the drift
    */
   public record Walk(long intervalNanos, long stepPpb, long boundPpb) {
 

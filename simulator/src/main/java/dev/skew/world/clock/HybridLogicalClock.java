@@ -1,16 +1,15 @@
 package dev.skew.world.clock;
 
 /**
- * A clock that keeps to causality and stays near physical time (Kulkarni et al. 2014, figure 5).
+ * A clock that respects causality and stays near physical time (Kulkarni et al. 2014, figure 5).
  *
- * <p>Never goes back, whatever the wall clock does: after a step back the logical part counts on
- * until the wall clock has caught up. It follows whatever it hears of, however far ahead, as
- * MongoDB's cluster time does: one clock from the future drags all others along, but nothing comes
- * before what caused it. CockroachDB chose the other way, and stops a node whose clock is off.
+ * <p>It is monotonic: after the wall clock steps back, the logical part counts up until it catches
+ * up. Like MongoDB's cluster time, it adopts any received timestamp, so one clock in the future
+ * advances all others. CockroachDB instead stops a node whose clock is off.
  */
 public final class HybridLogicalClock {
 
-  // The newest timestamp given out or taken in.
+  // The latest timestamp issued or received.
   private long lastWallNanos;
   private int lastLogical;
 
@@ -25,7 +24,7 @@ public final class HybridLogicalClock {
     return last();
   }
 
-  /** Takes in the timestamp of a received message. */
+  /** Merges the timestamp of a received message. */
   public void receive(long wallNanos, HybridTimestamp remote) {
     long wall = Math.max(wallNanos, Math.max(lastWallNanos, remote.wallNanos()));
     int logical = -1;
@@ -39,7 +38,7 @@ public final class HybridLogicalClock {
     lastLogical = logical + 1;
   }
 
-  /** The newest timestamp given out or taken in. */
+  /** The latest timestamp issued or received. */
   public HybridTimestamp last() {
     return new HybridTimestamp(lastWallNanos, lastLogical);
   }

@@ -3,8 +3,8 @@ package dev.skew.world.clock;
 /**
  * A hybrid logical timestamp (Kulkarni et al. 2014, section 3).
  *
- * @param wallNanos the largest physical time heard of, in nanoseconds since the Unix epoch
- * @param logical counts events that share it
+ * @param wallNanos the largest physical time observed, in nanoseconds since the Unix epoch
+ * @param logical orders events with the same physical time
  */
 public record HybridTimestamp(long wallNanos, int logical) implements Comparable<HybridTimestamp> {
 
@@ -22,7 +22,7 @@ public record HybridTimestamp(long wallNanos, int logical) implements Comparable
     return byWall != 0 ? byWall : Integer.compare(logical, other.logical);
   }
 
-  /** As {@code 1700000000000000000.3}. */
+  /** Formatted as {@code 1700000000000000000.3}. */
   @Override
   public String toString() {
     return wallNanos + "." + logical;

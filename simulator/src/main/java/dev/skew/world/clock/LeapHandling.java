@@ -2,17 +2,17 @@ package dev.skew.world.clock;
 
 import dev.skew.kernel.text.Keyword;
 
-/** How a node's clock gets over an inserted leap second. */
+/** How a node's clock handles an inserted leap second. */
 public enum LeapHandling implements Keyword {
-  /** Falls back a second as the leap second begins: 23:59:59 twice, as the Linux kernel does. */
+  /** Steps back as the leap second begins, repeating 23:59:59, as the Linux kernel does. */
   REPEAT,
   /**
-   * Takes no notice, then is set back a second when the leap second is over: 00:00:00 twice, as
-   * systems without leap support that are corrected afterwards.
+   * Steps back after the leap second, repeating 00:00:00, like a system without leap support that
+   * is corrected afterward.
    */
   STEP,
   /** Runs 1/86400 slow from noon to noon around it: the linear 24-hour smear of Google and AWS. */
   SMEAR,
-  /** Takes no notice at all and is a second ahead until something corrects it. */
+  /** Ignores it, and is a second ahead until corrected. */
   IGNORE
 }

@@ -5,16 +5,15 @@ import static dev.skew.kernel.Checks.check;
 import dev.skew.kernel.RandomSource;
 
 /**
- * One machine's clock: what its code, logs and timestamps see, and what its timers run by.
+ * The clock of one machine, used by its code, logs and timers.
  *
- * <p>As on Linux there are two readings with one rate. The monotonic one ({@code CLOCK_MONOTONIC})
- * drifts and is slewed but never set; the wall one adds the steps. Between changes of rate the
- * clock is a straight line kept as its origin and a whole number of parts per billion, so that
- * readings are exact however far apart they are; the fraction of a nanosecond left at a change is
- * carried on.
+ * <p>As on Linux, it has two readings with one rate. The monotonic one ({@code CLOCK_MONOTONIC})
+ * drifts and is slewed but never set; the wall one adds the steps. The clock is piecewise linear,
+ * with an origin and an integer rate in parts per billion, so readings are exact over any interval;
+ * the fractional nanosecond at a rate change is carried over.
  *
- * <p>Readings must not go back in virtual time. How often the clock is read changes nothing: the
- * random walk of the drift advances at fixed virtual instants.
+ * <p>Readings must not go back in virtual time. Reading has no side effect: the random walk of the
+ * drift advances at fixed virtual times.
  */
 public final class NodeClock {
 
@@ -29,14 +28,14 @@ public final class NodeClock {
   private final ClockProfile.Walk walk;
   private final RandomSource random;
 
-  // The present straight line.
+  // The current linear segment.
   private long originNanos;
   private long deviationNanos; // monotonic minus virtual time at the origin
-  private long deviationRest; // billionths of a nanosecond, in [0, PPB)
+  private long deviationFraction; // billionths of a nanosecond, in [0, PPB)
   private long ratePpb;
   private long nextChangeNanos;
 
-  // What the rate is made of, and when a part of it ends.
+  // The components of the rate, and when they change.
   private long driftPpb;
   private long walkPpb;
   private long frequencyPpb;
@@ -48,7 +47,7 @@ public final class NodeClock {
   private long smearEndNanos = NEVER;
   private long leapStepNanos = NEVER;
 
-  // The wall reading: steps so far, and the hand that does not move.
+  // The wall reading: accumulated steps, and its value while frozen.
   private long shiftNanos;
   private long steppedNanos = -1;
   private boolean frozen;
@@ -64,46 +63,44 @@ public final class NodeClock {
     updateRate();
   }
 
-  /** A clock that shows the truth until something is done to it. */
+  /** Creates a clock that shows true time until it is adjusted. */
   public static NodeClock perfect(WallTime wallTime, RandomSource random) {
     return new NodeClock(wallTime, ClockProfile.PERFECT, random);
   }
 
-  /** What the node believes the time to be, in nanoseconds since the Unix epoch. */
+  /** The node's wall time, in nanoseconds since the Unix epoch. */
   public long wallNanos(long virtualNanos) {
     advance(virtualNanos);
     return frozen ? frozenWallNanos : runningWallNanos(virtualNanos);
   }
 
-  /** Nanoseconds by the node's own count since virtual time 0; steps do not touch it. */
+  /** The node's monotonic time since virtual time 0, which steps do not affect. */
   public long monotonicNanos(long virtualNanos) {
     advance(virtualNanos);
     return virtualNanos + deviationAt(virtualNanos);
   }
 
-  /**
-   * How far the wall reading is ahead of the truth: for those who may know it, not for the node.
-   */
+  /** How far the wall reading is ahead of true time; only for external observers. */
   public long offsetNanos(long virtualNanos) {
     return wallNanos(virtualNanos) - wallTime.nanosAt(virtualNanos);
   }
 
-  /** How fast the clock gains on true time at present, all causes together. */
+  /** The current total rate at which the clock gains on true time. */
   public long ratePpb(long virtualNanos) {
     advance(virtualNanos);
     return ratePpb;
   }
 
-  /** How much of the last slew is still to come; what the kernel reports as timex offset. */
+  /** The remainder of the last slew, which the kernel reports as the timex offset. */
   public long pendingSlewNanos(long virtualNanos) {
     advance(virtualNanos);
     return slewEndNanos == NEVER ? 0 : scale(slewEndNanos - virtualNanos, slewPpb);
   }
 
   /**
-   * The virtual time after which a timer of {@code localNanos} by this node's monotonic clock has
-   * run out. Reckoned at the present rate: a later change of rate moves a timer that is already set
-   * by that change times what was left of it, which for the timers of protocols is microseconds.
+   * The virtual delay after which a timer of {@code localNanos} on this node's monotonic clock
+   * expires. It assumes the current rate; for protocol timers, a later rate change causes an error
+   * of microseconds.
    */
   public long virtualDelay(long nowVirtualNanos, long localNanos) {
     check(localNanos >= 0, "timer of %d ns", localNanos);
@@ -114,7 +111,7 @@ public final class NodeClock {
     long divisor = PPB + ratePpb;
     long rest = localNanos % divisor * PPB;
     long delay = localNanos / divisor * PPB + (rest + divisor - 1) / divisor;
-    // Readings are whole nanoseconds, so the first instant that reads enough is one off at most.
+    // Readings are whole nanoseconds, so the estimate is off by at most one.
     long target = deviationAt(nowVirtualNanos) + localNanos;
     if (delay + deviationAt(nowVirtualNanos + delay) < target) {
       return delay + 1;
@@ -124,7 +121,7 @@ public final class NodeClock {
         : delay;
   }
 
-  /** Sets the wall reading forward or back at once. */
+  /** Steps the wall reading forward or back. */
   public void step(long nowVirtualNanos, long deltaNanos) {
     advance(nowVirtualNanos);
     shiftNanos += deltaNanos;
@@ -132,7 +129,7 @@ public final class NodeClock {
     steppedNanos = nowVirtualNanos;
   }
 
-  /** The virtual instant at which the wall reading was last set, -1 when it never was. */
+  /** The virtual time of the last step, or -1 if there was none. */
   public long steppedNanos() {
     return steppedNanos;
   }
@@ -142,38 +139,38 @@ public final class NodeClock {
     step(nowVirtualNanos, wallNanos - wallNanos(nowVirtualNanos));
   }
 
-  /** Gives the oscillator another drift; the walk goes on around it. */
+  /** Sets the oscillator's base drift, to which the random walk is added. */
   public void setDrift(long nowVirtualNanos, long ppb) {
     check(Math.abs(ppb) <= ClockProfile.MAX_RATE_PPB, "drift of %d ppb", ppb);
-    beginLine(nowVirtualNanos);
+    startSegment(nowVirtualNanos);
     driftPpb = ppb;
     updateRate();
   }
 
-  /** Sets the frequency correction of a time daemon, as {@code adjtimex} does. */
+  /** Sets the frequency correction of an NTP daemon, as {@code adjtimex} does. */
   public void setFrequency(long nowVirtualNanos, long ppb) {
-    beginLine(nowVirtualNanos);
+    startSegment(nowVirtualNanos);
     frequencyPpb = ppb;
     updateRate();
   }
 
-  /** Shifts both readings by {@code amountNanos}, spread evenly; replaces a slew still going on. */
+  /** Shifts both readings gradually by {@code amountNanos}, replacing any slew in progress. */
   public void slew(long nowVirtualNanos, long amountNanos, long overNanos) {
     check(overNanos > 0, "slew over %d ns", overNanos);
-    beginLine(nowVirtualNanos);
+    startSegment(nowVirtualNanos);
     slewPpb = Math.round((double) amountNanos * PPB / overNanos);
     check(Math.abs(slewPpb) <= ClockProfile.MAX_RATE_PPB, "slew at %d ppb", slewPpb);
     slewEndNanos = slewPpb == 0 ? NEVER : nowVirtualNanos + overNanos;
     updateRate();
   }
 
-  /** Stops the wall reading; timers go on. */
+  /** Stops the wall reading; timers keep running. */
   public void freeze(long nowVirtualNanos) {
     frozenWallNanos = wallNanos(nowVirtualNanos);
     frozen = true;
   }
 
-  /** Lets a frozen wall reading go on from where it stands. */
+  /** Resumes a frozen wall reading from its frozen value. */
   public void unfreeze(long nowVirtualNanos) {
     advance(nowVirtualNanos);
     if (frozen) {
@@ -199,7 +196,7 @@ public final class NodeClock {
       }
       case IGNORE -> {}
     }
-    planNextChange();
+    updateNextChange();
     advance(nowVirtualNanos);
   }
 
@@ -209,7 +206,7 @@ public final class NodeClock {
 
   private long deviationAt(long virtualNanos) {
     long elapsed = virtualNanos - originNanos;
-    long rest = elapsed % PPB * ratePpb + deviationRest;
+    long rest = elapsed % PPB * ratePpb + deviationFraction;
     return deviationNanos + elapsed / PPB * ratePpb + Math.floorDiv(rest, PPB);
   }
 
@@ -221,26 +218,26 @@ public final class NodeClock {
         originNanos);
     while (nextChangeNanos <= virtualNanos) {
       moveOrigin(nextChangeNanos);
-      change();
+      applyDueChanges();
     }
   }
 
-  /** The straight line that was drawn so far ends here; the caller draws the next. */
-  private void beginLine(long virtualNanos) {
+  /** Ends the current linear segment; the caller sets the next rate. */
+  private void startSegment(long virtualNanos) {
     advance(virtualNanos);
     moveOrigin(virtualNanos);
   }
 
   private void moveOrigin(long virtualNanos) {
     long elapsed = virtualNanos - originNanos;
-    long rest = elapsed % PPB * ratePpb + deviationRest;
+    long rest = elapsed % PPB * ratePpb + deviationFraction;
     deviationNanos += elapsed / PPB * ratePpb + Math.floorDiv(rest, PPB);
-    deviationRest = Math.floorMod(rest, PPB);
+    deviationFraction = Math.floorMod(rest, PPB);
     originNanos = virtualNanos;
   }
 
-  /** Carries out what is due at the origin. */
-  private void change() {
+  /** Applies the changes that are due at the origin. */
+  private void applyDueChanges() {
     if (walkDueNanos == originNanos) {
       walkDueNanos += walk.intervalNanos();
       walkPpb = reflected(walkPpb + Math.round(random.nextGaussian() * walk.stepPpb()));
@@ -255,7 +252,7 @@ public final class NodeClock {
     }
     if (smearEndNanos == originNanos) {
       smearEndNanos = NEVER;
-      shiftNanos -= SECOND - scale(SMEAR_NANOS, -smearPpb); // what whole ppb could not express
+      shiftNanos -= SECOND - scale(SMEAR_NANOS, -smearPpb); // the rounding error of whole ppb
       smearPpb = 0;
     }
     if (leapStepNanos == originNanos) {
@@ -274,10 +271,10 @@ public final class NodeClock {
   private void updateRate() {
     long sum = driftPpb + walkPpb + frequencyPpb + slewPpb + smearPpb;
     ratePpb = Math.max(-ClockProfile.MAX_RATE_PPB, Math.min(ClockProfile.MAX_RATE_PPB, sum));
-    planNextChange();
+    updateNextChange();
   }
 
-  private void planNextChange() {
+  private void updateNextChange() {
     long next = Math.min(walkDueNanos, slewEndNanos);
     next = Math.min(next, Math.min(smearStartNanos, smearEndNanos));
     nextChangeNanos = Math.min(next, leapStepNanos);

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The time sources of one node, and what they answer it. A source keeps its index when it is
- * removed, so that timers and replies in flight still refer to it.
+ * The time sources of one node, and their responses. A source keeps its index when it is removed,
+ * so that timers and replies in flight still refer to it.
  */
 public final class NodeSources {
 
@@ -27,7 +27,7 @@ public final class NodeSources {
   private final NodeClock clock;
   private final List<Source> sources;
 
-  /** Those in the configuration file, which a starting daemon polls. */
+  /** The sources in the configuration file, which a starting daemon polls. */
   private final BitSet configured = new BitSet();
 
   private long addedErrorNanos;

@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node's time daemon: ntpd 4.2.8 with its algorithms from RFC 5905, in pure steps. Time comes in
- * as the node's own monotonic reading, commands go out as {@link NtpEffect}s.
+ * The algorithms of ntpd 4.2.8 (RFC 5905) as a pure state machine: it takes the node's monotonic
+ * time and returns {@link NtpEffect}s.
  *
- * <p>Of ntpd: reach register, clock filter, intersection of servers, iburst, the loop filter with
- * its states, step above 128 ms only after the offset has stood for 300 s, panic above 1000 s, the
- * poll interval that lengthens while offsets drown in jitter. Slewing follows the exponential of
- * the kernel's phase-locked loop, to which ntpd leaves it unless told {@code disable kernel}, in
- * straight pieces of one poll interval, within 500 ppm: 256 s to 1/e at polls of 64 s. Left out:
- * the cluster algorithm (one survivor is followed, none are averaged), the huff-n'-puff filter,
- * leap warnings.
+ * <p>It models the reach register, clock filter, intersection algorithm, iburst, the loop filter
+ * and its states, a step for an offset above 128 ms that persists for 300 s, a panic above 1000 s,
+ * and a poll interval that grows while jitter dominates the offset. Slewing approximates the
+ * exponential of the kernel's phase-locked loop (used unless {@code disable kernel} is set) with
+ * one linear piece per poll interval, within 500 ppm: 256 s to 1/e at 64 s polls. It omits the
+ * cluster algorithm (one survivor is selected, without averaging), the huff-n'-puff filter and leap
+ * warnings.
  */
 public final class NtpDiscipline {
 
@@ -41,32 +41,32 @@ public final class NtpDiscipline {
 
   private boolean running;
   private State state = State.NEVER_SET;
-  private boolean anyOffsetTaken;
+  private boolean allowsAnyOffset;
   private int poll;
   private int pollCounter;
-  private int followed = -1;
+  private int systemPeer = -1;
   private double usedEpoch = -1;
   private double lastOffset;
   private double jitter;
   private double clockEpoch;
-  private double residual; // seconds of offset that no slew has been started for
-  private double slewing; // seconds that the slew under way is for
-  private double slewBegan;
+  private double residual; // seconds of offset not yet assigned to a slew
+  private double slewing; // seconds of offset in the current slew
+  private double slewStart;
   private double slewLength;
-  private double frequency; // correction in force, as a ratio
+  private double frequency; // current correction, as a ratio
   private boolean hasDriftFile;
 
   /** The states of ntpd's loop filter. */
   enum State {
-    /** Nothing known. */
+    /** Neither frequency nor offset is known. */
     NEVER_SET,
     /** Frequency known from the drift file, offset not. */
     FREQUENCY_SET,
     /** Measuring the frequency. */
     FREQUENCY,
-    /** In the loop. */
+    /** Locked to the server. */
     SYNC,
-    /** An offset beyond the step threshold is being waited out. */
+    /** Waiting to see whether an offset above the step threshold persists. */
     SPIKE
   }
 
@@ -75,29 +75,29 @@ public final class NtpDiscipline {
     settings.servers().forEach(server -> peers.add(new NtpPeer(server)));
   }
 
-  /** Starts the daemon, or starts it again; keeps only the frequency, as the drift file does. */
+  /** Starts or restarts the daemon, keeping only the frequency, as the drift file does. */
   public List<NtpEffect> start() {
     running = true;
     state = hasDriftFile ? State.FREQUENCY_SET : State.NEVER_SET;
     frequency = hasDriftFile ? frequency : 0;
-    anyOffsetTaken = settings.isAnyFirstOffsetTaken();
-    followed = -1;
-    forgetSamples();
+    allowsAnyOffset = settings.allowsAnyFirstOffset();
+    systemPeer = -1;
+    clearSamples();
     effects.add(new NtpEffect.SetFrequency(ppb(frequency)));
     for (int server = 0; server < peers.size(); server++) {
       peers.get(server).timers = 0;
       setTimer(0, server, 0.1 * (server + 1));
     }
-    return take();
+    return drainEffects();
   }
 
-  /** Stops the daemon: the clock keeps its frequency and is left alone. */
+  /** Stops the daemon; the clock keeps its frequency. */
   public void stop() {
     running = false;
-    followed = -1;
+    systemPeer = -1;
   }
 
-  /** A server's poll timer has run out. */
+  /** Handles the expiry of a server's poll timer. */
   public List<NtpEffect> onTimer(long monotonicNanos, int server) {
     if (!running) {
       return List.of();
@@ -112,37 +112,37 @@ public final class NtpDiscipline {
       if (peer.timers == 0) { // the clock slowed down; otherwise a step set another
         setTimer(now, server, peer.dueSeconds - now);
       }
-      return take();
+      return drainEffects();
     }
-    peer.polled();
+    peer.onPoll();
     effects.add(new NtpEffect.Poll(server));
     setTimer(now, server, secondsToNextPoll(peer));
-    if (!peer.isReachable() && server == followed) {
+    if (!peer.isReachable() && server == systemPeer) {
       select(now);
     }
-    if (server == (followed < 0 ? peers.indexOf(present().get(0)) : followed)
-        && now >= slewBegan + slewLength) {
-      slewOn(now);
+    if (server == (systemPeer < 0 ? peers.indexOf(activePeers().get(0)) : systemPeer)
+        && now >= slewStart + slewLength) {
+      startSlew(now);
     }
-    return take();
+    return drainEffects();
   }
 
-  /** A server has answered. */
+  /** Handles a server's reply. */
   public List<NtpEffect> onReply(long monotonicNanos, int server, NtpSample sample) {
     if (!running || peers.get(server).isRemoved) {
       return List.of();
     }
     double now = seconds(monotonicNanos);
-    peers.get(server).heard(now, sample);
+    peers.get(server).onReply(now, sample);
     select(now);
-    if (server == followed && peers.get(server).epoch > usedEpoch) {
+    if (server == systemPeer && peers.get(server).epoch > usedEpoch) {
       usedEpoch = peers.get(server).epoch;
       discipline(now, peers.get(server));
-    } else if (server == followed && state != State.NEVER_SET && state != State.SPIKE) {
-      // No new offset to steer by, but the server was heard: it vouches for the time anew.
+    } else if (server == systemPeer && state != State.NEVER_SET && state != State.SPIKE) {
+      // There is no new offset, but the reply renews the error bound.
       effects.add(new NtpEffect.Synchronized(server, errorBoundNanos(now, peers.get(server))));
     }
-    return take();
+    return drainEffects();
   }
 
   /** Starts to poll a server, at the index of a removed one or at the next unused index. */
@@ -156,13 +156,13 @@ public final class NtpDiscipline {
     if (running) {
       setTimer(seconds(monotonicNanos), index, BURST_SPACING_SECONDS);
     }
-    return take();
+    return drainEffects();
   }
 
   void remove(long monotonicNanos, int index) {
     NtpPeer peer = peers.get(index);
     peer.isRemoved = true;
-    peer.lastHeardSeconds = -1;
+    peer.lastReplySeconds = -1;
     peer.clear();
     if (running) {
       select(seconds(monotonicNanos));
@@ -170,7 +170,7 @@ public final class NtpDiscipline {
   }
 
   /** The servers that have not been removed. */
-  List<NtpPeer> present() {
+  List<NtpPeer> activePeers() {
     return peers.stream().filter(peer -> !peer.isRemoved).toList();
   }
 
@@ -178,7 +178,7 @@ public final class NtpDiscipline {
     return poll;
   }
 
-  /** Returns the offset that no slew has been started for, and forgets it. */
+  /** Returns and clears the offset not yet assigned to a slew. */
   long takeResidualNanos() {
     long taken = residualNanos();
     residual = 0;
@@ -189,32 +189,32 @@ public final class NtpDiscipline {
     return running;
   }
 
-  /** Whether the clock is in the loop: what the kernel's sync status says. */
+  /** Whether the clock is synchronized, as in the kernel's status. */
   public boolean isSynchronized() {
-    return running && followed >= 0 && state != State.NEVER_SET && state != State.FREQUENCY_SET;
+    return running && systemPeer >= 0 && state != State.NEVER_SET && state != State.FREQUENCY_SET;
   }
 
-  /** One more than the server's that is followed, 16 when none is. */
+  /** One more than the stratum of the system peer, or 16 without one. */
   public int stratum() {
-    return isSynchronized() ? peers.get(followed).server.stratum() + 1 : 16;
+    return isSynchronized() ? peers.get(systemPeer).server.stratum() + 1 : 16;
   }
 
-  /** The frequency correction in force, in parts per billion. */
+  /** The current frequency correction, in parts per billion. */
   public long frequencyPpb() {
     return ppb(frequency);
   }
 
-  /** The last offset that the loop took in, in nanoseconds: positive when this clock is behind. */
+  /** The last offset that the loop processed, in nanoseconds; positive if this clock is behind. */
   public long offsetNanos() {
     return nanos(lastOffset);
   }
 
-  /** How much of that no slew has been started for yet. */
+  /** The part of that offset not yet assigned to a slew. */
   public long residualNanos() {
     return nanos(residual);
   }
 
-  /** How much the offsets differ from one to the next. */
+  /** The RMS difference between successive offsets. */
   public long jitterNanos() {
     return nanos(jitter);
   }
@@ -223,17 +223,18 @@ public final class NtpDiscipline {
   public List<NtpPeerStatus> peers(long monotonicNanos) {
     double now = seconds(monotonicNanos);
     List<NtpPeerStatus> lines = new ArrayList<>();
-    for (NtpPeer peer : present()) {
-      long when = peer.lastHeardSeconds < 0 ? -1 : (long) (now - peer.lastHeardSeconds);
+    for (NtpPeer peer : activePeers()) {
+      long sinceReply = peer.lastReplySeconds < 0 ? -1 : (long) (now - peer.lastReplySeconds);
       var filtered =
           new NtpPeerStatus.Filtered(peer.delay * 1e3, peer.offset * 1e3, peer.jitter * 1e3);
-      lines.add(new NtpPeerStatus(peer.tally, peer.server, when, 1L << poll, peer.reach, filtered));
+      lines.add(
+          new NtpPeerStatus(peer.tally, peer.server, sinceReply, 1L << poll, peer.reach, filtered));
     }
     return lines;
   }
 
-  /** Begins anew, as at the start and after a step: old samples are of a clock that is no more. */
-  private void forgetSamples() {
+  /** Resets the filters at startup and after a step, which invalidates old samples. */
+  private void clearSamples() {
     poll = settings.minPoll();
     pollCounter = 0;
     residual = 0;
@@ -262,16 +263,16 @@ public final class NtpDiscipline {
     return 1L << poll;
   }
 
-  /** Chooses the server to follow. */
+  /** Selects the system peer. */
   private void select(double now) {
-    followed =
-        NtpSelection.select(peers, now, MAX_DISTANCE, followed, settings.selectsByDistance());
+    systemPeer =
+        NtpSelection.select(peers, now, MAX_DISTANCE, systemPeer, settings.selectsByDistance());
   }
 
   /** The loop filter: {@code local_clock()} of ntp_loopfilter.c. */
   private void discipline(double now, NtpPeer peer) {
     double offset = peer.offset;
-    if (Math.abs(offset) > PANIC_THRESHOLD && !anyOffsetTaken) {
+    if (Math.abs(offset) > PANIC_THRESHOLD && !allowsAnyOffset) {
       stop();
       effects.add(new NtpEffect.Panicked(nanos(offset)));
       return;
@@ -281,14 +282,14 @@ public final class NtpDiscipline {
       onLargeOffset(now, offset, sinceUpdate);
       return;
     }
-    anyOffsetTaken = false;
+    allowsAnyOffset = false;
     stopSlew(now);
     double change = Math.max(Math.abs(offset - lastOffset), PRECISION);
     jitter =
         StrictMath.sqrt(jitter * jitter + (change * change - jitter * jitter) / JITTER_AVERAGE);
     if (state == State.FREQUENCY && sinceUpdate < STEP_OUT_SECONDS) {
-      slewOn(now);
-      effects.add(new NtpEffect.Synchronized(followed, errorBoundNanos(now, peer)));
+      startSlew(now);
+      effects.add(new NtpEffect.Synchronized(systemPeer, errorBoundNanos(now, peer)));
       return;
     }
     if (state == State.FREQUENCY) {
@@ -298,8 +299,8 @@ public final class NtpDiscipline {
     }
     enter(state == State.NEVER_SET ? State.FREQUENCY : State.SYNC, now, offset);
     adaptPoll(offset);
-    slewOn(now);
-    effects.add(new NtpEffect.Synchronized(followed, errorBoundNanos(now, peer)));
+    startSlew(now);
+    effects.add(new NtpEffect.Synchronized(systemPeer, errorBoundNanos(now, peer)));
   }
 
   private void onLargeOffset(double now, double offset, double sinceUpdate) {
@@ -318,9 +319,9 @@ public final class NtpDiscipline {
       stopSlew(now);
       setFrequency(frequency + (offset - residual) / sinceUpdate);
     }
-    anyOffsetTaken = false;
+    allowsAnyOffset = false;
     State next = state == State.NEVER_SET ? State.FREQUENCY : State.SYNC;
-    forgetSamples();
+    clearSamples();
     enter(next, now, 0);
     effects.add(new NtpEffect.Slew(0, 1));
     effects.add(new NtpEffect.Step(nanos(offset)));
@@ -366,21 +367,21 @@ public final class NtpDiscipline {
     }
   }
 
-  /** Slews what the phase-locked loop would until the next poll, within 500 ppm in all. */
-  private void slewOn(double now) {
+  /** Starts the slew of the phase-locked loop until the next poll, within 500 ppm in total. */
+  private void startSlew(double now) {
     double interval = 1L << poll;
     double limit = MAX_FREQUENCY_PPB * 1e-9 - Math.abs(frequency);
     double wanted = residual * (1 - StrictMath.exp(-1 / PLL));
     slewing = Math.max(-limit * interval, Math.min(limit * interval, wanted));
-    slewBegan = now;
+    slewStart = now;
     slewLength = interval;
     residual -= slewing;
     effects.add(new NtpEffect.Slew(nanos(slewing), nanos(interval)));
   }
 
-  /** Takes back what of the slew under way has not been done yet. */
+  /** Returns the unfinished part of the current slew to the residual. */
   private void stopSlew(double now) {
-    double left = Math.max(0, slewBegan + slewLength - now);
+    double left = Math.max(0, slewStart + slewLength - now);
     residual += left == 0 ? 0 : slewing * Math.min(1, left / slewLength);
     slewing = 0;
   }
@@ -388,7 +389,7 @@ public final class NtpDiscipline {
   private void setTimer(double now, int server, double seconds) {
     NtpPeer peer = peers.get(server);
     peer.timers++;
-    peer.dueSeconds = now + 0.9 * seconds; // a timer may be out by what the rate has changed
+    peer.dueSeconds = now + 0.9 * seconds; // a rate change can make a timer fire early
     effects.add(new NtpEffect.SetTimer(server, nanos(seconds)));
   }
 
@@ -402,7 +403,7 @@ public final class NtpDiscipline {
     return nanos(Math.abs(peer.offset) + peer.rootDistance(now));
   }
 
-  private List<NtpEffect> take() {
+  private List<NtpEffect> drainEffects() {
     List<NtpEffect> taken = List.copyOf(effects);
     effects.clear();
     return taken;

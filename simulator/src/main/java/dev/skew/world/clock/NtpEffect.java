@@ -1,17 +1,17 @@
 package dev.skew.world.clock;
 
-/** What the time daemon wants done, in the order of the list it comes in. */
+/** An action requested by the NTP daemon, to be executed in list order. */
 public sealed interface NtpEffect {
 
   /**
-   * Ask a server for its time; the answer comes back through {@link NtpDiscipline#onReply}. No
-   * answer needs no report: the reach register knows.
+   * Polls a server; a reply goes to {@link NtpDiscipline#onReply}. A missing reply need not be
+   * reported, because the reach register records it.
    */
   record Poll(int server) implements NtpEffect {}
 
   /**
-   * Call {@link NtpDiscipline#onTimer} for the server after a time by the node's own timer. Several
-   * may run for one server; all are dropped when the daemon is stopped or started again.
+   * Calls {@link NtpDiscipline#onTimer} for the server after a delay on the node's clock. A server
+   * may have several timers; all are dropped when the daemon stops or restarts.
    */
   record SetTimer(int server, long localNanos) implements NtpEffect {}
 
@@ -37,16 +37,18 @@ public sealed interface NtpEffect {
   record SetFrequency(long ppb) implements NtpEffect {}
 
   /**
-   * A server that is followed was heard, and vouches for the clock within a bound.
+   * The selected server has replied, which bounds the clock's error.
    *
-   * @param errorBoundNanos for {@link TrueTime#synced}: the offset still to be slewed and the root
-   *     distance of the server
+   * @param errorBoundNanos for {@link TrueTime#synced}: the offset still to be slewed plus the
+   *     server's root distance
    */
   record Synchronized(int server, long errorBoundNanos) implements NtpEffect {}
 
-  /** The offset is beyond the step threshold all of a sudden; the daemon waits whether it lasts. */
+  /**
+   * The offset suddenly exceeds the step threshold; the daemon waits to see whether it persists.
+   */
   record SpikeDetected(long offsetNanos) implements NtpEffect {}
 
-  /** The daemon gave up: the offset is beyond the panic threshold. It is not running any more. */
+  /** The daemon has exited because the offset exceeds the panic threshold. */
   record Panicked(long offsetNanos) implements NtpEffect {}
 }

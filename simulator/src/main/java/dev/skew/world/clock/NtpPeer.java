@@ -1,6 +1,6 @@
 package dev.skew.world.clock;
 
-/** What the daemon knows of one server: reach register and clock filter (RFC 5905, section 10). */
+/** The daemon's state for one server: reach register and clock filter (RFC 5905, section 10). */
 final class NtpPeer {
 
   static final int FILTER_SIZE = 8;
@@ -8,7 +8,7 @@ final class NtpPeer {
   private static final double UNKNOWN_DISPERSION = 16;
   private static final double SYSTEM_PRECISION = 1e-6;
 
-  /** How fast an unwatched clock may drift: RFC 5905's PHI, 15 ppm. */
+  /** The frequency tolerance: RFC 5905's PHI, 15 ppm. */
   private static final double PHI = 15e-6;
 
   final NtpServer server;
@@ -16,8 +16,8 @@ final class NtpPeer {
   int burstLeft;
   int unreachablePolls;
   int timers; // set and not yet fired
-  double dueSeconds; // the next poll is not due before
-  double lastHeardSeconds = -1;
+  double dueSeconds; // earliest time of the next poll
+  double lastReplySeconds = -1;
   char tally = ' ';
   boolean isRemoved;
 
@@ -28,7 +28,7 @@ final class NtpPeer {
   private final double[] epochs = new double[FILTER_SIZE];
   private int samples;
 
-  // What the filter chose.
+  // The output of the clock filter.
   double offset;
   double delay;
   double jitter;
@@ -38,7 +38,7 @@ final class NtpPeer {
     this.server = server;
   }
 
-  /** Forgets all samples, as after a step: they were taken by a clock that is no more. */
+  /** Discards all samples, as after a step. */
   void clear() {
     reach = 0;
     samples = 0;
@@ -50,14 +50,14 @@ final class NtpPeer {
     tally = ' ';
   }
 
-  void polled() {
+  void onPoll() {
     reach = reach << 1 & 0xff;
   }
 
-  /** Takes a sample in and chooses the one with the least delay among the last eight. */
-  void heard(double nowSeconds, NtpSample sample) {
+  /** Adds a sample and selects the one with the least delay among the last eight. */
+  void onReply(double nowSeconds, NtpSample sample) {
     reach |= 1;
-    lastHeardSeconds = nowSeconds;
+    lastReplySeconds = nowSeconds;
     shiftIn(offsets, sample.offsetNanos() / 1e9);
     shiftIn(delays, sample.delayNanos() / 1e9);
     shiftIn(epochs, nowSeconds);
@@ -79,7 +79,7 @@ final class NtpPeer {
     epoch = epochs[best];
   }
 
-  /** How far this server may be from the truth, for all that is known here. */
+  /** The maximum error of this server's time. */
   double rootDistance(double nowSeconds) {
     return delay / 2 + dispersion(nowSeconds) + jitter;
   }
@@ -107,8 +107,8 @@ final class NtpPeer {
     return sum;
   }
 
-  private double distanceOf(int place, double nowSeconds) {
-    return delays[place] / 2 + PHI * (nowSeconds - epochs[place]);
+  private double distanceOf(int index, double nowSeconds) {
+    return delays[index] / 2 + PHI * (nowSeconds - epochs[index]);
   }
 
   private static void shiftIn(double[] register, double value) {

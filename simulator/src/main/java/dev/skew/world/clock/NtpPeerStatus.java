@@ -3,8 +3,8 @@ package dev.skew.world.clock;
 /**
  * A line of {@code ntpq -p}.
  *
- * @param tally {@code *} followed, {@code +} good, {@code x} false ticker, blank not usable
- * @param whenSeconds since the last answer, -1 for never
+ * @param tally {@code *} system peer, {@code +} candidate, {@code x} falseticker, blank unusable
+ * @param whenSeconds since the last reply, -1 for never
  * @param reach the last eight polls, one bit each, newest lowest; shown in octal
  */
 public record NtpPeerStatus(
@@ -15,7 +15,7 @@ public record NtpPeerStatus(
     int reach,
     Filtered filtered) {
 
-  /** The columns delay, offset and jitter: what the clock filter chose, in milliseconds. */
+  /** The delay, offset and jitter from the clock filter, in milliseconds. */
   public record Filtered(double delayMillis, double offsetMillis, double jitterMillis) {}
 
   /**

@@ -1,7 +1,7 @@
 package dev.skew.world.clock;
 
 /**
- * What one exchange with a server tells (RFC 5905, section 8).
+ * The measurement from one exchange with a server (RFC 5905, section 8).
  *
  * @param offsetNanos how far the server's clock is ahead of ours
  * @param delayNanos round trip less the time spent in the server
@@ -13,13 +13,13 @@ public record NtpSample(long offsetNanos, long delayNanos) {
    *
    * @param sentNanos by our clock
    * @param arrivedNanos by the server's
-   * @param answeredNanos by the server's
+   * @param repliedNanos by the server's
    * @param receivedNanos by our clock
    */
   public static NtpSample of(
-      long sentNanos, long arrivedNanos, long answeredNanos, long receivedNanos) {
-    long offset = ((arrivedNanos - sentNanos) + (answeredNanos - receivedNanos)) / 2;
-    long delay = (receivedNanos - sentNanos) - (answeredNanos - arrivedNanos);
+      long sentNanos, long arrivedNanos, long repliedNanos, long receivedNanos) {
+    long offset = ((arrivedNanos - sentNanos) + (repliedNanos - receivedNanos)) / 2;
+    long delay = (receivedNanos - sentNanos) - (repliedNanos - arrivedNanos);
     return new NtpSample(offset, Math.max(0, delay));
   }
 }

@@ -4,26 +4,26 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which of several servers to follow: the intersection algorithm of RFC 5905, section 11.2.1. The
- * majority is of all servers that answer, even of those that have not answered often enough yet to
- * be followed; ntpd at its default {@code minsane 1} may fall for the first that has.
+ * Selects the system peer by the intersection algorithm of RFC 5905, section 11.2.1. The majority
+ * is of all reachable servers, including those with too few samples to be selected; ntpd with its
+ * default {@code minsane 1} may select the first that has enough.
  */
 final class NtpSelection {
 
-  /** ntpd's {@code mindist}: the cost of a stratum, and the offset that is worth a change. */
+  /** ntpd's {@code mindist}: the cost of a stratum, and the offset that justifies a switch. */
   private static final double MIN_DISTANCE = 0.001;
 
   private NtpSelection() {}
 
   /**
-   * Marks every server with its tally and chooses one.
+   * Marks every server with its tally and selects one.
    *
-   * @param followed the server followed so far, kept if it is as good as another; -1 for none
+   * @param current the current system peer, kept on a tie; -1 for none
    * @param byDistance see {@link NtpSettings#selectsByDistance}
-   * @return the server's place, or -1 when no majority agrees
+   * @return the server's index, or -1 if no majority agrees
    */
   static int select(
-      List<NtpPeer> peers, double now, double maxDistance, int followed, boolean byDistance) {
+      List<NtpPeer> peers, double now, double maxDistance, int current, boolean byDistance) {
     int candidates = 0;
     for (NtpPeer peer : peers) {
       peer.tally = isFit(peer, now, maxDistance) ? 'x' : ' ';
@@ -41,7 +41,7 @@ final class NtpSelection {
       peers.forEach(peer -> peer.tally = peer.tally == '+' ? 'x' : peer.tally);
       return -1;
     }
-    int best = byDistance ? closest(peers, now, followed) : best(peers, now, followed);
+    int best = byDistance ? closest(peers, now, current) : best(peers, now, current);
     if (best >= 0) {
       peers.get(best).tally = '*';
     }
@@ -52,23 +52,23 @@ final class NtpSelection {
     return peer.isReachable() && peer.rootDistance(now) < maxDistance;
   }
 
-  /** Every interval's ends are tried; the ends are where the count of intervals changes. */
+  /** Tries the ends and midpoint of each interval; the overlap changes only at the ends. */
   private static double pointInMostIntervals(List<NtpPeer> peers, double now) {
     double point = 0;
-    int most = 0;
+    int maxCount = 0;
     for (NtpPeer peer : peers) {
       if (peer.tally != 'x') {
         continue;
       }
       for (int side = -1; side <= 1; side++) {
-        double tried = peer.offset + side * peer.rootDistance(now);
+        double candidate = peer.offset + side * peer.rootDistance(now);
         int count = 0;
         for (NtpPeer other : peers) {
-          count += other.tally == 'x' && contains(other, now, tried) ? 1 : 0;
+          count += other.tally == 'x' && contains(other, now, candidate) ? 1 : 0;
         }
-        if (count > most) {
-          most = count;
-          point = tried;
+        if (count > maxCount) {
+          maxCount = count;
+          point = candidate;
         }
       }
     }
@@ -80,11 +80,11 @@ final class NtpSelection {
   }
 
   /**
-   * Least distance; the one followed so far stays while it agrees with that one. A server whose
-   * time has just changed has a wide interval, and passes the intersection until its filter has
-   * settled.
+   * Selects the least distance, but keeps the current peer while it agrees with that one. A server
+   * whose time has just changed has a wide interval, and passes the intersection until its filter
+   * has settled.
    */
-  private static int closest(List<NtpPeer> peers, double now, int followed) {
+  private static int closest(List<NtpPeer> peers, double now, int current) {
     NtpPeer best =
         peers.stream()
             .filter(peer -> peer.tally == '+')
@@ -93,15 +93,17 @@ final class NtpSelection {
                     peer -> peer.rootDistance(now) + peer.server.stratum() * MIN_DISTANCE))
             .orElseThrow();
     boolean canStay =
-        followed >= 0
-            && peers.get(followed).tally == '+'
-            && peers.get(followed).server.stratum() <= best.server.stratum()
-            && Math.abs(peers.get(followed).offset - best.offset) < MIN_DISTANCE;
-    return canStay ? followed : peers.indexOf(best);
+        current >= 0
+            && peers.get(current).tally == '+'
+            && peers.get(current).server.stratum() <= best.server.stratum()
+            && Math.abs(peers.get(current).offset - best.offset) < MIN_DISTANCE;
+    return canStay ? current : peers.indexOf(best);
   }
 
-  /** Lowest stratum, then least distance; the one followed so far stays on equal stratum. */
-  private static int best(List<NtpPeer> peers, double now, int followed) {
+  /**
+   * Selects the lowest stratum, then the least distance; keeps the current peer on equal stratum.
+   */
+  private static int best(List<NtpPeer> peers, double now, int current) {
     int best = -1;
     for (int i = 0; i < peers.size(); i++) {
       NtpPeer peer = peers.get(i);
@@ -113,14 +115,14 @@ final class NtpSelection {
       }
     }
     boolean canStay =
-        followed >= 0
-            && peers.get(followed).tally == '+'
-            && peers.get(followed).server.stratum() == peers.get(best).server.stratum();
-    return canStay ? followed : best;
+        current >= 0
+            && peers.get(current).tally == '+'
+            && peers.get(current).server.stratum() == peers.get(best).server.stratum();
+    return canStay ? current : best;
   }
 
-  private static boolean isBetter(NtpPeer peer, NtpPeer than, double now) {
-    int byStratum = Integer.compare(peer.server.stratum(), than.server.stratum());
-    return byStratum != 0 ? byStratum < 0 : peer.rootDistance(now) < than.rootDistance(now);
+  private static boolean isBetter(NtpPeer peer, NtpPeer other, double now) {
+    int byStratum = Integer.compare(peer.server.stratum(), other.server.stratum());
+    return byStratum != 0 ? byStratum < 0 : peer.rootDistance(now) < other.rootDistance(now);
   }
 }

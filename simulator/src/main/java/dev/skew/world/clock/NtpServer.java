@@ -1,11 +1,11 @@
 package dev.skew.world.clock;
 
 /**
- * A time server that a node's daemon is configured with.
+ * A time server in a node's NTP configuration.
  *
  * @param name as {@code ntpq -p} shows it under remote
- * @param referenceId where the server has its time from, as {@code .GPS.}
- * @param stratum 1 for a server beside a reference clock
+ * @param referenceId the server's time source, such as {@code .GPS.}
+ * @param stratum 1 for a server attached to a reference clock
  * @param address its IPv4 address
  */
 public record NtpServer(String name, String referenceId, int stratum, int address) {

@@ -3,13 +3,13 @@ package dev.skew.world.clock;
 import java.util.List;
 
 /**
- * The configuration of a node's time daemon; the defaults are ntpd 4.2.8's as Debian ships it.
+ * The configuration of a node's NTP daemon, with the defaults of Debian's ntpd 4.2.8.
  *
- * @param servers what it polls; with three or more, one wrong server is outvoted
- * @param minPoll shortest poll interval, as the exponent of seconds (6 is 64 s)
+ * @param servers the servers to poll; with three or more, one falseticker is outvoted
+ * @param minPoll shortest poll interval, as log2 seconds (6 is 64 s)
  * @param maxPoll longest poll interval (10 is 1024 s)
  * @param isBurstAtStart iburst: eight polls two seconds apart while a server is unreachable
- * @param isAnyFirstOffsetTaken {@code -g}: the first offset may exceed the panic threshold
+ * @param allowsAnyFirstOffset {@code -g}: the first offset may exceed the panic threshold
  * @param selectsByDistance whether ntpd leaves a server for a closer one that disagrees with it
  */
 public record NtpSettings(
@@ -17,7 +17,7 @@ public record NtpSettings(
     int minPoll,
     int maxPoll,
     boolean isBurstAtStart,
-    boolean isAnyFirstOffsetTaken,
+    boolean allowsAnyFirstOffset,
     boolean selectsByDistance) {
 
   public NtpSettings {
@@ -38,10 +38,10 @@ public record NtpSettings(
 
   public NtpSettings withPoll(int minimum, int maximum) {
     return new NtpSettings(
-        servers, minimum, maximum, isBurstAtStart, isAnyFirstOffsetTaken, selectsByDistance);
+        servers, minimum, maximum, isBurstAtStart, allowsAnyFirstOffset, selectsByDistance);
   }
 
   public NtpSettings withSelectionByDistance(boolean isOn) {
-    return new NtpSettings(servers, minPoll, maxPoll, isBurstAtStart, isAnyFirstOffsetTaken, isOn);
+    return new NtpSettings(servers, minPoll, maxPoll, isBurstAtStart, allowsAnyFirstOffset, isOn);
   }
 }

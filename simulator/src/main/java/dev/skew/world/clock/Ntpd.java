@@ -3,7 +3,7 @@ package dev.skew.world.clock;
 import dev.skew.world.clock.SourceStatus.State;
 import java.util.List;
 
-/** ntpd on Linux: the algorithms of {@link NtpDiscipline}, and what they leave in the kernel. */
+/** ntpd on Linux: the algorithms of {@link NtpDiscipline} and the resulting kernel state. */
 public final class Ntpd implements TimeProgram {
 
   /** The kernel's loop removes an offset in about this many poll intervals. */
@@ -39,9 +39,9 @@ public final class Ntpd implements TimeProgram {
   @Override
   public List<NtpEffect> stop(long nowNanos) {
     discipline.stop();
-    long restNanos = clock.pendingSlewNanos(nowNanos) + discipline.takeResidualNanos();
+    long remainingNanos = clock.pendingSlewNanos(nowNanos) + discipline.takeResidualNanos();
     long overNanos = (POLLS_PER_SLEW << discipline.pollExponent()) * 1_000_000_000L;
-    return List.of(new NtpEffect.Slew(isKernelCleared() ? 0 : restNanos, overNanos));
+    return List.of(new NtpEffect.Slew(isKernelCleared() ? 0 : remainingNanos, overNanos));
   }
 
   @Override
@@ -102,23 +102,23 @@ public final class Ntpd implements TimeProgram {
   @Override
   public List<SourceStatus> sources(long nowNanos) {
     double now = clock.monotonicNanos(nowNanos) / 1e9;
-    return discipline.present().stream().map(peer -> status(peer, now)).toList();
+    return discipline.activePeers().stream().map(peer -> status(peer, now)).toList();
   }
 
   /** ntpd has no estimate of the residual frequency or its error bound, so these are zero. */
   @Override
   public Tracking tracking(long nowNanos) {
     Timex kernel = timex(nowNanos);
-    NtpPeer followed =
+    NtpPeer systemPeer =
         discipline.isSynchronized() && kernel.isSynchronized()
-            ? discipline.present().stream()
+            ? discipline.activePeers().stream()
                 .filter(peer -> peer.tally == '*')
                 .findFirst()
                 .orElse(null)
             : null;
     double offset = discipline.offsetNanos() / 1e9;
     return new Tracking(
-        followed == null ? null : followed.server,
+        systemPeer == null ? null : systemPeer.server,
         (nowNanos - syncedNanos) / 1e9,
         kernel.offsetNanos() / 1e9,
         0 - offset,
@@ -126,14 +126,14 @@ public final class Ntpd implements TimeProgram {
         0 - discipline.frequencyPpb() / 1e3,
         0,
         0,
-        followed == null ? 1 : followed.delay,
-        followed == null ? 1 : kernel.maxErrorNanos() / 1e9,
-        followed == null ? 0 : 1 << discipline.pollExponent());
+        systemPeer == null ? 1 : systemPeer.delay,
+        systemPeer == null ? 1 : kernel.maxErrorNanos() / 1e9,
+        systemPeer == null ? 0 : 1 << discipline.pollExponent());
   }
 
   @Override
   public long estimatedBytes() {
-    return 300 + discipline.present().size() * 350L;
+    return 300 + discipline.activePeers().size() * 350L;
   }
 
   @Override
@@ -141,7 +141,9 @@ public final class Ntpd implements TimeProgram {
     return discipline.stratum();
   }
 
-  /** A step makes the kernel forget what the daemon reported ({@code ntp_clear} in Linux). */
+  /**
+   * A step clears the state that the daemon reported to the kernel ({@code ntp_clear} in Linux).
+   */
   private boolean isKernelCleared() {
     return syncedNanos <= clock.steppedNanos();
   }

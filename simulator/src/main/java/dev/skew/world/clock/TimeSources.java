@@ -23,7 +23,7 @@ public final class TimeSources {
    */
   public record Source(NtpServer server, long errorNanos) {}
 
-  /** What faults make of a server. */
+  /** The state of a server under faults. */
   public record Condition(boolean isReachable, long errorNanos) {
 
     public static final Condition HEALTHY = new Condition(true, 0);

@@ -1,15 +1,15 @@
 package dev.skew.world.clock;
 
 /**
- * What a machine's kernel knows of its own clock ({@code adjtimex(2)}): no more than a time daemon
- * has told it, and nothing after somebody has set the clock.
+ * The kernel's clock state ({@code adjtimex(2)}), as reported by an NTP daemon and cleared by a
+ * step.
  *
- * @param offsetNanos still to be slewed, positive when the clock is behind; never more than half a
- *     second, however wrong the clock is ({@code MAXPHASE} in {@code linux/timex.h})
- * @param maxErrorNanos what the daemon vouched for, and 500 ppm since then, up to 16 s
+ * @param offsetNanos still to be slewed, positive when the clock is behind; at most half a second
+ *     ({@code MAXPHASE} in {@code linux/timex.h})
+ * @param maxErrorNanos the daemon's error bound plus 500 ppm since then, up to 16 s
  * @param estimatedErrorNanos the daemon's jitter
- * @param frequencyPpb the correction in force
- * @param isSynchronized whether somebody keeps the clock right
+ * @param frequencyPpb the current correction
+ * @param isSynchronized whether a daemon disciplines the clock
  */
 public record Timex(
     long offsetNanos,
@@ -43,19 +43,19 @@ public record Timex(
   private static final int STATUS_PLL_NANO = 0x2001;
   private static final int STATUS_UNSYNCHRONIZED = 0x0040;
 
-  /** {@code NTP_PHASE_LIMIT}: the error of a clock that nobody vouches for. */
+  /** {@code NTP_PHASE_LIMIT}: the error of an unsynchronized clock. */
   public static final long MAX_ERROR_NANOS = 16_000_000_000L;
 
   private static final long MAX_PHASE_NANOS = 500_000_000L;
 
-  /** {@code MAXFREQ}: as fast as an oscillator may be wrong. */
+  /** {@code MAXFREQ}: the maximum frequency error of an oscillator. */
   private static final long ERROR_GROWTH_PPM = 500;
 
   public Timex {
     offsetNanos = Math.max(-MAX_PHASE_NANOS, Math.min(MAX_PHASE_NANOS, offsetNanos));
   }
 
-  /** A clock that no daemon has told the kernel of since it was set. */
+  /** The state if no daemon has updated the kernel since the last step. */
   public static Timex unsynchronized(long frequencyPpb, Loop loop) {
     return new Timex(0, MAX_ERROR_NANOS, MAX_ERROR_NANOS, frequencyPpb, false, loop);
   }
@@ -65,7 +65,7 @@ public record Timex(
     return (loop.isEnabled() ? STATUS_PLL_NANO : 0) | (isSynchronized ? 0 : STATUS_UNSYNCHRONIZED);
   }
 
-  /** How wrong a clock may be, some time after a daemon vouched for it. */
+  /** The error bound some time after a daemon reported it. */
   public static long grownError(long errorBoundNanos, long sinceNanos) {
     return Math.min(MAX_ERROR_NANOS, errorBoundNanos + sinceNanos / 1_000_000 * ERROR_GROWTH_PPM);
   }

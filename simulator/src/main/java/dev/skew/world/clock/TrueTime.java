@@ -1,16 +1,15 @@
 package dev.skew.world.clock;
 
 /**
- * A clock that admits what it does not know (Corbett et al. 2012, section 3): the true time lies
- * within an interval whose half width ε grows with the assumed drift since the last
- * synchronisation.
+ * A clock with explicit uncertainty (Corbett et al. 2012, section 3): true time lies in an interval
+ * whose half width ε grows with the assumed drift since the last synchronization.
  *
- * <p>Spanner assumes 200 ppm and takes a machine out that drifts more. The bound is a promise about
- * the oscillator, not a measurement: when the clock breaks it, the interval lies.
+ * <p>Spanner assumes 200 ppm and evicts machines that drift more. The bound is an assumption, not a
+ * measurement: if the clock exceeds it, the interval is wrong.
  */
 public final class TrueTime {
 
-  /** What Spanner assumes of an oscillator. */
+  /** The drift bound that Spanner assumes. */
   public static final long SPANNER_DRIFT_PPB = 200_000;
 
   private static final long PPB = 1_000_000_000L;
@@ -36,9 +35,9 @@ public final class TrueTime {
   }
 
   /**
-   * Takes in the outcome of a synchronisation.
+   * Records a synchronization.
    *
-   * @param errorNanos what may still be wrong: the offset left to slew, half the round trip, the
+   * @param errorNanos the remaining error: the offset left to slew, half the round trip and the
    *     server's own error
    */
   public void synced(long nowVirtualNanos, long errorNanos) {
@@ -46,10 +45,12 @@ public final class TrueTime {
     this.syncedAtMonotonicNanos = clock.monotonicNanos(nowVirtualNanos);
   }
 
-  /** ε: how far the clock may be from the truth. */
+  /** ε: the maximum distance of the clock from true time. */
   public long epsilonNanos(long nowVirtualNanos) {
-    long since = clock.monotonicNanos(nowVirtualNanos) - syncedAtMonotonicNanos;
-    return errorNanos + since / PPB * driftBoundPpb + since % PPB * driftBoundPpb / PPB;
+    long elapsedNanos = clock.monotonicNanos(nowVirtualNanos) - syncedAtMonotonicNanos;
+    return errorNanos
+        + elapsedNanos / PPB * driftBoundPpb
+        + elapsedNanos % PPB * driftBoundPpb / PPB;
   }
 
   /** TT.now(). */
@@ -59,24 +60,24 @@ public final class TrueTime {
     return new Interval(wall - epsilon, wall + epsilon);
   }
 
-  /** TT.after(t): whether the instant has passed for certain. */
+  /** TT.after(t): whether the time has definitely passed. */
   public boolean isPast(long nowVirtualNanos, long wallNanos) {
     return now(nowVirtualNanos).earliestNanos() > wallNanos;
   }
 
   /**
-   * Commit-wait (section 4.2.1): how long by the node's own timer until an instant has passed for
-   * certain, if no synchronisation comes between; ask again when the timer has run out.
+   * Commit wait (section 4.2.1): the delay on the node's clock until a time has definitely passed.
+   * It assumes no synchronization in between, so check again when the timer expires.
    */
   public long commitWaitNanos(long nowVirtualNanos, long wallNanos) {
-    long missing = wallNanos - now(nowVirtualNanos).earliestNanos();
-    if (missing < 0) {
+    long remainingNanos = wallNanos - now(nowVirtualNanos).earliestNanos();
+    if (remainingNanos < 0) {
       return 0;
     }
-    double stretch = (double) PPB / (PPB - driftBoundPpb); // ε grows while we wait
-    return (long) Math.ceil(missing * stretch) + 1;
+    double stretch = (double) PPB / (PPB - driftBoundPpb); // ε grows during the wait
+    return (long) Math.ceil(remainingNanos * stretch) + 1;
   }
 
-  /** The true time, in nanoseconds since the Unix epoch, lies within. */
+  /** An interval that contains true time, in nanoseconds since the Unix epoch. */
   public record Interval(long earliestNanos, long latestNanos) {}
 }

@@ -3,8 +3,8 @@ package dev.skew.world.clock;
 import java.util.Arrays;
 
 /**
- * How many events of each actor are known (Mattern 1989, Fidge 1988). Immutable; two arrays sorted
- * by actor, and actors at zero are left out, so that equal clocks are equal objects.
+ * An immutable vector clock (Mattern 1989, Fidge 1988). Entries are sorted by actor and zeros are
+ * omitted, so that equal clocks are equal objects.
  */
 public final class VectorClock {
 
@@ -22,28 +22,28 @@ public final class VectorClock {
     return EMPTY.with(actor, counter);
   }
 
-  /** How many events of the actor are known; 0 when none. */
+  /** The actor's counter; 0 if absent. */
   public long get(int actor) {
-    int place = Arrays.binarySearch(actors, actor);
-    return place < 0 ? 0 : counters[place];
+    int index = Arrays.binarySearch(actors, actor);
+    return index < 0 ? 0 : counters[index];
   }
 
   public VectorClock increment(int actor) {
     return with(actor, get(actor) + 1);
   }
 
-  /** The same with at least {@code counter} events of the actor. */
+  /** Returns this clock with the actor's counter raised to at least {@code counter}. */
   public VectorClock with(int actor, long counter) {
     if (counter <= get(actor)) {
       return this;
     }
-    int place = Arrays.binarySearch(actors, actor);
-    if (place >= 0) {
+    int index = Arrays.binarySearch(actors, actor);
+    if (index >= 0) {
       long[] raised = counters.clone();
-      raised[place] = counter;
+      raised[index] = counter;
       return new VectorClock(actors, raised);
     }
-    int at = -place - 1;
+    int at = -index - 1;
     int[] moreActors = new int[actors.length + 1];
     long[] moreCounters = new long[actors.length + 1];
     System.arraycopy(actors, 0, moreActors, 0, at);
@@ -55,7 +55,7 @@ public final class VectorClock {
     return new VectorClock(moreActors, moreCounters);
   }
 
-  /** The least clock that knows what either knows. */
+  /** The element-wise maximum of both clocks. */
   public VectorClock merge(VectorClock other) {
     if (other.isDominatedBy(this)) {
       return this;
@@ -79,7 +79,7 @@ public final class VectorClock {
     return new VectorClock(Arrays.copyOf(mergedActors, size), Arrays.copyOf(mergedCounters, size));
   }
 
-  /** How this clock stands to the other. */
+  /** The causal order of this clock relative to the other. */
   public Order compare(VectorClock other) {
     boolean below = isDominatedBy(other);
     boolean above = other.isDominatedBy(this);
@@ -89,7 +89,7 @@ public final class VectorClock {
     return above ? Order.AFTER : Order.CONCURRENT;
   }
 
-  /** Whether the other knows every event that this one knows. */
+  /** Whether no counter of this clock exceeds the other's. */
   public boolean isDominatedBy(VectorClock other) {
     int j = 0;
     for (int i = 0; i < actors.length; i++) {
@@ -109,24 +109,24 @@ public final class VectorClock {
     return actors.length == 0;
   }
 
-  /** How many actors it knows of. */
+  /** The number of actors. */
   public int size() {
     return actors.length;
   }
 
-  /** The actor at a place, in ascending order. */
-  public int actorAt(int place) {
-    return actors[place];
+  /** The actor at an index, in ascending order. */
+  public int actorAt(int index) {
+    return actors[index];
   }
 
-  public long counterAt(int place) {
-    return counters[place];
+  public long counterAt(int index) {
+    return counters[index];
   }
 
   /**
-   * Reads what {@link #toString} writes.
+   * Parses the format of {@link #toString}.
    *
-   * @throws IllegalArgumentException when the text is no vector clock
+   * @throws IllegalArgumentException if the text is not a vector clock
    */
   public static VectorClock parse(String text) {
     VectorClock clock = EMPTY;
@@ -158,7 +158,7 @@ public final class VectorClock {
     return 31 * Arrays.hashCode(actors) + Arrays.hashCode(counters);
   }
 
-  /** As {@code 0:3,4:1}; empty for the empty clock. */
+  /** Formatted as {@code 0:3,4:1}; empty for the empty clock. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
@@ -168,7 +168,7 @@ public final class VectorClock {
     return text.toString();
   }
 
-  /** How two clocks can stand to each other. */
+  /** The causal order of two clocks. */
   public enum Order {
     BEFORE,
     AFTER,

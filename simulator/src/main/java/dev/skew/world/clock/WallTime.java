@@ -3,17 +3,17 @@ package dev.skew.world.clock;
 import java.util.Arrays;
 
 /**
- * What a perfect clock would show: UTC as Unix time counts it, shared by every node of a sandbox.
+ * True UTC as Unix time, shared by all nodes of a run.
  *
- * <p>Unix time has no room for a leap second: at an inserted one it falls back by a second, so that
- * 23:59:59 passes twice. That is the truth which offsets are measured against.
+ * <p>Unix time cannot represent a leap second, so it steps back and repeats 23:59:59. Clock offsets
+ * are measured against this time.
  */
 public final class WallTime {
 
   private static final long SECOND = 1_000_000_000L;
 
   private final long epochNanos;
-  private long[] leapInstants = {};
+  private long[] leapTimesNanos = {};
 
   /**
    * @param epochNanos nanoseconds since the Unix epoch when virtual time is 0
@@ -22,10 +22,10 @@ public final class WallTime {
     this.epochNanos = epochNanos;
   }
 
-  /** Nanoseconds since the Unix epoch at a virtual instant. */
+  /** Nanoseconds since the Unix epoch at a virtual time. */
   public long nanosAt(long virtualNanos) {
     long nanos = epochNanos + virtualNanos;
-    for (long leap : leapInstants) {
+    for (long leap : leapTimesNanos) {
       if (virtualNanos >= leap) {
         nanos -= SECOND;
       }
@@ -33,16 +33,16 @@ public final class WallTime {
     return nanos;
   }
 
-  /** The same without leap seconds: virtual time moved to the scenario's date. */
+  /** The same without leap seconds. */
   long linearNanosAt(long virtualNanos) {
     return epochNanos + virtualNanos;
   }
 
-  /** Inserts a leap second, 23:59:60, that begins at the virtual instant. */
+  /** Inserts a leap second, 23:59:60, that begins at the given virtual time. */
   public void insertLeapSecond(long virtualNanos) {
-    long[] more = Arrays.copyOf(leapInstants, leapInstants.length + 1);
-    more[leapInstants.length] = virtualNanos;
+    long[] more = Arrays.copyOf(leapTimesNanos, leapTimesNanos.length + 1);
+    more[leapTimesNanos.length] = virtualNanos;
     Arrays.sort(more);
-    leapInstants = more;
+    leapTimesNanos = more;
   }
 }

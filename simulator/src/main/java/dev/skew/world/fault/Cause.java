@@ -2,7 +2,7 @@ package dev.skew.world.fault;
 
 import dev.skew.kernel.text.Keyword;
 
-/** What produces a network fault, which decides how an operator can remove it. */
+/** The cause of a network fault, which determines how an operator can remove it. */
 public enum Cause implements Keyword {
   /** A firewall for a partition or plain inbound loss, and otherwise a qdisc. */
   AUTO,

@@ -4,12 +4,12 @@ import dev.skew.world.version.Version;
 import java.time.Duration;
 
 /**
- * Nodes are restarted with another version. It is in force until the last of them is up.
+ * Restarts nodes with another version; active until the last of them is up.
  *
- * @param ratio of old to new where the aim is {@link Whole#MIXED}
- * @param canary the share of the nodes that goes first, together; 0 for none
- * @param pace how long all must have been up before the next is restarted
- * @param force although nodes are down
+ * @param ratio old to new nodes, if the target is {@link Whole#MIXED}
+ * @param canary the fraction of nodes upgraded together in the first step; 0 for none
+ * @param pace how long all nodes must be up before the next restart
+ * @param force deploy even if nodes are down
  */
 public record DeployFault(Aim aim, Ratio ratio, double canary, Duration pace, boolean force)
     implements Fault {
@@ -18,21 +18,21 @@ public record DeployFault(Aim aim, Ratio ratio, double canary, Duration pace, bo
 
   public static final String RATIO_WITHOUT_MIX = "ratio requires --version mixed";
 
-  /** Which version the nodes are to run. */
+  /** The target version of a deploy. */
   public sealed interface Aim {}
 
-  /** This one. */
+  /** A specific version. */
   public record To(Version version) implements Aim {}
 
-  /** Versions that depend on what runs. */
+  /** Targets that depend on the installed versions. */
   public enum Whole implements Aim {
-    /** Some stay, the others get the release after the newest one. */
+    /** Upgrades some nodes to the release after the newest installed one. */
     MIXED,
-    /** The one that was installed before. */
+    /** The previously installed version. */
     ROLLBACK
   }
 
-  /** How many nodes keep their version for how many that get another one, as {@code 50:50}. */
+  /** The ratio of unchanged to upgraded nodes, such as {@code 50:50}. */
   public record Ratio(int old, int fresh) {
 
     public static final Ratio EVEN = new Ratio(50, 50);
@@ -44,7 +44,7 @@ public record DeployFault(Aim aim, Ratio ratio, double canary, Duration pace, bo
       }
     }
 
-    /** The part of the nodes that gets another version. */
+    /** The fraction of nodes that is upgraded. */
     public double freshShare() {
       return (double) fresh / (old + fresh);
     }

@@ -2,12 +2,12 @@ package dev.skew.world.fault;
 
 import dev.skew.kernel.text.Keyword;
 
-/** Which way a network fault works, seen from the chosen nodes. */
+/** The direction of a network fault, relative to the selected nodes. */
 public enum Direction implements Keyword {
-  /** What they send and what they are sent. */
+  /** Sent and received traffic. */
   BOTH,
-  /** What they send, as {@code tc qdisc ... netem} on a node's interface. */
+  /** Sent traffic, as with {@code tc qdisc ... netem} on a node's interface. */
   OUTBOUND,
-  /** What they are sent, as {@code iptables -A INPUT}. */
+  /** Received traffic, as with {@code iptables -A INPUT}. */
   INBOUND
 }

@@ -1,9 +1,6 @@
 package dev.skew.world.fault;
 
-/**
- * One thing that goes wrong, without saying where and for how long: that is the {@link
- * FaultCommand}'s part.
- */
+/** A fault or operator action; a {@link FaultCommand} adds its targets and duration. */
 public interface Fault {
 
   /** Visits a built-in fault. Other faults go to {@link Handler#onOther}. */
@@ -11,19 +8,19 @@ public interface Fault {
     return handler.onOther(this);
   }
 
-  /** Whether it is done against a fault, and is none itself. */
+  /** Whether it is a remediation rather than a fault. */
   default boolean isRemedy() {
     return false;
   }
 
-  /** Whether operators do it with their tools, whatever comes of it; else it befalls them. */
+  /** Whether it is an operator action, helpful or not, rather than a failure. */
   default boolean isOperatorAct() {
     return isRemedy();
   }
 
   /**
-   * Whether it is only the trace that a tool leaves in the metrics, and so no action in a drill.
-   * Only a trainer may type it.
+   * Whether it only records a tool's effect on metrics, and so does not count as an action in a
+   * drill. Only a trainer may enter it.
    */
   default boolean isTelemetryOnly() {
     return false;
@@ -39,7 +36,7 @@ public interface Fault {
     return this;
   }
 
-  /** What to do with each kind of fault. */
+  /** A visitor over the kinds of fault. */
   interface Handler<R> {
     R onNetwork(NetworkFault fault);
 
@@ -51,15 +48,15 @@ public interface Fault {
 
     R onService(ServiceFault fault);
 
-    R onRaft(RaftAct act);
+    R onRaft(RaftAct action);
 
-    R onRunbook(RunbookAct act);
+    R onRunbook(RunbookAct action);
 
     R onDeploy(DeployFault fault);
 
-    R onMitigation(Mitigation act);
+    R onMitigation(Mitigation action);
 
-    R onQuarantine(QuarantineAct act);
+    R onQuarantine(QuarantineAct action);
 
     R onWorkload(Workload fault);
 
@@ -71,10 +68,10 @@ public interface Fault {
   }
 
   /**
-   * Clients ask more or less often.
+   * Scales the request rate of clients.
    *
-   * @param name which workload; empty for all
-   * @param factor of the rate that the scenario gives, 0 for silence
+   * @param name the workload; empty for all
+   * @param factor the multiplier of the configured rate; 0 stops requests
    */
   record Workload(String name, double factor) implements Fault {
 
@@ -90,7 +87,7 @@ public interface Fault {
     }
   }
 
-  /** Ends every fault that is in force: nodes start and resume, links mend, clocks lose drift. */
+  /** Ends all active faults: nodes start and resume, links heal and injected drift stops. */
   record Clear() implements Fault {
 
     @Override

@@ -6,17 +6,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fault with its targets and its duration: what one {@code chaos} command line says.
+ * One {@code chaos} command: a fault with its targets and duration.
  *
- * @param nodes which nodes; {@link NodeSelector#ALL} where the line names none
- * @param require what the choice must be, else the command is refused
- * @param lasting how long, or null for as long as nobody ends it
+ * @param nodes the targets; {@link NodeSelector#ALL} if the command names none
+ * @param require the condition on the selection, without which the command is rejected
+ * @param lasting the duration, or null until it is cleared
  */
 public record FaultCommand(
     Fault fault, NodeSelector nodes, Require require, @Nullable Duration lasting) {
 
   public FaultCommand {
-    if (lasting != null && isDoneAtOnce(fault)) {
+    if (lasting != null && isOneTime(fault)) {
       throw new IllegalArgumentException("a one-time action does not take a duration");
     }
     if (lasting != null && (lasting.isNegative() || lasting.isZero())) {
@@ -29,8 +29,8 @@ public record FaultCommand(
     return new FaultCommand(fault, nodes, Require.ANY, null);
   }
 
-  /** Whether a fault has no end, because nothing of it stays in force. */
-  private static boolean isDoneAtOnce(Fault fault) {
+  /** Whether it is a one-time action that leaves nothing active. */
+  private static boolean isOneTime(Fault fault) {
     return fault.withoutCause() instanceof NetworkFault.Heal
         || fault instanceof NodeFault.Restart
         || fault instanceof TimeFault.Leap
@@ -60,12 +60,12 @@ public record FaultCommand(
     return new FaultCommand(fault, selector, require, lasting);
   }
 
-  /** What a choice of nodes must be, role by role, counted over the nodes of that role. */
+  /** A condition on the number of selected nodes, checked per role. */
   public enum Require implements Keyword {
     ANY,
-    /** Fewer than half of every role that was touched. */
+    /** Fewer than half of each affected role. */
     MINORITY,
-    /** More than half of every role that was touched. */
+    /** More than half of each affected role. */
     MAJORITY
   }
 }

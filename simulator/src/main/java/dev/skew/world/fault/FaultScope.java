@@ -5,13 +5,13 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** What a fault can refer to: a running cluster, or the one that a scenario file describes. */
+/** The cluster that a fault refers to: a running one, or one described by a scenario file. */
 public interface FaultScope {
 
-  /** Everything with an address, clients too, in the order of {@link NodeId}. */
+  /** All nodes, including clients, in the order of {@link NodeId}. */
   List<Member> members();
 
-  /** The node that the selector {@code leader} means. */
+  /** The node that the selector {@code leader} selects. */
   Optional<NodeId> leader();
 
   /** The names of the workloads; empty if they are unknown. */

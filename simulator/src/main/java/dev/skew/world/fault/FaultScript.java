@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What one line says: a command, or several joined by {@code &&} and {@code sleep}, all on the same
+ * One command line: a command, or several joined by {@code &&} and {@code sleep}, all on the same
  * nodes.
  */
 public record FaultScript(List<Step> steps) {
@@ -20,14 +20,13 @@ public record FaultScript(List<Step> steps) {
     return new FaultScript(List.of(new Step(Duration.ZERO, command)));
   }
 
-  /** Whether operators do all of it. */
+  /** Whether all steps are operator actions. */
   public boolean isOperatorAct() {
     return steps.stream().allMatch(step -> step.command().fault().isOperatorAct());
   }
 
   /**
-   * Whether only a trainer may type it: it injects a fault, or writes telemetry that a tool
-   * otherwise leaves.
+   * Whether only a trainer may enter it: it injects a fault, or writes a tool's telemetry directly.
    */
   public boolean needsTrainer() {
     return !isOperatorAct()
@@ -37,7 +36,7 @@ public record FaultScript(List<Step> steps) {
   /**
    * One command of a line.
    *
-   * @param after how long after the line began
+   * @param after its delay from the start of the line
    */
   public record Step(Duration after, FaultCommand command) {}
 

@@ -2,7 +2,7 @@ package dev.skew.world.fault;
 
 import java.util.List;
 
-/** A command line that cannot be understood: everything that is wrong with it. */
+/** Reports all syntax errors of a command line. */
 public final class FaultSyntaxException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -19,10 +19,10 @@ public final class FaultSyntaxException extends Exception {
   }
 
   /**
-   * One thing that is wrong.
+   * One syntax error.
    *
-   * @param offset of the word it is about, in characters from the start of the line
-   * @param message what is wrong and what would be right
+   * @param offset the position of the offending word, in characters from the start of the line
+   * @param message the error and how to fix it
    */
   public record Mistake(int offset, String message) {}
 }

@@ -9,11 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a fault can be done to: the port through which the nemesis reaches the world.
+ * The port through which the nemesis applies faults to the cluster.
  *
- * <p>The nemesis adds up overlapping faults itself. What it passes to a node's methods is the whole
- * of what is in force on that node, so that every method is a plain setter; only links, whose
- * faults are layers, are mended one by one.
+ * <p>The nemesis combines overlapping faults itself and passes the total for a node, so each node
+ * method is a plain setter. Only link faults are layered and removed individually.
  */
 public interface FaultTargets extends FaultScope {
 
@@ -22,35 +21,35 @@ public interface FaultTargets extends FaultScope {
     return true;
   }
 
-  /** Whether a node's process runs (a paused one does). */
+  /** Whether a node's process is running or paused. */
   boolean isUp(NodeId node);
 
   /**
-   * Puts a fault on links, on top of what is there. Never {@link NetworkFault.Heal}.
+   * Adds a fault to links, on top of existing ones. Never {@link NetworkFault.Heal}.
    *
-   * @param links the directed links it works on
-   * @return what takes exactly this one off again
+   * @param links the affected directed links
+   * @return a handle that removes only this fault
    */
   Mending impair(NetworkFault fault, Links links);
 
   void crash(NodeId node, NodeFault.CrashKind kind);
 
-  /** Starts a node that is down; nothing happens to one that is up. */
+  /** Starts a node that is down; has no effect on one that is up. */
   void restart(NodeId node);
 
   void pause(NodeId node);
 
   void resume(NodeId node);
 
-  /** Sets by how much service times are stretched; 1 is the scenario's own. */
+  /** Sets the multiplier of service times; 1 is normal. */
   void slow(NodeId node, double factor);
 
-  /** Whether it matters to a node what is wrong with its disk. */
+  /** Whether disk faults affect the node. */
   default boolean keepsOnDisk(NodeId node) {
     return true;
   }
 
-  /** Sets what is wrong with a node's disk. */
+  /** Sets the fault state of a node's disk. */
   void disk(NodeId node, DiskState state);
 
   /** Sets the drift that faults add to the clock's own; 0 is none. */
@@ -59,34 +58,34 @@ public interface FaultTargets extends FaultScope {
   /** Steps a node's clock once. */
   void jump(NodeId node, Duration by);
 
-  /** Lets a leap second happen to a node's clock, now. */
+  /** Inserts a leap second into a node's clock now. */
   void leap(NodeId node, TimeFault.LeapMode mode);
 
-  /** Sets what faults make of a node's NTP. */
+  /** Sets the fault state of a node's NTP. */
   void ntp(NodeId node, NtpCondition condition);
 
   /** Steps a node's clock to its NTP server's time, as {@code ntpdate -b}. */
   void syncClock(NodeId node);
 
-  /** Sets how a node lies to its peers; a world may have no node that can. */
-  default void lie(NodeId node, Dishonesty dishonesty) {
+  /** Sets a node's Byzantine behavior; not every cluster supports it. */
+  default void lie(NodeId node, Dishonesty behavior) {
     throw new AssertionError(node + " cannot lie");
   }
 
-  /** Sets the factor on a workload's rate; the empty name is all of them. */
+  /** Sets the multiplier of a workload's rate; an empty name means all workloads. */
   void workload(String name, double factor);
 
   /**
-   * Sets what is done to keep clients served, all of it.
+   * Sets all active mitigations.
    *
-   * @param inForce in the order of injection
+   * @param active in the order of injection
    */
-  default void mitigate(List<Mitigation.InForce> inForce) {}
+  default void mitigate(List<Mitigation.InForce> active) {}
 
-  /** Someone with an address, as a selector sees them. */
+  /** A node as selectors see it. */
   record Member(NodeId id, String role, Region region) {
 
-    /** The role of those that only ask. */
+    /** The role of clients. */
     public static final String CLIENT = "client";
 
     public boolean isClient() {
@@ -95,8 +94,8 @@ public interface FaultTargets extends FaultScope {
   }
 
   /**
-   * Directed links: from every one of {@code from} to every one of {@code to}, and back where
-   * {@code bothWays}; never from a node to itself.
+   * The directed links from each of {@code from} to each of {@code to}, and back if {@code
+   * bothWays}, excluding self-links.
    */
   record Links(List<NodeId> from, List<NodeId> to, boolean bothWays) {
 
@@ -106,14 +105,14 @@ public interface FaultTargets extends FaultScope {
     }
   }
 
-  /** Takes one fault off the links it was put on. */
+  /** Removes one fault from its links. */
   @FunctionalInterface
   interface Mending {
     void mend();
   }
 
   /**
-   * What is wrong with a disk.
+   * The fault state of a disk.
    *
    * @param syncLatency added to every sync
    */
@@ -123,9 +122,9 @@ public interface FaultTargets extends FaultScope {
   }
 
   /**
-   * How a node lies.
+   * A node's Byzantine behavior.
    *
-   * @param probability that an answer is a lie, where it can be one
+   * @param probability the probability that an eligible response is falsified
    */
   record Dishonesty(double probability, Set<Untruth> what) {
 
@@ -135,10 +134,10 @@ public interface FaultTargets extends FaultScope {
   }
 
   /**
-   * What faults make of a node's NTP.
+   * The fault state of a node's NTP.
    *
-   * @param reachable whether the daemon polls its server at all
-   * @param serverError added to the time that the server tells
+   * @param reachable whether the daemon can poll its server
+   * @param serverError added to the time that the server reports
    */
   record NtpCondition(boolean reachable, Duration serverError) {
 

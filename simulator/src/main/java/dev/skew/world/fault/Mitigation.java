@@ -4,8 +4,8 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /**
- * What an operator does to keep clients served while something is broken; none of it is a fault. It
- * is in force from its beginning to its end, and leaves nothing behind.
+ * An operator action that keeps clients served during a failure. It has no lasting effect after it
+ * ends.
  */
 public sealed interface Mitigation extends Fault {
 
@@ -19,38 +19,38 @@ public sealed interface Mitigation extends Fault {
     return true;
   }
 
-  /** Clients of a workload wait so many times longer; the empty name is all of them. */
+  /** Multiplies the timeout of a workload's clients; an empty name means all workloads. */
   record ClientTimeout(String workload, double factor) implements Mitigation {
 
     public ClientTimeout {
-      longer(factor);
+      checkFactor(factor);
     }
   }
 
-  /** Coordinators of the quorum store wait so many times longer for their replicas. */
+  /** Multiplies the replica timeouts of the quorum store's coordinators. */
   record StoreTimeout(double factor) implements Mitigation {
 
     public StoreTimeout {
-      longer(factor);
+      checkFactor(factor);
     }
   }
 
-  /** Nodes are out of every balancer's list: whoever chooses among nodes chooses others. */
+  /** Removes nodes from all load balancers. */
   record Cordon() implements Mitigation {}
 
   /** Ends cordons of nodes. */
   record Uncordon() implements Mitigation {}
 
-  private static void longer(double factor) {
+  private static void checkFactor(double factor) {
     if (!(factor >= 1 && factor <= 1000)) {
       throw new IllegalArgumentException("factor must be in [1, 1000], got " + factor);
     }
   }
 
   /**
-   * One that is in force.
+   * An active mitigation.
    *
-   * @param nodes on which; none where it is about clients or a whole store
+   * @param nodes its targets; empty if it applies to clients or a whole store
    */
   record InForce(Mitigation mitigation, List<NodeId> nodes) {
 

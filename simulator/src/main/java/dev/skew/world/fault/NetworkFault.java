@@ -13,7 +13,7 @@ public sealed interface NetworkFault extends Fault {
 
   <R> R acceptNetwork(Handler<R> handler);
 
-  /** Which links; {@link Reach#BOTH_WAYS} where it makes no difference. */
+  /** The affected links; {@link Reach#BOTH_WAYS} if irrelevant. */
   Reach reach();
 
   /** The cause, with {@link Cause#AUTO} resolved. */
@@ -28,7 +28,7 @@ public sealed interface NetworkFault extends Fault {
     return this instanceof Partition || isInboundRule ? Cause.FIREWALL : Cause.QDISC;
   }
 
-  /** What to do with each kind of network fault. */
+  /** A visitor over the kinds of network fault. */
   interface Handler<R> {
     R onPartition(Partition fault);
 
@@ -47,7 +47,7 @@ public sealed interface NetworkFault extends Fault {
     R onHeal(Heal fault);
   }
 
-  /** How the spread around a delay is distributed; netem's {@code distribution}. */
+  /** The distribution of jitter; netem's {@code distribution}. */
   enum Spread implements Keyword {
     UNIFORM,
     NORMAL,
@@ -56,7 +56,7 @@ public sealed interface NetworkFault extends Fault {
     LOGNORMAL
   }
 
-  /** Nothing gets through between the chosen nodes and their peers, and nobody is told. */
+  /** Silently drops all traffic between the selected nodes and their peers. */
   record Partition(Reach reach) implements NetworkFault {
 
     @Override
@@ -71,10 +71,10 @@ public sealed interface NetworkFault extends Fault {
   }
 
   /**
-   * Every packet takes longer, on top of what the link takes by itself.
+   * Adds latency to every packet.
    *
-   * @param jitter half width (uniform) or deviation of the spread around {@code latency}
-   * @param correlation of one packet's jitter with the one before, in [0, 1)
+   * @param jitter half width (uniform) or deviation of the distribution around {@code latency}
+   * @param correlation of a packet's jitter with the previous one's, in [0, 1)
    */
   record Delay(Duration latency, Duration jitter, double correlation, Spread spread, Reach reach)
       implements NetworkFault {
@@ -97,10 +97,10 @@ public sealed interface NetworkFault extends Fault {
   }
 
   /**
-   * Packets vanish.
+   * Drops packets.
    *
    * @param probability fraction of packets lost in the long run
-   * @param correlation of one packet's fate with the one before, in [0, 1)
+   * @param correlation of a packet's loss with the previous one's, in [0, 1)
    * @param burst mean number of packets lost in a row (Gilbert-Elliott); 1 for none
    */
   record Loss(double probability, double correlation, double burst, Reach reach)
@@ -153,9 +153,9 @@ public sealed interface NetworkFault extends Fault {
   }
 
   /**
-   * Packets overtake others: some are sent at once, ahead of those whose delay still runs.
+   * Sends some packets immediately, ahead of delayed ones.
    *
-   * @param gap every so many packets one may; 1 makes every packet a candidate
+   * @param gap every n-th packet is a candidate; 1 for all
    */
   record Reorder(double probability, double correlation, int gap, Reach reach)
       implements NetworkFault {
@@ -179,7 +179,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** Packets arrive with a flipped bit, and their checksum says so. */
+  /** Flips a bit in packets, which fails their checksum. */
   record Corrupt(double probability, double correlation, Reach reach) implements NetworkFault {
 
     public Corrupt {
@@ -198,7 +198,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** Links carry no more than this. */
+  /** Limits the bandwidth of links. */
   record Bandwidth(long bitsPerSecond, Reach reach) implements NetworkFault {
 
     public Bandwidth {
@@ -218,7 +218,7 @@ public sealed interface NetworkFault extends Fault {
     }
   }
 
-  /** Ends the network faults in force that touch the chosen nodes. */
+  /** Ends the active network faults that affect the selected nodes. */
   record Heal() implements NetworkFault {
 
     @Override

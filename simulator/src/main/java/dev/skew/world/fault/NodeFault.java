@@ -4,7 +4,7 @@ import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 import java.util.Set;
 
-/** A fault of a node: its process, its processor, its disk. */
+/** A fault of a node's process, CPU or disk. */
 public sealed interface NodeFault extends Fault {
 
   @Override
@@ -19,7 +19,7 @@ public sealed interface NodeFault extends Fault {
     return this instanceof Crash || this instanceof Restart;
   }
 
-  /** What to do with each kind of node fault. */
+  /** A visitor over the kinds of node fault. */
   interface Handler<R> {
     R onCrash(Crash fault);
 
@@ -34,23 +34,23 @@ public sealed interface NodeFault extends Fault {
     R onLie(Lie fault);
   }
 
-  /** What a crash leaves on the disk. */
+  /** The kind of crash, which determines the data left on disk. */
   enum CrashKind implements Keyword {
-    /** {@code kill -9}: the kernel lives on and writes what the process had handed to it. */
+    /** {@code kill -9}: the kernel keeps running and flushes the process's writes. */
     KILL,
-    /** Power fails: what was not synced is gone. */
+    /** Power loss: unsynced writes are lost. */
     POWER,
-    /** Power fails in the middle of a write: the last record is there in part. */
+    /** Power loss during a write: the last record is torn. */
     TORN
   }
 
-  /** How a disk misbehaves. */
+  /** The kind of disk fault. */
   enum DiskTrouble implements Keyword {
     /** Every sync takes longer. */
     SLOW,
-    /** Writes wait until the fault is over. */
+    /** Writes block until the fault ends. */
     STALL,
-    /** Writes are refused: no space left. */
+    /** Writes fail for lack of space. */
     FULL
   }
 
@@ -64,9 +64,9 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * The process stops and starts again; a process that is down just starts.
+   * Restarts the process, or starts it if it is down.
    *
-   * @param down how long it stays down in between
+   * @param down the downtime
    */
   record Restart(Duration down) implements NodeFault {
 
@@ -80,7 +80,7 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
-  /** The process stands still, as by SIGSTOP or a long collection of garbage. */
+  /** Suspends the process, as SIGSTOP or a long GC pause does. */
   record Pause() implements NodeFault {
 
     @Override
@@ -90,9 +90,9 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * Everything the processor does takes longer.
+   * Slows down the CPU.
    *
-   * @param factor by which service times grow, from 1
+   * @param factor the multiplier of service times, at least 1
    */
   record Slow(double factor) implements NodeFault {
 
@@ -109,9 +109,9 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * The disk misbehaves.
+   * A disk fault.
    *
-   * @param latency added to every sync by {@link DiskTrouble#SLOW}, else zero
+   * @param latency added to every sync by {@link DiskTrouble#SLOW}, otherwise zero
    */
   record Disk(DiskTrouble trouble, Duration latency) implements NodeFault {
 
@@ -129,11 +129,10 @@ public sealed interface NodeFault extends Fault {
   }
 
   /**
-   * The node is Byzantine: what it tells its peers is not always what it holds.
+   * Makes the node Byzantine: it sends falsified responses to its peers.
    *
-   * @param probability that an answer is a lie, where the answer can be one
-   * @param what how it lies; at least one, and all of them a store's lies or a member's of the
-   *     consensus group
+   * @param probability the probability that an eligible response is falsified
+   * @param what at least one behavior, all either of store nodes or of consensus members
    */
   record Lie(double probability, Set<Untruth> what) implements NodeFault {
 

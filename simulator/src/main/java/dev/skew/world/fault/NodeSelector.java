@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes a command means: how many or which ones, out of all nodes or of a role or region.
- * Clients are meant only where a role or a name says so.
+ * Selects the nodes of a command by count or name, optionally within a role or region. Clients are
+ * selected only by role or name.
  *
  * @param role only nodes of this role, or null for every role but clients
  * @param region only nodes of this region, or null for all
@@ -23,10 +23,10 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
 
   public static final NodeSelector ALL = new NodeSelector(Group.ALL, null, null);
 
-  /** Everyone else; only at the other end of links. */
+  /** All other nodes; valid only for the peers of a link. */
   public static final NodeSelector REST = new NodeSelector(Group.REST, null, null);
 
-  /** How many, or which. */
+  /** The number or names of the nodes. */
   public sealed interface Amount permits Share, Count, Named, Group {}
 
   /** A fraction in (0, 1], rounded to the nearest whole number of nodes, at least one. */
@@ -40,7 +40,7 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
     }
   }
 
-  /** So many. */
+  /** A fixed number of nodes. */
   public record Count(int number) implements Amount {
 
     public Count {
@@ -50,7 +50,7 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
     }
   }
 
-  /** These. */
+  /** Nodes by name. */
   public record Named(List<String> names) implements Amount {
 
     public Named {
@@ -61,20 +61,20 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
     }
   }
 
-  /** Those who stand in a relation to the others. */
+  /** Nodes selected by their relation to the cluster. */
   public enum Group implements Amount, Keyword {
     ALL,
-    /** Who leads the consensus group when the command runs. */
+    /** The leader of the consensus group when the command runs. */
     LEADER,
-    /** One, drawn, of the others of the leader's role. */
+    /** One random other node of the leader's role. */
     FOLLOWER,
-    /** All the others of the leader's role. */
+    /** All other nodes of the leader's role. */
     FOLLOWERS,
-    /** As many as can go without a role losing its majority. */
+    /** The most nodes that each role can lose and keep its majority. */
     MINORITY,
-    /** As few as leave every role without its majority. */
+    /** The fewest nodes whose loss costs each role its majority. */
     MAJORITY,
-    /** Everyone else, clients too; only at the other end of links. */
+    /** All other nodes, including clients; valid only for the peers of a link. */
     REST
   }
 
@@ -95,19 +95,19 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
   }
 
   /**
-   * The nodes that are meant now, in the order of {@link NodeId}.
+   * Resolves the selector, in the order of {@link NodeId}.
    *
-   * <p>A share or a count is spread over the roles in proportion, so that 40 % of five etcd nodes
-   * and five stores is two of each; within a role it is drawn.
+   * <p>A fraction or count is divided proportionally among roles, so 40% of five etcd and five
+   * store nodes is two of each; within a role, the choice is random.
    *
-   * @throws SelectionRefusedException when there is no such choice
+   * @throws SelectionRefusedException if the selection is impossible
    */
   public List<NodeId> choose(List<Member> members, Optional<NodeId> leader, RandomSource random) {
-    return new NodeDraw(this, members, random).draw(leader);
+    return new NodeSampler(this, members, random).sample(leader);
   }
 
   /**
-   * Refuses a choice that is not what the command requires.
+   * Rejects a selection that does not meet the requirement.
    *
    * @throws SelectionRefusedException naming the role and both numbers
    */
@@ -116,14 +116,14 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
       return;
     }
     for (Map.Entry<String, List<Member>> role : byRole(members).entrySet()) {
-      long touched = role.getValue().stream().filter(one -> chosen.contains(one.id())).count();
+      long affected = role.getValue().stream().filter(one -> chosen.contains(one.id())).count();
       int size = role.getValue().size();
-      boolean holds = require == Require.MINORITY ? 2 * touched < size : 2 * touched > size;
-      if (touched > 0 && !holds) {
+      boolean holds = require == Require.MINORITY ? 2 * affected < size : 2 * affected > size;
+      if (affected > 0 && !holds) {
         throw new SelectionRefusedException(
             require == Require.MINORITY
-                ? Refusal.NOT_A_MINORITY.with(touched, size, role.getKey(), (size - 1) / 2)
-                : Refusal.NOT_A_MAJORITY.with(touched, size, role.getKey(), size / 2 + 1));
+                ? Refusal.NOT_A_MINORITY.with(affected, size, role.getKey(), (size - 1) / 2)
+                : Refusal.NOT_A_MAJORITY.with(affected, size, role.getKey(), size / 2 + 1));
       }
     }
   }

@@ -10,17 +10,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Quantities as people write them, both ways: {@code 250ms}, {@code 40%}, {@code +50ms/min}, {@code
- * 10Mbit}, {@code 64KiB}, {@code 200/s}. Whatever is written can be read back to the same value.
+ * Parses and formats quantities such as {@code 250ms}, {@code 40%}, {@code +50ms/min}, {@code
+ * 10Mbit}, {@code 64KiB} and {@code 200/s}. Formatted values parse back exactly.
  *
- * <p>The readers throw {@link IllegalArgumentException} with what was expected, an example and what
- * was found.
+ * <p>The parsers throw {@link IllegalArgumentException} with the expected form, an example and the
+ * actual text.
  */
 public final class Quantities {
 
   private static final String NUMBER = "[0-9]{1,18}(\\.[0-9]{1,400})?";
 
-  /** What a duration looks like; one sign is allowed where a quantity may be negative. */
+  /** The syntax of a duration without a sign. */
   public static final String DURATION_PATTERN =
       "^([0-9]{1,12}(\\.[0-9]{1,9})?(ns|us|ms|s|m|h|d))+$";
 
@@ -76,25 +76,25 @@ public final class Quantities {
 
   private Quantities() {}
 
-  /** Reads a duration that is not negative: {@code 250ms}, {@code 1m30s}. */
+  /** Parses a non-negative duration: {@code 250ms}, {@code 1m30s}. */
   public static Duration duration(String text) {
     if (text.startsWith("-")) {
       throw new IllegalArgumentException("must not be negative, got " + quote(text));
     }
-    return unsigned(text, text);
+    return parseUnsigned(text, text);
   }
 
-  /** Reads a duration with an optional sign: {@code +30s}. */
+  /** Parses a duration with an optional sign: {@code +30s}. */
   public static Duration signedDuration(String text) {
     boolean signed = text.startsWith("-") || text.startsWith("+");
-    Duration size = unsigned(signed ? text.substring(1) : text, text);
+    Duration size = parseUnsigned(signed ? text.substring(1) : text, text);
     return text.startsWith("-") ? size.negated() : size;
   }
 
-  private static Duration unsigned(String digits, String whole) {
-    // The pattern repeats a group, which costs stack by the length of the text.
+  private static Duration parseUnsigned(String digits, String original) {
+    // The pattern repeats a group, so its stack use grows with the text.
     if (digits.length() > 100 || !DURATION.matcher(digits).matches()) {
-      throw mustBe("a duration such as 250ms, 10s, 5m, 2h or 1d", whole, "ms, s, m, h or d");
+      throw mustBe("a duration such as 250ms, 10s, 5m, 2h or 1d", original, "ms, s, m, h or d");
     }
     BigDecimal nanos = BigDecimal.ZERO;
     Matcher part = DURATION_PART.matcher(digits);
@@ -102,12 +102,13 @@ public final class Quantities {
       nanos = nanos.add(new BigDecimal(part.group(1)).multiply(unit(TIME_UNITS, part.group(2))));
     }
     if (nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE / 4)) > 0) {
-      throw new IllegalArgumentException("must not be longer than 73 years, got " + quote(whole));
+      throw new IllegalArgumentException(
+          "must not be longer than 73 years, got " + quote(original));
     }
     return Duration.ofNanos(nanos.setScale(0, RoundingMode.HALF_UP).longValueExact());
   }
 
-  /** Writes a duration, with its sign where negative: {@code 1m30s}. */
+  /** Formats a duration, with a sign if negative: {@code 1m30s}. */
   public static String duration(Duration duration) {
     long rest = Math.abs(duration.toNanos());
     if (rest == 0) {
@@ -123,12 +124,12 @@ public final class Quantities {
     return text.toString();
   }
 
-  /** Writes a duration with its sign always: {@code +30s}. */
+  /** Formats a duration with a sign: {@code +30s}. */
   public static String signedDuration(Duration duration) {
     return duration.isNegative() ? duration(duration) : "+" + duration(duration);
   }
 
-  /** Reads a share: {@code 40%} is 0.4. */
+  /** Parses a percentage: {@code 40%} is 0.4. */
   public static double share(String text) {
     Matcher matcher = SHARE.matcher(text);
     if (!matcher.matches()) {
@@ -148,7 +149,7 @@ public final class Quantities {
     return plain(BigDecimal.valueOf(ratio).movePointRight(2)) + "%";
   }
 
-  /** Reads how much faster a clock runs, in ppm: {@code 50ppm}, {@code +50ms/min}. */
+  /** Parses a clock drift, in ppm: {@code 50ppm}, {@code +50ms/min}. */
   public static double rate(String text) {
     if (!RATE.matcher(text).matches()) {
       throw mustBe("a rate such as 50ppm or +50ms/min", text, "ppm");
@@ -168,7 +169,7 @@ public final class Quantities {
     return nanos.movePointLeft(3).divide(seconds, 20, RoundingMode.HALF_EVEN).doubleValue();
   }
 
-  /** Writes a rate with its sign, in the shorter of ppm and milliseconds a minute. */
+  /** Formats a drift with its sign, in the shorter of ppm and ms/min. */
   public static String rate(double ppm) {
     if (!Double.isFinite(ppm)) {
       return Double.toString(ppm);
@@ -180,31 +181,31 @@ public final class Quantities {
     return rounded.length() < exact.length() && rate(rounded) == ppm ? rounded : exact;
   }
 
-  /** Reads bits a second: {@code 10Mbit}, as tc writes it. */
+  /** Parses bits per second, in tc's notation: {@code 10Mbit}. */
   public static long bandwidth(String text) {
     if (!BANDWIDTH.matcher(text).matches()) {
       throw mustBe("a bandwidth such as 512kbit, 10Mbit or 1Gbit", text, "kbit, Mbit or Gbit");
     }
-    return whole(text, BIT_UNITS);
+    return parseWithUnit(text, BIT_UNITS);
   }
 
   public static String bandwidth(long bitsPerSecond) {
-    return inLargest(bitsPerSecond, BIT_UNITS);
+    return formatInLargestUnit(bitsPerSecond, BIT_UNITS);
   }
 
-  /** Reads bytes: {@code 64KiB}. */
+  /** Parses bytes: {@code 64KiB}. */
   public static long size(String text) {
     if (!SIZE.matcher(text).matches()) {
       throw mustBe("a size such as 64KiB or 2MB", text, "B, KiB or MiB");
     }
-    return whole(text, BYTE_UNITS);
+    return parseWithUnit(text, BYTE_UNITS);
   }
 
   public static String size(long bytes) {
-    return inLargest(bytes, BYTE_UNITS);
+    return formatInLargestUnit(bytes, BYTE_UNITS);
   }
 
-  /** Reads how often, per second: {@code 200/s}. */
+  /** Parses a rate, per second: {@code 200/s}. */
   public static double frequency(String text) {
     if (!FREQUENCY.matcher(text).matches()) {
       throw mustBe("a rate such as 200/s", text, "/s");
@@ -229,7 +230,7 @@ public final class Quantities {
     return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
   }
 
-  private static long whole(String text, Map<String, Long> units) {
+  private static long parseWithUnit(String text, Map<String, Long> units) {
     Matcher number = LEADING_NUMBER.matcher(text);
     BigDecimal value = number.find() ? new BigDecimal(number.group()) : BigDecimal.ZERO;
     BigDecimal result = value.multiply(unit(units, text.substring(number.end())));
@@ -239,7 +240,7 @@ public final class Quantities {
     return result.setScale(0, RoundingMode.HALF_UP).longValueExact();
   }
 
-  private static String inLargest(long value, Map<String, Long> units) {
+  private static String formatInLargestUnit(long value, Map<String, Long> units) {
     for (Map.Entry<String, Long> unit : units.entrySet()) {
       if (value != 0 && value % unit.getValue() == 0) {
         return value / unit.getValue() + unit.getKey();
@@ -252,10 +253,14 @@ public final class Quantities {
     return BigDecimal.valueOf(Objects.requireNonNull(units.get(name), name));
   }
 
-  private static IllegalArgumentException mustBe(String what, String text, String units) {
-    boolean bare = LEADING_NUMBER.matcher(text).matches();
+  private static IllegalArgumentException mustBe(String expected, String text, String units) {
+    boolean lacksUnit = LEADING_NUMBER.matcher(text).matches();
     return new IllegalArgumentException(
-        "must be " + what + ", got " + quote(text) + (bare ? "; add a unit: " + units : ""));
+        "must be "
+            + expected
+            + ", got "
+            + quote(text)
+            + (lacksUnit ? "; add a unit: " + units : ""));
   }
 
   private static String quote(String text) {

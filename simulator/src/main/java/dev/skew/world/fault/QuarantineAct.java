@@ -1,8 +1,7 @@
 package dev.skew.world.fault;
 
 /**
- * What an operator does to a member of the store that is not to be believed; it is no fault. The
- * members decide whether it is done.
+ * The operator action that quarantines an untrusted store node, subject to a vote of the members.
  *
  * @param isLift whether it ends a quarantine
  * @param isForced whether it may leave keys without a quorum of replicas

@@ -4,7 +4,7 @@ import dev.skew.kernel.Reason;
 import dev.skew.world.fault.FaultTargets.Member;
 import java.time.Duration;
 
-/** What an operator does to the consensus group; none of it is a fault. */
+/** An operator action on the consensus group. */
 public sealed interface RaftAct extends Fault {
 
   @Override
@@ -17,34 +17,32 @@ public sealed interface RaftAct extends Fault {
     return true;
   }
 
-  /** Why it cannot be done to somebody who is no member of the group. */
-  default Reason rejection(Member stranger) {
-    return Refusal.NOT_A_MEMBER.with(stranger.id(), stranger.role());
+  /** The reason to reject it for a node that is not a member of the group. */
+  default Reason rejection(Member nonMember) {
+    return Refusal.NOT_A_MEMBER.with(nonMember.id(), nonMember.role());
   }
 
   /** The text of {@link #rejection}. */
-  default String refusalOf(Member stranger) {
-    return rejection(stranger).text();
+  default String refusalOf(Member nonMember) {
+    return rejection(nonMember).text();
   }
 
-  /** {@code etcdctl move-leader}, given the leader's endpoint; it is about the next leader. */
+  /** {@code etcdctl move-leader} on the leader's endpoint; the selected node is the transferee. */
   record MoveLeader() implements RaftAct {
 
-    /** What etcd says ({@code ErrBadLeaderTransferee}). */
+    /** etcd's error ({@code ErrBadLeaderTransferee}). */
     @Override
-    public Reason rejection(Member stranger) {
+    public Reason rejection(Member nonMember) {
       return Reason.verbatim("etcdserver: bad leader transferee");
     }
   }
 
   /**
-   * A partition is to be the cluster. One that has a quorum and a leader stays what it is, and the
-   * members outside it are stopped, so that none of them believes that it leads or answers from old
-   * data.
+   * Makes a partition the cluster. If it has a quorum and a leader, it is unchanged and the members
+   * outside it are stopped, so that none acts as leader or serves stale data.
    *
-   * @param force although there is no quorum: the members are started as a new cluster from the
-   *     data of the most advanced of them ({@code etcd --force-new-cluster}), and nobody else is
-   *     asked or stopped
+   * @param force without a quorum, restarts the members as a new cluster from the most advanced
+   *     one's data ({@code etcd --force-new-cluster}), without contacting or stopping the others
    */
   record Promote(boolean force) implements RaftAct {}
 
@@ -55,16 +53,16 @@ public sealed interface RaftAct extends Fault {
   record Rejoin() implements RaftAct {}
 
   /**
-   * Writes that a member's WAL holds and that the leader's log contradicts are asked for again,
-   * each as long as nobody has changed its key since.
+   * Resubmits the writes in a member's WAL that conflict with the leader's log, unless their key
+   * has changed since.
    */
   record ReplayWal() implements RaftAct {}
 
   /**
-   * {@code kill -TERM 1} in the container of a member that believes it leads: it hands the
-   * leadership over, ends, and is started again.
+   * {@code kill -TERM 1} in the container of a member that considers itself leader: it transfers
+   * leadership, exits and is restarted.
    *
-   * @param down how long after its end it is started
+   * @param down the downtime before the restart
    */
   record StepDown(Duration down) implements RaftAct {
 
@@ -77,17 +75,17 @@ public sealed interface RaftAct extends Fault {
   record AddMember() implements RaftAct {
 
     @Override
-    public Reason rejection(Member stranger) {
-      return Refusal.CANNOT_JOIN.with(stranger.id(), stranger.role());
+    public Reason rejection(Member nonMember) {
+      return Refusal.CANNOT_JOIN.with(nonMember.id(), nonMember.role());
     }
   }
 
   /** {@code etcdctl member remove}. */
   record RemoveMember() implements RaftAct {
 
-    /** What etcd says ({@code ErrMemberNotFound}). */
+    /** etcd's error ({@code ErrMemberNotFound}). */
     @Override
-    public Reason rejection(Member stranger) {
+    public Reason rejection(Member nonMember) {
       return Reason.verbatim("etcdserver: member not found");
     }
   }

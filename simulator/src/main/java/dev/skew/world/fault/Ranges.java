@@ -2,7 +2,7 @@ package dev.skew.world.fault;
 
 import java.time.Duration;
 
-/** Checks that compact constructors share. */
+/** Range checks shared by record constructors. */
 final class Ranges {
 
   private Ranges() {}

@@ -1,14 +1,14 @@
 package dev.skew.world.fault;
 
 /**
- * Which of the chosen nodes' links a network fault works on.
+ * The links of the selected nodes that a network fault affects.
  *
- * @param direction seen from the chosen nodes
- * @param peers who is at the other end; {@link NodeSelector#REST} for everyone: the other nodes
- *     and, except for a partition without {@code clients}, clients
- * @param clients whether a partition cuts clients off too; other faults reach them anyway unless
- *     {@code peers} leaves them out
- * @param cause what produces the fault
+ * @param direction relative to the selected nodes
+ * @param peers the other end; {@link NodeSelector#REST} for all other nodes, including clients
+ *     except in a partition without {@code clients}
+ * @param clients whether a partition also isolates clients; other faults affect them unless {@code
+ *     peers} excludes them
+ * @param cause the cause of the fault
  */
 public record Reach(Direction direction, NodeSelector peers, boolean clients, Cause cause) {
 

@@ -2,12 +2,12 @@ package dev.skew.world.fault;
 
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.ReasonCode;
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a fault command was refused. */
+/** The reasons for rejecting a fault command. */
 public enum Refusal implements ReasonCode {
   NO_DISK("{0} has no disk; only stateful services have one"),
   CLIENT_WITHOUT_HOST("{0} is a client; node faults apply only to servers"),
@@ -46,14 +46,14 @@ public enum Refusal implements ReasonCode {
   /** An unknown name, with the nearest known one or a list of them. */
   static Reason unknown(String kind, String name, Collection<String> known) {
     Reason hint =
-        Nearest.of(name, known)
+        Suggestions.closest(name, known)
             .map(NEAREST_NAME::with)
-            .or(() -> Nearest.listing(known).map(KNOWN_NAMES::with))
+            .or(() -> Suggestions.listing(known).map(KNOWN_NAMES::with))
             .orElse(Reason.NONE);
     return UNKNOWN_NAME.with(kind, name, hint);
   }
 
-  /** The refusal of a name that is not known; an empty name or list accepts anything. */
+  /** Rejects an unknown name; an empty name or list accepts anything. */
   public static Optional<Reason> ifUnknown(String kind, String name, List<String> known) {
     return name.isEmpty() || known.isEmpty() || known.contains(name)
         ? Optional.empty()

@@ -3,7 +3,7 @@ package dev.skew.world.fault;
 import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 
-/** What is done to asynchronous replication, by misfortune or by hand; MySQL's words. */
+/** A fault of, or operator action on, asynchronous replication, in MySQL's terms. */
 public sealed interface ReplicationFault extends Fault {
 
   @Override
@@ -11,23 +11,23 @@ public sealed interface ReplicationFault extends Fault {
     return handler.onReplication(this);
   }
 
-  /** Whether nothing of it stays in force. */
+  /** Whether it is a one-time action that leaves nothing active. */
   default boolean isDoneAtOnce() {
     return true;
   }
 
-  /** Whether threads run after it that somebody had stopped. */
+  /** Whether it starts the given stopped threads. */
   default boolean starts(Threads stopped) {
     return false;
   }
 
-  /** What befalls replicas lasts. */
+  /** One-time commands are operator actions; lasting ones are faults. */
   @Override
   default boolean isOperatorAct() {
     return isDoneAtOnce();
   }
 
-  /** Which of a replica's threads. */
+  /** The threads of a replica. */
   enum Threads implements Keyword {
     IO,
     SQL,
@@ -35,8 +35,7 @@ public sealed interface ReplicationFault extends Fault {
   }
 
   /**
-   * Replicas execute nothing before it is so old ({@code SOURCE_DELAY}): of several throttles the
-   * last one counts.
+   * Delays execution on replicas ({@code SOURCE_DELAY}); of several throttles, the last applies.
    *
    * @param latency from the commit on the primary to the execution
    */
@@ -71,13 +70,13 @@ public sealed interface ReplicationFault extends Fault {
   }
 
   /**
-   * A replica becomes the primary.
+   * Promotes a replica to primary.
    *
-   * @param force without the former primary, which is neither asked nor told
+   * @param force without contacting the former primary
    */
   record Promote(boolean force) implements ReplicationFault {
 
-    /** Who leads needs none. */
+    /** A primary needs no replication threads. */
     @Override
     public boolean starts(Threads stopped) {
       return true;
@@ -85,10 +84,10 @@ public sealed interface ReplicationFault extends Fault {
   }
 
   /**
-   * A server replicates from another one from now on.
+   * Changes the source of a server.
    *
-   * @param source its name
-   * @param force although it holds transactions that the other has not
+   * @param source the name of the new source
+   * @param force even if the server has transactions that the source lacks
    */
   record Follow(String source, boolean force) implements ReplicationFault {
 
@@ -98,20 +97,20 @@ public sealed interface ReplicationFault extends Fault {
     }
   }
 
-  /** {@code SET GLOBAL super_read_only}: how a former primary is fenced. */
+  /** {@code SET GLOBAL super_read_only}, which fences a former primary. */
   record ReadOnly(boolean on) implements ReplicationFault {}
 
-  /** How a server that is added gets what was committed before it came. */
+  /** How an added server obtains earlier transactions. */
   enum Recovery implements Keyword {
-    /** From the primary's log if that still has all of it, else as a copy. */
+    /** From the primary's log if it is complete, otherwise by cloning. */
     AUTO,
-    /** As a copy of the primary (the clone plugin). */
+    /** By cloning the primary (the clone plugin). */
     CLONE,
     /** From the primary's log. */
     INCREMENTAL
   }
 
-  /** A server that replicates from nobody becomes a replica of the primary. */
+  /** Makes a server without a source a replica of the primary. */
   record AddReplica(Recovery recovery) implements ReplicationFault {
 
     @Override
@@ -120,7 +119,7 @@ public sealed interface ReplicationFault extends Fault {
     }
   }
 
-  /** A replica replicates no more, and no proxy reads from it. */
+  /** Stops replication and removes the replica from proxies. */
   record RemoveReplica() implements ReplicationFault {
 
     @Override

@@ -2,10 +2,7 @@ package dev.skew.world.fault;
 
 import dev.skew.kernel.text.Keyword;
 
-/**
- * What a runbook has operators do where no tool of the store has a command for it; none of it is a
- * fault.
- */
+/** An operator action from a runbook for which the store's own tools have no command. */
 public sealed interface RunbookAct extends Fault {
 
   @Override
@@ -19,7 +16,7 @@ public sealed interface RunbookAct extends Fault {
   }
 
   /**
-   * Versions that stand side by side become one.
+   * Merges siblings into one version.
    *
    * @param keyspace empty for all
    * @param key empty for all
@@ -28,16 +25,13 @@ public sealed interface RunbookAct extends Fault {
    */
   record Merge(String keyspace, String key, String keep) implements RunbookAct {}
 
-  /**
-   * The front through which clients write turns writes away, as an api-server does that is scaled
-   * to no replicas; reads go past it.
-   */
+  /** Makes the front end reject writes, like an API server scaled to zero; reads bypass it. */
   record FreezeWrites(Front of, Scope scope) implements RunbookAct {}
 
-  /** The front takes writes again. */
+  /** Makes the front end accept writes again. */
   record ResumeWrites(Front of) implements RunbookAct {}
 
-  /** Whose clients. */
+  /** The front end of a system, through which its clients write. */
   enum Front implements Keyword {
     ALL(""),
     CONSENSUS("etcd"),
@@ -57,10 +51,10 @@ public sealed interface RunbookAct extends Fault {
     }
   }
 
-  /** Which writes. */
+  /** The writes to freeze. */
   enum Scope implements Keyword {
     ALL,
-    /** Those that the workload does not call critical. */
+    /** Writes that the workload does not mark as critical. */
     NON_CRITICAL
   }
 }

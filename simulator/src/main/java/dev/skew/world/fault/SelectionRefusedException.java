@@ -2,7 +2,7 @@ package dev.skew.world.fault;
 
 import dev.skew.kernel.Reason;
 
-/** No nodes are as a command wants them; the message says why and what would be possible. */
+/** No nodes satisfy a selector; the message gives the reason and the alternatives. */
 public final class SelectionRefusedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

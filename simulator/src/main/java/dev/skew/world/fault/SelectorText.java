@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A selector as one word, both ways. */
+/** Parses and formats a node selector as a single word. */
 public final class SelectorText {
 
   static final String EXAMPLES =
@@ -40,7 +40,7 @@ public final class SelectorText {
     return new NodeSelector(amount, role, region);
   }
 
-  private static Amount amount(String text, String whole) {
+  private static Amount amount(String text, String original) {
     for (Group group : Group.values()) {
       if (text.equals(group.label())) {
         return group;
@@ -53,13 +53,13 @@ public final class SelectorText {
       return new Count(Integer.parseInt(text));
     }
     List<String> names = Arrays.asList(text.split(",", -1));
-    names.forEach(one -> name(one, whole));
+    names.forEach(one -> name(one, original));
     return new Named(names);
   }
 
-  private static String name(String text, String whole) {
+  private static String name(String text, String original) {
     if (!NAME.matcher(text).matches()) {
-      throw mustBe(whole);
+      throw mustBe(original);
     }
     return text;
   }

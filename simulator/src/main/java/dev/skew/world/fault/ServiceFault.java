@@ -5,13 +5,12 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Something done to services: what goes wrong with them, and what an operator does against it. Both
- * are in force from their beginning to their end; of several that say the same thing, the last one
- * counts.
+ * A fault of services, or an operator's mitigation. Both apply while they are active; of several
+ * that set the same thing, the last one applies.
  */
 public sealed interface ServiceFault extends Fault {
 
-  /** What goes wrong; all others are remedies. */
+  /** The faults; all other kinds are mitigations. */
   Set<Class<? extends ServiceFault>> HARM = Set.of(Slow.class, Fail.class, Overload.class);
 
   @Override
@@ -21,17 +20,20 @@ public sealed interface ServiceFault extends Fault {
 
   <R> R acceptService(Handler<R> handler);
 
-  /** The service it is about; empty for all, or where it is about an edge. */
+  /** The affected service; empty for all, or if it applies to an edge. */
   default String service() {
     return "";
   }
 
-  /** The edge it is about, as {@code svc-order:database}; empty for all, or about a service. */
+  /**
+   * The affected edge, such as {@code svc-order:database}; empty for all, or if it applies to a
+   * service.
+   */
   default String edge() {
     return "";
   }
 
-  /** What to do with each kind. */
+  /** A visitor over the kinds of service fault. */
   interface Handler<R> {
     R onSlow(Slow fault);
 
@@ -39,48 +41,48 @@ public sealed interface ServiceFault extends Fault {
 
     R onOverload(Overload fault);
 
-    R onBreaker(Breaker act);
+    R onBreaker(Breaker action);
 
-    R onRetries(Retries act);
+    R onRetries(Retries action);
 
-    R onBudget(Budget act);
+    R onBudget(Budget action);
 
-    R onTimeout(Timeout act);
+    R onTimeout(Timeout action);
 
-    R onPatience(Patience act);
+    R onPatience(Patience action);
 
-    R onTimeoutBudget(TimeoutBudget act);
+    R onTimeoutBudget(TimeoutBudget action);
 
-    R onDeadlines(Deadlines act);
+    R onDeadlines(Deadlines action);
 
-    R onShed(Shed act);
+    R onShed(Shed action);
 
-    R onAdmit(Admit act);
+    R onAdmit(Admit action);
 
-    R onCache(Cache act);
+    R onCache(Cache action);
 
-    R onIdempotency(Idempotency act);
+    R onIdempotency(Idempotency action);
   }
 
   /** How requests fail. */
   enum FailureKind implements Keyword {
     /** With an error. */
     ERROR,
-    /** With an answer that looks right and is of no use: a bad value in the store itself. */
+    /** With a well-formed but unusable response, as from a bad value in the store. */
     INVALID
   }
 
-  /** Who decides about a breaker. */
+  /** The mode of a circuit breaker. */
   enum BreakerState implements Keyword {
-    /** Nothing passes. */
+    /** Blocks all calls. */
     OPEN,
-    /** Everything passes. */
+    /** Allows all calls. */
     CLOSED,
-    /** The breaker itself. */
+    /** Opens and closes automatically. */
     AUTO
   }
 
-  /** By what load is shed. */
+  /** The load shedding policy. */
   enum ShedPolicy implements Keyword {
     NONE,
     QUEUE_LENGTH,
@@ -88,29 +90,29 @@ public sealed interface ServiceFault extends Fault {
     NON_CRITICAL
   }
 
-  /** What a cache is used for. */
+  /** The mode of a read cache. */
   enum CacheMode implements Keyword {
     OFF,
     ON,
     STALE
   }
 
-  /** What becomes of a cached value when a read fails. */
+  /** The action on a cached value when a read fails. */
   enum OnError implements Keyword {
     KEEP,
     DELETE
   }
 
-  /** Whether something is used. */
+  /** Whether a feature is enabled. */
   enum Switch implements Keyword {
     ON,
     OFF
   }
 
   /**
-   * A service's work takes longer.
+   * Slows down a service.
    *
-   * @param factor by which, from 1
+   * @param factor the multiplier of processing time, at least 1
    */
   record Slow(String service, double factor) implements ServiceFault {
 
@@ -126,7 +128,7 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** A share of a service's requests fails once the work is done. */
+  /** Fails a fraction of a service's requests after processing them. */
   record Fail(String service, double share, FailureKind as) implements ServiceFault {
 
     public Fail {
@@ -141,7 +143,7 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** Requests come on top from somewhere else: a batch job, a neighbour. */
+  /** Adds external load, as from a batch job or another tenant. */
   record Overload(String service, double perSecond) implements ServiceFault {
 
     public Overload {
@@ -157,7 +159,7 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** Circuit breakers are opened, closed, or left to decide. */
+  /** Forces circuit breakers open or closed, or makes them automatic. */
   record Breaker(String edge, BreakerState state) implements ServiceFault {
 
     @Override
@@ -166,7 +168,7 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** Callers retry so many times. */
+  /** Sets the number of retries. */
   record Retries(String edge, int count) implements ServiceFault {
 
     public Retries {
@@ -182,9 +184,9 @@ public sealed interface ServiceFault extends Fault {
   }
 
   /**
-   * Callers retry only a share of their requests.
+   * Limits retries to a fraction of requests.
    *
-   * @param minPerSecond retries that each caller may send however few requests it has
+   * @param minPerSecond the retry rate allowed per caller regardless of traffic
    */
   record Budget(String edge, double share, double minPerSecond) implements ServiceFault {
 
@@ -205,10 +207,10 @@ public sealed interface ServiceFault extends Fault {
   }
 
   /**
-   * Callers give an attempt up after another time.
+   * Sets the timeout per attempt.
    *
-   * @param to zero for never, as in Envoy ({@code timeout} of its {@code RouteAction})
-   * @param force whether it may be never
+   * @param to zero disables it, as in Envoy ({@code timeout} of its {@code RouteAction})
+   * @param force whether zero is allowed
    */
   record Timeout(String edge, Duration to, boolean force) implements ServiceFault {
 
@@ -227,9 +229,9 @@ public sealed interface ServiceFault extends Fault {
   }
 
   /**
-   * Callers wait so many times longer than they would.
+   * Multiplies call timeouts.
    *
-   * @param factor from 1: whoever is to wait less is told how long
+   * @param factor at least 1; use {@link Timeout} to shorten one
    */
   record Patience(String edge, double factor) implements ServiceFault {
 
@@ -246,11 +248,10 @@ public sealed interface ServiceFault extends Fault {
   }
 
   /**
-   * Callers wait for a service as long as it waits itself for all that it calls, and a margin; for
-   * one that calls nobody they wait as they did. Set from the bottom up, this stands a timeout
-   * ladder the right way round.
+   * Sets the timeout for each service, bottom up, to the sum of its downstream timeouts plus a
+   * margin, which fixes an inverted timeout hierarchy. Timeouts for leaf services are unchanged.
    *
-   * @param margin of the sum, on top of it
+   * @param margin a fraction of the sum, added to it
    */
   record TimeoutBudget(String edge, double margin) implements ServiceFault {
 
@@ -266,7 +267,7 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** Calls tell how much time is left for them, or no longer do. */
+  /** Enables or disables deadline propagation. */
   record Deadlines(Switch state) implements ServiceFault {
 
     @Override
@@ -276,9 +277,9 @@ public sealed interface ServiceFault extends Fault {
   }
 
   /**
-   * A service sheds load.
+   * Configures load shedding.
    *
-   * @param limit with {@link ShedPolicy#QUEUE_LENGTH}, how many may wait
+   * @param limit the maximum queue length, with {@link ShedPolicy#QUEUE_LENGTH}
    */
   record Shed(String service, ShedPolicy by, int limit) implements ServiceFault {
 
@@ -294,7 +295,7 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** A share of the users is let in. */
+  /** Admits only a fraction of users. */
   record Admit(double share) implements ServiceFault {
 
     public Admit {
@@ -309,7 +310,7 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** A cache is used, or not, or whatever the age of what it holds. */
+  /** Configures the read cache of an edge. */
   record Cache(String edge, CacheMode mode, OnError onError) implements ServiceFault {
 
     @Override
@@ -318,7 +319,7 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** A service remembers which writes it has done, or does not. */
+  /** Enables or disables the deduplication of writes. */
   record Idempotency(String service, Switch state) implements ServiceFault {
 
     @Override

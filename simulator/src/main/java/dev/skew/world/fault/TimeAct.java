@@ -2,7 +2,7 @@ package dev.skew.world.fault;
 
 import java.util.List;
 
-/** An operator action on the time daemon of a node. */
+/** An operator action on the NTP daemon of a node. */
 public sealed interface TimeAct extends Fault {
 
   @Override

@@ -3,7 +3,7 @@ package dev.skew.world.fault;
 import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 
-/** A fault of a node's physical clock, or of what disciplines it. */
+/** A fault of a node's physical clock or its synchronization. */
 public sealed interface TimeFault extends Fault {
 
   @Override
@@ -13,7 +13,7 @@ public sealed interface TimeFault extends Fault {
 
   <R> R acceptTime(Handler<R> handler);
 
-  /** What to do with each kind of time fault. */
+  /** A visitor over the kinds of time fault. */
   interface Handler<R> {
     R onDrift(Drift fault);
 
@@ -24,23 +24,23 @@ public sealed interface TimeFault extends Fault {
     R onNtp(Ntp fault);
   }
 
-  /** How a clock takes an inserted leap second. */
+  /** How a clock handles an inserted leap second. */
   enum LeapMode implements Keyword {
-    /** Falls back as the leap second begins: 23:59:59 twice, as the Linux kernel does. */
+    /** Steps back as the leap second begins, repeating 23:59:59, as the Linux kernel does. */
     REPEAT,
-    /** Takes no notice, then is set back when the leap second is over: 00:00:00 twice. */
+    /** Steps back after the leap second, repeating 00:00:00. */
     STEP,
     /** Runs slow for a day around it, as public time servers do. */
     SMEAR,
-    /** Takes no notice and is a second ahead until something corrects it. */
+    /** Ignores it, and is a second ahead until corrected. */
     IGNORE
   }
 
-  /** What becomes of NTP on a node. */
+  /** The state of NTP on a node. */
   enum NtpState implements Keyword {
     /** The daemon stops, or reaches no server; the clock runs free. */
     OFF,
-    /** The daemon runs, as the scenario set it up. */
+    /** The daemon runs as configured. */
     ON,
     /** The clock is stepped to its server's time once, now: {@code ntpdate -b}. */
     SYNC,
@@ -55,7 +55,7 @@ public sealed interface TimeFault extends Fault {
    */
   record Drift(double ppm) implements TimeFault {
 
-    /** No clock of a scenario gains or loses more than half its time. */
+    /** The maximum drift: half of real time. */
     public static final double MAX_PPM = 500_000;
 
     public Drift {
@@ -72,9 +72,9 @@ public sealed interface TimeFault extends Fault {
   }
 
   /**
-   * The clock is set to another time.
+   * Steps the clock.
    *
-   * @param by forward where positive
+   * @param by forward if positive
    */
   record Jump(Duration by) implements TimeFault {
 
@@ -94,9 +94,9 @@ public sealed interface TimeFault extends Fault {
   }
 
   /**
-   * NTP changes.
+   * Changes the state of NTP.
    *
-   * @param error of the server's time with {@link NtpState#WRONG}, else zero
+   * @param error of the server's time with {@link NtpState#WRONG}, otherwise zero
    * @param source the only server that {@link NtpState#SYNC} queries; empty for the node's own
    */
   record Ntp(NtpState state, Duration error, String source) implements TimeFault {

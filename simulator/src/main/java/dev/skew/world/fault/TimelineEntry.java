@@ -4,12 +4,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a line of commands runs, once or again and again.
+ * Schedules a command line, once or repeatedly.
  *
- * @param id names the entry's stream of chance and its trace events; empty for none
- * @param window when it begins: an instant drawn from here
- * @param repeat whether it comes again, or null for once
- * @param script what runs; each command knows its nodes and its duration
+ * @param id names the entry's random stream and trace events; empty for none
+ * @param window the range from which its start time is drawn
+ * @param repeat its repetition, or null to run once
+ * @param script the commands, each with its nodes and duration
  * @param comment for the reader of the scenario, may be empty
  * @param benign whether it is a routine event, on which no alert should fire
  * @param perWeek how often a benign entry occurs in production
@@ -47,12 +47,12 @@ public record TimelineEntry(
     this(id, window, repeat, script, comment, false, DEFAULT_PER_WEEK);
   }
 
-  /** A line that runs once, at a known instant. */
+  /** An entry that runs once, at a fixed time. */
   public static TimelineEntry at(Duration at, FaultScript script) {
     return new TimelineEntry("", new Window(at, at), null, script, "");
   }
 
-  /** From one instant to another, both counted from the start and both possible. */
+  /** An inclusive range of times, measured from the start of the run. */
   public record Window(Duration from, Duration to) {
 
     public Window {
@@ -66,10 +66,10 @@ public record TimelineEntry(
   }
 
   /**
-   * Again and again.
+   * A repetition.
    *
-   * @param every from one beginning to the next
-   * @param until no beginning is later than this, counted from the start
+   * @param every the interval between starts
+   * @param until the latest start, measured from the start of the run
    */
   public record Repeat(Duration every, Duration until) {
 

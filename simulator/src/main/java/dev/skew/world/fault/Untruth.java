@@ -2,14 +2,14 @@ package dev.skew.world.fault;
 
 import dev.skew.kernel.text.Keyword;
 
-/** What a Byzantine node tells its peers instead of the truth. */
+/** The ways in which a Byzantine node falsifies its responses. */
 public enum Untruth implements Keyword {
-  /** Another value for a version that it holds. */
+  /** A wrong value for a version that it holds. */
   VALUE,
-  /** The value of an older version, signed with the newest one's timestamp. */
+  /** The value of an older version, with the newest one's timestamp. */
   STALE,
-  /** Another hash of rows than they have, when replicas compare their hash trees. */
+  /** A wrong hash of rows, when replicas compare their Merkle trees. */
   DIGEST,
-  /** That it votes for a candidate, when it has voted for another one in that term. */
+  /** A vote for a second candidate in the same term. */
   VOTE
 }

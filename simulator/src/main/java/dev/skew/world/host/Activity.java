@@ -3,8 +3,8 @@ package dev.skew.world.host;
 /** The kernel's counters of CPU time, load, paging and stalls since boot, updated once a second. */
 public final class Activity {
 
-  /** The share of a server's CPU time that it spends in system calls. */
-  private static final double SYSTEM_SHARE = 0.3;
+  /** The fraction of a server's CPU time spent in system calls. */
+  private static final double SYSTEM_FRACTION = 0.3;
 
   /** Major faults a second if none of the working set is cached. */
   private static final double MAX_FAULTS = 4000;
@@ -59,7 +59,7 @@ public final class Activity {
     running = serverCpu + reclaim + threads;
     blocked = serverIo + readers + shortage;
     double busy = Math.min(cores, running);
-    double system = Math.min(busy, serverCpu * SYSTEM_SHARE + reclaim);
+    double system = Math.min(busy, serverCpu * SYSTEM_FRACTION + reclaim);
     double iowait = Math.min(cores - busy, blocked);
     lastUser = busy - system;
     lastSystem = system;
@@ -137,12 +137,12 @@ public final class Activity {
     return blocked;
   }
 
-  /** The share of one CPU that the server used in the last second. */
+  /** The fraction of one CPU that the server used in the last second. */
   public double serverCpu() {
     return serverCpu;
   }
 
-  /** The share of the last second for which the server waited for the disk. */
+  /** The fraction of the last second for which the server waited for the disk. */
   public double serverIoWait() {
     return serverIoWait;
   }

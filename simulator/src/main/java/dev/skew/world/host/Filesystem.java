@@ -13,7 +13,7 @@ public record Filesystem(
     return Math.max(0, sizeBytes - usedBytes);
   }
 
-  /** What processes other than root's can use. */
+  /** The space available to users other than root. */
   public long availableBytes() {
     return Math.max(0, freeBytes() - sizeBytes / RESERVED_DIVISOR);
   }

@@ -19,7 +19,7 @@ public final class Firewall {
     OUTPUT
   }
 
-  /** What happens to a matching packet. */
+  /** The action on a matching packet. */
   public enum Target implements Keyword {
     ACCEPT,
     DROP

@@ -5,7 +5,7 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.world.topology.NodeId;
 
-/** What the kernel or the service manager of a host reports. */
+/** An event reported by the kernel or the service manager of a host. */
 public sealed interface HostEvent extends TraceEvent {
 
   NodeId node();

@@ -35,7 +35,7 @@ public sealed interface HostFault extends Fault {
     }
   }
 
-  /** A process that accumulates something. */
+  /** A process that leaks a resource. */
   sealed interface Growth extends HostFault {
 
     double perSecond();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What an operating system is connected to.
+ * The dependencies of an operating system.
  *
  * @param unit the name of the server's unit and process
  * @param nodes all addresses of the network

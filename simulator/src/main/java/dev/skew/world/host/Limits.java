@@ -27,7 +27,7 @@ final class Limits {
   private Set<Resource> exhausted = Set.of();
   private NodeActor.Pressure pressure = NodeActor.Pressure.NONE;
   private double shortage;
-  private int serverLife;
+  private int serverIncarnation;
 
   Limits(OperatingSystem host, HostSetup setup) {
     this.host = host;
@@ -78,7 +78,8 @@ final class Limits {
 
   private void grow(Neighbor neighbor) {
     long nowNanos = setup.queue().nowNanos();
-    if (neighbor.isInServer() && (serverLife != setup.handle().life() || !setup.handle().isUp())) {
+    if (neighbor.isInServer()
+        && (serverIncarnation != setup.handle().life() || !setup.handle().isUp())) {
       neighbor.grow(nowNanos, 0);
       neighbor.restart(0, false);
       return;
@@ -105,7 +106,7 @@ final class Limits {
   }
 
   private void applyServerLeaks() {
-    serverLife = setup.handle().life();
+    serverIncarnation = setup.handle().life();
     setup
         .handle()
         .unit()
@@ -139,7 +140,7 @@ final class Limits {
   private Set<Resource> findExhausted() {
     Set<Resource> found = EnumSet.noneOf(Resource.class);
     Filesystem data = host.storage().data();
-    // A disk that a fault has filled refuses writes by itself, and only until that fault ends.
+    // A disk that a fault has filled rejects writes by itself, and only until that fault ends.
     if (data.availableBytes() == 0 && !setup.software().disk().isFull()) {
       found.add(Resource.DISK_SPACE);
     }

@@ -3,8 +3,8 @@ package dev.skew.world.host;
 /**
  * The memory of a host without swap, as in {@code /proc/meminfo}.
  *
- * @param anonymousBytes what processes hold
- * @param fileBytes the files that are worth caching
+ * @param anonymousBytes the resident memory of processes
+ * @param fileBytes the size of cacheable files
  * @param inodes the number of files, whose metadata is cached too
  */
 public record Memory(long totalBytes, long anonymousBytes, long fileBytes, long inodes) {
@@ -22,7 +22,7 @@ public record Memory(long totalBytes, long anonymousBytes, long fileBytes, long 
   /** The kernel keeps this much free ({@code vm.min_free_kbytes}). */
   private static final long RESERVE_BYTES = 64L << 20;
 
-  /** What is free or can be reclaimed. */
+  /** The memory that is free or reclaimable. */
   public long availableBytes() {
     return Math.max(0, headroomBytes());
   }
@@ -53,7 +53,7 @@ public record Memory(long totalBytes, long anonymousBytes, long fileBytes, long 
     return Math.min(inodes * INODE_BYTES, availableBytes() - cachedBytes() - buffersBytes());
   }
 
-  /** The share of the working set that does not fit in memory. */
+  /** The fraction of the working set that does not fit in memory. */
   double shortage() {
     return Math.max(0, 1 - (double) availableBytes() / WORKING_SET_BYTES);
   }

@@ -4,7 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.world.node.DiskUsage;
 import java.util.Optional;
 
-/** The process of a {@link HostFault} on one host, and what it has accumulated. */
+/** The process of a {@link HostFault} on one host, and the resources that it holds. */
 public final class Neighbor {
 
   /** Resident memory and descriptors of a small program. */

@@ -47,7 +47,7 @@ public final class NetworkInterface {
     return closedCount;
   }
 
-  /** Sets the share of frames that a bad link destroys. The network applies the loss itself. */
+  /** Sets the fraction of frames that a bad link destroys. The network applies the loss itself. */
   public void setErrorRatio(double ratio) {
     countErrors();
     errorRatio = ratio;
@@ -62,7 +62,7 @@ public final class NetworkInterface {
     closedCount = 0;
   }
 
-  /** Accounts for one second in which so many connections were attempted. */
+  /** Accounts for one second with the given number of connection attempts. */
   void onSecond(long attempts, long capacity) {
     if (errorRatio > 0) {
       countErrors();

@@ -137,8 +137,8 @@ public final class OperatingSystem {
   }
 
   /**
-   * The same for intervals of about a second. Other processes are counted once a second, so beside
-   * them, the server's busy time must be too.
+   * The same for intervals of about a second. Other processes are counted once a second, so while
+   * any exist, the server's busy time is too.
    */
   public DiskCounters alignedDisk() {
     long aheadNanos = neighbors.isEmpty() ? 0 : diskMeter().busyNanos(nowNanos()) - countedIoNanos;
@@ -233,7 +233,7 @@ public final class OperatingSystem {
     }
   }
 
-  /** Counts what a growing log has written. */
+  /** Counts the writes of a growing log. */
   void onWritten(long bytes) {
     long requests = (bytes + READ_BYTES - 1) / READ_BYTES;
     long nanos = Math.min(SimTime.SECOND, bytes * WalDisk.NANOS_PER_BYTE);

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * A request to another team.
  *
  * @param number counted from 1
- * @param finding what the team will find; tools must not show it before the reply
+ * @param finding the team's eventual finding; tools must not show it before the reply
  */
 public record Ticket(
     int number, long openedNanos, Team team, List<NodeId> nodes, String evidence, Finding finding) {

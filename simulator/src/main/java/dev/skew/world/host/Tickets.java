@@ -9,7 +9,7 @@ import java.util.Map;
 /** The tickets of a run, and the replies so far. */
 public final class Tickets {
 
-  /** A run accepts no more than this. */
+  /** The maximum number of tickets in a run. */
   public static final int LIMIT = 100;
 
   /** A team's message on a ticket. */
@@ -23,7 +23,7 @@ public final class Tickets {
     return List.copyOf(tickets);
   }
 
-  /** In the order of time. */
+  /** In time order. */
   public List<Reply> replies() {
     return List.copyOf(replies);
   }

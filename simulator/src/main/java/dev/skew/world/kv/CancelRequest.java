@@ -4,10 +4,10 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.network.WireMessage;
 
 /**
- * A client has given a request up and closed it: what of it still waits in the server that was
- * asked is withdrawn, what went further runs on.
+ * Cancels a request: work still queued on the receiving server is dropped, and forwarded work
+ * continues.
  *
- * @param id the request's
+ * @param id the request's id
  */
 public record CancelRequest(long id) implements WireMessage {
 

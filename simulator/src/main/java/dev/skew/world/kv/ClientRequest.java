@@ -7,9 +7,8 @@ import dev.skew.world.network.WireMessage;
  * A client's request to the node it is connected to.
  *
  * @param id unique per client
- * @param operation what is asked
- * @param context what the client's session has seen (a causal context of the store), opaque, may be
- *     empty
+ * @param operation the requested operation
+ * @param context the session's opaque causal context; may be empty
  * @param valueBytes size of each value on the wire and on disk
  */
 public record ClientRequest(long id, Operation operation, String context, int valueBytes)

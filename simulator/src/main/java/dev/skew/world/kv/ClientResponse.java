@@ -6,14 +6,13 @@ import dev.skew.world.network.WireMessage;
 import java.util.List;
 
 /**
- * The answer to a {@link ClientRequest}.
+ * The response to a {@link ClientRequest}.
  *
- * @param id the request's
- * @param outcome what became of it
- * @param values what a read found: empty for an absent key, more than one for siblings
- * @param context the causal context to hand in with the session's next request, may be empty
- * @param revision the store's revision after a consensus operation, 0 where there is none
- * @param reason the server's own words when the outcome is not {@link Outcome#OK}, else empty
+ * @param id the request's id
+ * @param values the result of a read: none for an absent key, several for siblings
+ * @param context the causal context for the session's next request; may be empty
+ * @param revision the store's revision after a consensus operation, otherwise 0
+ * @param reason the server's error if the outcome is not {@link Outcome#OK}, otherwise empty
  */
 public record ClientResponse(
     long id, Outcome outcome, List<String> values, String context, long revision, Reason reason)

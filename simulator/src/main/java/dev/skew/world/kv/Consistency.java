@@ -1,18 +1,18 @@
 package dev.skew.world.kv;
 
-/** How fresh a read must be. */
+/** The consistency level of a read. */
 public enum Consistency {
   /** Reflects every write acknowledged before the read began. */
   LINEARIZABLE("linearizable"),
-  /** Whatever the node that was asked has applied. */
+  /** The state that the receiving node has applied. */
   SERIALIZABLE("serializable"),
-  /** As many replicas as the store's read quorum says. */
+  /** The store's read quorum of replicas. */
   QUORUM("quorum"),
   /** One replica. */
   ONE("one"),
   /** Every replica. */
   ALL("all"),
-  /** However a service happens to answer. */
+  /** A service's read, with no guarantee. */
   PLAIN("read");
 
   private final String label;
@@ -21,7 +21,7 @@ public enum Consistency {
     this.label = label;
   }
 
-  /** The name as scenarios and traces write it. */
+  /** The name in scenarios and traces. */
   public String label() {
     return label;
   }

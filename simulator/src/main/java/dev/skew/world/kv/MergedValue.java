@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A value that a store has put together of several clients' values, as a cart that holds what two
- * carts held: their names in order, with {@value #SEPARATOR} between them.
+ * A value that a store has merged from several clients' values, such as the union of two carts: the
+ * sorted parts, joined by {@value #SEPARATOR}.
  */
 public final class MergedValue {
 
@@ -24,7 +24,7 @@ public final class MergedValue {
     return String.join(String.valueOf(SEPARATOR), parts);
   }
 
-  /** What clients wrote, of which a value is made. */
+  /** Splits a value into the values that clients wrote. */
   public static List<String> parts(String value) {
     int from = 0;
     int to = value.indexOf(SEPARATOR);
@@ -40,7 +40,7 @@ public final class MergedValue {
     return parts;
   }
 
-  /** All parts of values, each once, in their order; the same list where nothing was merged. */
+  /** The distinct parts of all values, in order; the same list if none is merged. */
   public static List<String> parts(List<String> values) {
     if (!isAnyMerged(values)) {
       return values;

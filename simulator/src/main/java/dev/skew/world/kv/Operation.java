@@ -4,16 +4,16 @@ import dev.skew.kernel.TraceFields;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a client asks for. Values are unique per write, so that checkers can tell writes apart. */
+/** A client operation. Values are unique per write, so that checkers can distinguish writes. */
 public sealed interface Operation {
 
-  /** Every key that the operation touches, in its own order. */
+  /** All keys of the operation, in order. */
   List<String> keys();
 
   /** Whether it may change the store. */
   boolean isWrite();
 
-  /** Puts the operation's kind, keys and values. */
+  /** Writes the operation's kind, keys and values to the trace. */
   void describe(TraceFields fields);
 
   /** Sets a key. */
@@ -100,7 +100,7 @@ public sealed interface Operation {
     }
   }
 
-  /** Sets several keys at once, or none of them. */
+  /** Sets several keys atomically. */
   record Transaction(List<Put> puts) implements Operation {
 
     public Transaction {

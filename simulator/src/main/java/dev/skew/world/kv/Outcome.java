@@ -1,12 +1,12 @@
 package dev.skew.world.kv;
 
-/** What became of an operation, as far as its client can know (Maelstrom's error classes). */
+/** The outcome of an operation as its client knows it (Maelstrom's error classes). */
 public enum Outcome {
-  /** Done. */
+  /** Succeeded. */
   OK("ok"),
-  /** Certainly not done and never will be: refused, or a comparison that did not hold. */
+  /** Definitely did not and will not take effect: rejected, or a failed comparison. */
   FAILED("failed"),
-  /** Perhaps done, perhaps later, perhaps never: a time-out tells nothing. */
+  /** Indeterminate, as after a timeout: it may have taken effect, or may do so later. */
   UNKNOWN("unknown");
 
   private final String label;
@@ -15,7 +15,7 @@ public enum Outcome {
     this.label = label;
   }
 
-  /** The name as traces write it. */
+  /** The name in traces. */
   public String label() {
     return label;
   }

@@ -1,7 +1,6 @@
 /**
- * What clients ask of a store and what they are told: keys, operations, outcomes, and the two
- * messages that carry them. Spoken by the consensus nodes, the quorum store and the workload alike.
- * Imports kernel, topology and network.
+ * The client protocol of all stores: operations, outcomes, requests and responses. Imports kernel,
+ * topology and network.
  */
 @NullMarked
 package dev.skew.world.kv;

@@ -1,8 +1,8 @@
 package dev.skew.world.meter;
 
 /**
- * Observations counted by size, as the client libraries of Prometheus keep them: a bucket takes
- * what is not above its bound, the last one takes the rest.
+ * A histogram as in the Prometheus client libraries: upper bounds are inclusive, and the last
+ * bucket is unbounded.
  */
 public final class Histogram {
 
@@ -13,9 +13,9 @@ public final class Histogram {
   private double sum;
 
   /**
-   * A histogram that has seen nothing.
+   * Creates an empty histogram.
    *
-   * @param upperBounds rising, without the last bucket's, which has none
+   * @param upperBounds ascending, excluding the unbounded last bucket
    */
   public Histogram(double... upperBounds) {
     for (int i = 1; i < upperBounds.length; i++) {
@@ -45,7 +45,7 @@ public final class Histogram {
         0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10);
   }
 
-  /** Counts a duration; the bounds are seconds. */
+  /** Records a duration; the bounds are in seconds. */
   public void observeNanos(long nanos) {
     double seconds = nanos / NANOS_PER_SECOND;
     int bucket = 0;
@@ -56,7 +56,6 @@ public final class Histogram {
     sum += seconds;
   }
 
-  /** Whether nothing was counted yet. */
   public boolean isEmpty() {
     for (long count : counts) {
       if (count > 0) {
@@ -66,17 +65,17 @@ public final class Histogram {
     return true;
   }
 
-  /** Not to be changed. */
+  /** The internal array, which must not be modified. */
   public double[] upperBounds() {
     return upperBounds;
   }
 
-  /** Observations in each bucket alone, one more than the bounds; not to be changed. */
+  /** The non-cumulative count per bucket, one more than the bounds; must not be modified. */
   public long[] counts() {
     return counts;
   }
 
-  /** Of all observations. */
+  /** The sum of all observations. */
   public double sum() {
     return sum;
   }

@@ -1,8 +1,7 @@
 /**
- * How processes measure themselves: what is counted while they run, and read when somebody asks.
+ * In-process instrumentation.
  *
- * <p>Counting allocates nothing and takes the same time however much was counted before. Imports
- * nothing.
+ * <p>Recording allocates nothing and takes constant time. Imports nothing.
  */
 @NullMarked
 package dev.skew.world.meter;

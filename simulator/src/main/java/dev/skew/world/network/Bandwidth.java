@@ -1,10 +1,10 @@
 package dev.skew.world.network;
 
 /**
- * How fast a link sends, and how much may wait for it; what does not fit is dropped at the tail.
+ * The rate and queue of a link, with tail drop.
  *
- * @param bitsPerSecond above zero, or 0 for no limit
- * @param queueBytes bytes that may wait, at least one packet
+ * @param bitsPerSecond the rate, or 0 for no limit
+ * @param queueBytes the queue's capacity, at least one packet
  */
 public record Bandwidth(long bitsPerSecond, long queueBytes) {
 

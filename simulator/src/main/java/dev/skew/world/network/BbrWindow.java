@@ -1,32 +1,32 @@
 package dev.skew.world.network;
 
 /**
- * BBR's window (Cardwell et al., BBR: Congestion-Based Congestion Control, 2016; Linux's {@code
- * tcp_bbr.c}). A loss is no sign of congestion to it: while losses are repaired as many packets
- * leave as arrive, and then the window is what it was.
+ * BBR's congestion window (Cardwell et al., BBR: Congestion-Based Congestion Control, 2016; Linux's
+ * {@code tcp_bbr.c}). Loss does not signal congestion: recovery uses packet conservation, then
+ * restores the window.
  *
- * <p>This is BBR for requests, which never fill a path: it stays in its start-up and lets out some
- * 2.9 times as much as a round trip delivers. Left out is what it does where a path is full, and
- * pacing, which at start-up's rate holds up a request by less than 0.1 ms.
+ * <p>Request traffic never fills a path, so it stays in startup, with a gain of about 2.9. The
+ * later phases are omitted, as is pacing, which at startup's rate delays a request by less than 0.1
+ * ms.
  */
 final class BbrWindow extends CongestionWindow {
 
   private static final int MINIMUM = 4;
   private static final int STARTUP_GAIN_PERCENT = 289;
 
-  /** Three of the bursts that leave as one, so that machines that collect packets keep busy. */
-  private static final int BUDGET = 6;
+  /** The quantization budget: three bursts, to keep hosts that batch packets busy. */
+  private static final int QUANTIZATION_BUDGET = 6;
 
   private int delivered;
-  private int mostInFlight;
-  private int packetsBefore;
-  private boolean repairing;
-  private boolean justFound;
+  private int maxInFlight;
+  private int priorWindow;
+  private boolean inRecovery;
+  private boolean justEnteredRecovery;
   private boolean conserving;
 
   @Override
   void onSent(int sent, int inFlight) {
-    mostInFlight = Math.max(mostInFlight, inFlight);
+    maxInFlight = Math.max(maxInFlight, inFlight);
   }
 
   @Override
@@ -35,7 +35,8 @@ final class BbrWindow extends CongestionWindow {
   }
 
   private void grow(int acked) {
-    if (delivered < INITIAL || packets < mostInFlight * STARTUP_GAIN_PERCENT / 100 + BUDGET) {
+    if (delivered < INITIAL
+        || packets < maxInFlight * STARTUP_GAIN_PERCENT / 100 + QUANTIZATION_BUDGET) {
       packets += acked;
     }
     packets = Math.max(packets, MINIMUM);
@@ -44,28 +45,28 @@ final class BbrWindow extends CongestionWindow {
 
   @Override
   void onLoss() {
-    remember();
-    justFound = true;
+    saveWindow();
+    justEnteredRecovery = true;
     conserving = true;
   }
 
-  /** Nothing changes before the next acknowledgement. */
+  /** The window is unchanged until the next acknowledgment. */
   @Override
   void onLossByTimer(int inFlight) {}
 
   @Override
-  boolean isRepairing() {
-    return repairing;
+  boolean isInRecovery() {
+    return inRecovery;
   }
 
   @Override
-  void onRepairAck(int arrived, int inFlight, boolean advanced, boolean newlyLost) {
+  void onRecoveryAck(int arrived, int inFlight, boolean advanced, boolean newlyLost) {
     if (arrived <= 0) {
       return;
     }
-    if (justFound) {
+    if (justEnteredRecovery) {
       packets = inFlight + arrived;
-      justFound = false;
+      justEnteredRecovery = false;
       return;
     }
     if (newlyLost) {
@@ -81,16 +82,16 @@ final class BbrWindow extends CongestionWindow {
 
   @Override
   void onRecovered() {
-    packets = Math.max(packets, packetsBefore);
-    repairing = false;
+    packets = Math.max(packets, priorWindow);
+    inRecovery = false;
   }
 
   @Override
-  void onTimeout(boolean again, int inFlight) {
-    if (!again) {
-      remember();
+  void onTimeout(boolean alreadyReduced, int inFlight) {
+    if (!alreadyReduced) {
+      saveWindow();
     }
-    justFound = false;
+    justEnteredRecovery = false;
     conserving = false;
     packets = inFlight + 1;
   }
@@ -106,8 +107,8 @@ final class BbrWindow extends CongestionWindow {
   @Override
   void onIdle() {}
 
-  private void remember() {
-    packetsBefore = repairing ? Math.max(packetsBefore, packets) : packets;
-    repairing = true;
+  private void saveWindow() {
+    priorWindow = inRecovery ? Math.max(priorWindow, packets) : packets;
+    inRecovery = true;
   }
 }

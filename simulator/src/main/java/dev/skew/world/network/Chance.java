@@ -1,9 +1,9 @@
 package dev.skew.world.network;
 
 /**
- * Something that happens to a share of packets.
+ * The probability of an impairment per packet.
  *
- * @param ratio share of packets, from 0 to 1
+ * @param ratio fraction of packets, from 0 to 1
  * @param correlation weight of the last draw in the next, from 0 to below 1
  */
 public record Chance(double ratio, double correlation) {

@@ -3,18 +3,18 @@ package dev.skew.world.network;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lane between two nodes: messages on one channel keep their order, messages on two do not wait
- * for each other. Each stream channel of a pair and direction is a TCP connection of its own, but a
- * reply channel rides on the connection that its request channel opened.
+ * A kind of traffic between two nodes; messages are ordered within a channel and independent across
+ * channels. Each stream channel has its own TCP connection per pair and direction, except that a
+ * reply channel uses the connection of its request channel.
  */
 public enum Channel {
   /** rafthttp's {@code streamTypeMsgAppV2}: append messages only. */
   RAFT_APPEND("raft-append"),
   /** rafthttp's {@code streamTypeMessage}: heartbeats, votes, responses, proposals. */
   RAFT_MESSAGE("raft-message"),
-  /** rafthttp's pipeline: what finds no stream, and snapshots; dialled by the sender. */
+  /** rafthttp's pipeline, for snapshots and messages without a stream; dialed by the sender. */
   RAFT_PIPELINE("raft-pipeline"),
-  /** Between replicas of the quorum store: one-way connections, each dialled by its sender. */
+  /** Between replicas of the quorum store: one-way connections, each dialed by its sender. */
   STORE("store"),
   /** The log that a primary ships; the replica dials. */
   REPLICATION("replication"),
@@ -22,9 +22,9 @@ public enum Channel {
   CLIENT_REPLY("client-reply", CLIENT_REQUEST),
   SERVICE_REQUEST("service-request"),
   SERVICE_REPLY("service-reply", SERVICE_REQUEST),
-  /** Datagrams: loss is loss. */
+  /** Datagrams, without retransmission. */
   GOSSIP("gossip"),
-  /** Datagrams: NTP polls and answers. */
+  /** Datagrams: NTP polls and replies. */
   TIME_SYNC("time-sync");
 
   private final String label;
@@ -58,7 +58,7 @@ public enum Channel {
     return this == CLIENT_REQUEST || this == SERVICE_REQUEST;
   }
 
-  /** Where arrays by channel keep this one. */
+  /** Its index in per-channel arrays. */
   @SuppressWarnings("EnumOrdinal") // it never leaves the process, and an EnumMap is too slow here
   int slot() {
     return ordinal();

@@ -1,13 +1,10 @@
 package dev.skew.world.network;
 
-/**
- * How the machines' kernels decide how much may be under way: {@code
- * net.ipv4.tcp_congestion_control}.
- */
+/** The congestion control algorithm of all machines: {@code net.ipv4.tcp_congestion_control}. */
 public enum CongestionControl {
   /** Linux's default. */
   CUBIC,
-  /** What some kernels are built with; a lost packet does not make it careful. */
+  /** The default of some kernels; it does not back off on packet loss. */
   BBR;
 
   CongestionWindow newWindow() {

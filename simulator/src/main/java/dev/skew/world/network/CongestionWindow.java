@@ -1,11 +1,11 @@
 package dev.skew.world.network;
 
-/** How many packets a TCP sender may have under way. */
+/** The number of packets that a TCP sender may have in flight. */
 abstract class CongestionWindow {
 
   static final int INITIAL = 10;
 
-  /** What may be sent at first. */
+  /** The initial window in bytes. */
   static final int INITIAL_BYTES = INITIAL * TcpFlow.MAX_SEGMENT_BYTES;
 
   int packets = INITIAL;
@@ -14,29 +14,29 @@ abstract class CongestionWindow {
     return packets;
   }
 
-  /** Notes a transmission and how much is under way after it. */
+  /** Records a transmission and the packets in flight after it. */
   abstract void onSent(int sent, int inFlight);
 
-  /** Data was acknowledged in order while nothing is being repaired. */
+  /** Data was acknowledged in order, outside recovery. */
   abstract void onAcked(int acked, long firstUnacked, long next, int inFlight);
 
-  /** A loss is known: recovery begins. */
+  /** A loss was detected, and recovery begins. */
   abstract void onLoss();
 
-  /** It became known by a timer, not by an acknowledgement, which would follow otherwise. */
+  /** A timer detected the loss, so no acknowledgment follows. */
   abstract void onLossByTimer(int inFlight);
 
-  /** Whether {@link #onRepairAck} is due and not {@link #onAcked}. */
-  abstract boolean isRepairing();
+  /** Whether acknowledgments go to {@link #onRecoveryAck} instead of {@link #onAcked}. */
+  abstract boolean isInRecovery();
 
   /**
-   * One acknowledgement while losses are repaired.
+   * Handles an acknowledgment during recovery.
    *
    * @param delivered packets newly known to have arrived
    * @param advanced whether it acknowledged data in order
-   * @param newlyLost whether it showed a further loss
+   * @param newlyLost whether it revealed a further loss
    */
-  abstract void onRepairAck(int delivered, int inFlight, boolean advanced, boolean newlyLost);
+  abstract void onRecoveryAck(int delivered, int inFlight, boolean advanced, boolean newlyLost);
 
   /** Recovery is complete. */
   abstract void onRecovered();
@@ -44,16 +44,16 @@ abstract class CongestionWindow {
   /**
    * The retransmission timer fired.
    *
-   * @param again the episode was punished already
+   * @param alreadyReduced whether the window was already reduced in this episode
    */
-  abstract void onTimeout(boolean again, int inFlight);
+  abstract void onTimeout(boolean alreadyReduced, int inFlight);
 
   /** A tail loss probe repaired a loss. */
   abstract void onProbeRepaired();
 
-  /** What looked like a loss was a delay. */
+  /** Undoes a reduction after a spurious retransmission. */
   abstract void undo();
 
-  /** After a pause the path is not known any more: {@code tcp_slow_start_after_idle}. */
+  /** Restarts the window after an idle period: {@code tcp_slow_start_after_idle}. */
   abstract void onIdle();
 }

@@ -5,13 +5,13 @@ import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP connection: two sockets that may disagree about whether it still exists. One side sends a
- * lane's messages, the other receives them and, on request channels, sends the replies.
+ * A TCP connection, which may be half-open. One side sends the messages of a {@link ChannelStream};
+ * the other receives them and, on request channels, sends the replies.
  *
- * <p>A socket learns of the other's end by a FIN behind the last byte, by a reset (for which it may
- * have to send something), by silence, or from its own kernel after the last retransmission.
+ * <p>A socket detects the other's end by a FIN after the last byte, a reset (possibly only after it
+ * sends), a read timeout, or the failure of its last retransmission.
  */
-public final class Connection extends Opening implements FlowOwner {
+public final class Connection extends NewConnection implements FlowOwner {
 
   private static final int RESET_BYTES = 40;
 
@@ -19,22 +19,23 @@ public final class Connection extends Opening implements FlowOwner {
   private boolean senderOpen = true;
   private boolean receiverOpen = true;
 
-  /** For channels whose receivers lose patience; null for the others. */
-  private final @Nullable Watch watch;
+  /** The read timeout, or null if the channel has none. */
+  private final @Nullable ReadTimeoutMonitor readTimeout;
 
-  Connection(Lane lane, long handshakeNanos) {
-    super(lane, handshakeNanos);
+  Connection(ChannelStream stream, long handshakeNanos) {
+    super(stream, handshakeNanos);
     this.replies =
-        lane.channel.hasReplies()
-            ? new TcpFlow(lane.post, lane.reverse, lane.link, this, this)
+        stream.channel.hasReplies()
+            ? new TcpFlow(stream.dispatcher, stream.reverse, stream.link, this, this)
             : null;
-    this.watch = lane.settings().readTimeoutNanos() > 0 ? new Watch(this, lane) : null;
-    watchSilence();
+    this.readTimeout =
+        stream.settings().readTimeoutNanos() > 0 ? new ReadTimeoutMonitor(this, stream) : null;
+    startReadTimeout();
   }
 
   @Override
   TcpFlow newFlow() {
-    return new TcpFlow(lane.post, lane.link, lane.reverse, this, this);
+    return new TcpFlow(stream.dispatcher, stream.link, stream.reverse, this, this);
   }
 
   @Nullable TcpFlow replies() {
@@ -49,21 +50,21 @@ public final class Connection extends Opening implements FlowOwner {
     return receiverOpen;
   }
 
-  /** The quality of the links changed: silence may need watching now. */
+  /** The links changed, so a read timeout may now be possible. */
   void onLinksChanged() {
-    watchSilence();
+    startReadTimeout();
   }
 
-  /** One of the processes goes on after it stood still. */
-  void onProcessThawed() {
-    if (watch != null) {
-      watch.onThawed();
+  /** One of the processes has resumed after a pause. */
+  void onProcessResumed() {
+    if (readTimeout != null) {
+      readTimeout.onResumed();
     }
   }
 
-  private void watchSilence() {
-    if (watch != null) {
-      watch.start();
+  private void startReadTimeout() {
+    if (readTimeout != null) {
+      readTimeout.start();
     }
   }
 
@@ -82,7 +83,7 @@ public final class Connection extends Opening implements FlowOwner {
   }
 
   private NodeId node(boolean atSender) {
-    return (atSender ? lane.link.from : lane.link.to).node();
+    return (atSender ? stream.link.from : stream.link.to).node();
   }
 
   private @Nullable TcpFlow outgoing(boolean atSender) {
@@ -93,19 +94,19 @@ public final class Connection extends Opening implements FlowOwner {
     return outgoing(!atSender);
   }
 
-  /** Whether it is the sender's socket that reads a flow. */
+  /** Whether the sender's socket reads the flow. */
   private boolean readsAtSender(TcpFlow flow) {
     return flow == replies;
   }
 
   // ---- closing
 
-  /** The receiver heard nothing for too long. */
+  /** The receiver's read timed out. */
   void onReadTimeout() {
     close(false, "read-timeout");
   }
 
-  /** One side does not want it any more, and need not be told. */
+  /** One side aborts the connection, without notifying its own process. */
   void abandon(boolean atSender) {
     markClosed(atSender);
     stopSending(atSender);
@@ -113,16 +114,16 @@ public final class Connection extends Opening implements FlowOwner {
     sendReset(atSender);
   }
 
-  /** Both sides closed it in good order while it was idle. */
+  /** Both sides closed the idle connection gracefully. */
   void expire() {
     senderOpen = false;
     receiverOpen = false;
     messages().abort();
-    lane.onSocketClosed(this, true);
-    lane.onSocketClosed(this, false);
+    stream.onSocketClosed(this, true);
+    stream.onSocketClosed(this, false);
   }
 
-  /** The sender has a newer connection and lets this one go. */
+  /** The sender closes this connection in favor of a newer one. */
   void replace() {
     senderOpen = false;
     messages().abort();
@@ -132,9 +133,8 @@ public final class Connection extends Opening implements FlowOwner {
   }
 
   /**
-   * A process ended: its kernel closes the socket, after what was written has been sent.
-   * Undelivered input makes a real kernel send a reset instead of a FIN, which the other side sees
-   * as early.
+   * A process exited: its kernel closes the socket after sending buffered data. With unread input,
+   * a real kernel sends a reset instead of a FIN, which arrives at the same time.
    */
   void onProcessDied(NodeId node) {
     boolean atSender = node.equals(node(true));
@@ -149,29 +149,29 @@ public final class Connection extends Opening implements FlowOwner {
     } else {
       sendReset(atSender);
     }
-    lane.onSocketClosed(this, atSender);
+    stream.onSocketClosed(this, atSender);
   }
 
   private void close(boolean atSender, String cause) {
     if (isOpen(atSender)) {
       stopSending(atSender);
       sendReset(atSender);
-      forget(atSender, cause);
+      closeAndNotify(atSender, cause);
     }
   }
 
   private void onReset(boolean atSender) {
     stopSending(atSender);
     if (isOpen(atSender)) {
-      forget(atSender, "reset");
+      closeAndNotify(atSender, "reset");
     }
   }
 
-  private void forget(boolean atSender, String cause) {
+  private void closeAndNotify(boolean atSender, String cause) {
     markClosed(atSender);
     stopReading(atSender);
-    lane.onSocketClosed(this, atSender);
-    lane.post.disconnected(node(atSender), node(!atSender), lane.channel, cause);
+    stream.onSocketClosed(this, atSender);
+    stream.dispatcher.disconnected(node(atSender), node(!atSender), stream.channel, cause);
   }
 
   private void stopSending(boolean atSender) {
@@ -188,16 +188,16 @@ public final class Connection extends Opening implements FlowOwner {
     }
   }
 
-  /** Nothing repeats a reset; who misses it gets another when it sends. */
+  /** Resets are not retransmitted; a peer that misses one gets another when it sends. */
   private void sendReset(boolean fromSender) {
-    Link path = fromSender ? lane.link : lane.reverse;
-    long arrivalNanos = path.transmit(lane.post.queue.nowNanos(), RESET_BYTES);
+    Link path = fromSender ? stream.link : stream.reverse;
+    long arrivalNanos = path.transmit(stream.dispatcher.queue.nowNanos(), RESET_BYTES);
     if (arrivalNanos >= 0) {
-      lane.post.queue.schedule(arrivalNanos, ignored -> onReset(!fromSender), null);
+      stream.dispatcher.queue.schedule(arrivalNanos, ignored -> onReset(!fromSender), null);
     }
   }
 
-  // ---- what the flows report
+  // ---- callbacks of the flows
 
   @Override
   public boolean isReceiverOpen(TcpFlow flow) {
@@ -206,12 +206,12 @@ public final class Connection extends Opening implements FlowOwner {
 
   @Override
   public void onDelivery(Link path, MessageDelivered message) {
-    lane.post.deliver(path, message);
+    stream.dispatcher.deliver(path, message);
   }
 
   @Override
   public void onDropped(MessageDelivered message) {
-    lane.post.drop(message, DropReason.CONNECTION_LOST);
+    stream.dispatcher.drop(message, DropReason.CONNECTION_LOST);
   }
 
   @Override
@@ -223,7 +223,7 @@ public final class Connection extends Opening implements FlowOwner {
   public void onFin(TcpFlow flow) {
     boolean atSender = readsAtSender(flow);
     stopSending(atSender);
-    forget(atSender, "closed");
+    closeAndNotify(atSender, "closed");
   }
 
   @Override
@@ -231,12 +231,12 @@ public final class Connection extends Opening implements FlowOwner {
     boolean atSender = !readsAtSender(flow);
     flow.abort();
     if (isOpen(atSender)) {
-      forget(atSender, "retries-exhausted");
+      closeAndNotify(atSender, "retries-exhausted");
     }
   }
 
   @Override
-  public void onHeldUp(TcpFlow flow) {
-    watchSilence();
+  public void onStalled(TcpFlow flow) {
+    startReadTimeout();
   }
 }

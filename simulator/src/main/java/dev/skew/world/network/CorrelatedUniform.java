@@ -3,9 +3,9 @@ package dev.skew.world.network;
 import dev.skew.kernel.RandomSource;
 
 /**
- * Uniform numbers that remember: netem's {@code get_crandom}, a first-order autoregression over
- * uniform numbers. As in netem the mixture is less spread out than its parts, so a correlation also
- * moves the effective share of what is drawn with it.
+ * Correlated uniform numbers: netem's {@code get_crandom}, a first-order autoregression. As in
+ * netem, correlation narrows the distribution, and so changes the effective probability of events
+ * drawn from it.
  */
 final class CorrelatedUniform {
 

@@ -1,12 +1,12 @@
 package dev.skew.world.network;
 
 /**
- * CUBIC's window: slow start, then CUBIC's Reno-friendly line (one packet more for each 15/8
- * windows acknowledged; at the small windows of request traffic CUBIC's own curve lies below it),
- * and only while the window is what limits the sender ({@code tcp_is_cwnd_limited}). A loss leaves
- * 0.7 of the window, at least two (RFC 9438). During recovery proportional rate reduction (RFC
- * 6937, {@code tcp_cwnd_reduction}) lets about as many packets out as arrive: after a
- * retransmission from a small window nothing else may be sent, so that losing it costs a time-out.
+ * CUBIC's congestion window: slow start, then the Reno-friendly region (one more packet per 15/8
+ * windows acknowledged, which exceeds the cubic curve at the small windows of request traffic). It
+ * grows only while it limits the sender ({@code tcp_is_cwnd_limited}). A loss reduces it to 0.7, at
+ * least two packets (RFC 9438). Recovery uses proportional rate reduction (RFC 6937, {@code
+ * tcp_cwnd_reduction}): with a small window nothing may follow a retransmission, so losing that
+ * causes a timeout.
  */
 final class CubicWindow extends CongestionWindow {
 
@@ -23,8 +23,8 @@ final class CubicWindow extends CongestionWindow {
   private int reductionDelivered;
   private int reductionSent;
 
-  private int packetsBefore = INITIAL;
-  private int thresholdBefore = UNKNOWN;
+  private int priorWindow = INITIAL;
+  private int priorThreshold = UNKNOWN;
 
   @Override
   void onSent(int sent, int inFlight) {
@@ -56,7 +56,7 @@ final class CubicWindow extends CongestionWindow {
 
   @Override
   void onLoss() {
-    remember();
+    saveWindow();
     threshold = reduced();
     reducing = true;
     reductionDelivered = 0;
@@ -65,16 +65,16 @@ final class CubicWindow extends CongestionWindow {
 
   @Override
   void onLossByTimer(int inFlight) {
-    onRepairAck(1, inFlight, false, false);
+    onRecoveryAck(1, inFlight, false, false);
   }
 
   @Override
-  boolean isRepairing() {
+  boolean isInRecovery() {
     return reducing;
   }
 
   @Override
-  void onRepairAck(int delivered, int inFlight, boolean advanced, boolean newlyLost) {
+  void onRecoveryAck(int delivered, int inFlight, boolean advanced, boolean newlyLost) {
     if (delivered <= 0) {
       return;
     }
@@ -82,8 +82,8 @@ final class CubicWindow extends CongestionWindow {
     int space = threshold - inFlight;
     int send;
     if (space < 0) {
-      long share = (long) threshold * reductionDelivered + packetsBefore - 1;
-      send = (int) (share / packetsBefore) - reductionSent;
+      long dividend = (long) threshold * reductionDelivered + priorWindow - 1;
+      send = (int) (dividend / priorWindow) - reductionSent;
     } else {
       send = Math.max(reductionDelivered - reductionSent, delivered);
       if (advanced && !newlyLost) {
@@ -103,9 +103,9 @@ final class CubicWindow extends CongestionWindow {
   }
 
   @Override
-  void onTimeout(boolean again, int inFlight) {
-    if (!again) {
-      remember();
+  void onTimeout(boolean alreadyReduced, int inFlight) {
+    if (!alreadyReduced) {
+      saveWindow();
       threshold = reduced();
     }
     reducing = false;
@@ -121,8 +121,8 @@ final class CubicWindow extends CongestionWindow {
   @Override
   void undo() {
     reducing = false;
-    packets = Math.max(packets, packetsBefore);
-    threshold = Math.max(threshold, thresholdBefore);
+    packets = Math.max(packets, priorWindow);
+    threshold = Math.max(threshold, priorThreshold);
   }
 
   @Override
@@ -137,9 +137,9 @@ final class CubicWindow extends CongestionWindow {
     return Math.max(MINIMUM, packets * 717 / 1024);
   }
 
-  private void remember() {
-    packetsBefore = packets;
-    thresholdBefore = threshold;
+  private void saveWindow() {
+    priorWindow = packets;
+    priorThreshold = threshold;
     ackedSinceGrowth = 0;
   }
 }

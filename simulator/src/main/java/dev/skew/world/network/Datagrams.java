@@ -4,64 +4,64 @@ import dev.skew.kernel.EventTarget;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import org.jspecify.annotations.Nullable;
 
-/** The transport where loss is loss; also what a node sends to itself. */
+/** The transport without retransmission, also used for loopback messages. */
 final class Datagrams implements EventTarget {
 
-  private final Post post;
+  private final EndpointDispatcher dispatcher;
 
   private record Corrupted(MessageDelivered message) {}
 
-  Datagrams(Post post) {
-    this.post = post;
+  Datagrams(EndpointDispatcher dispatcher) {
+    this.dispatcher = dispatcher;
   }
 
-  /** To itself: at once, but in an event of its own. */
+  /** Delivers a message to its sender without delay, in a separate event. */
   void loopBack(MessageDelivered delivery) {
-    post.queue.schedule(post.queue.nowNanos(), this, delivery);
+    dispatcher.queue.schedule(dispatcher.queue.nowNanos(), this, delivery);
   }
 
   void send(Link link, MessageDelivered delivery) {
     int bytes = delivery.message().sizeBytes();
-    long arrivalNanos = link.transmit(post.queue.nowNanos(), bytes);
-    boolean hasCopy = link.hasCopy();
-    long copyNanos = link.copyNanos();
-    boolean isCopyDamaged = link.isCopyDamaged();
+    long arrivalNanos = link.transmit(dispatcher.queue.nowNanos(), bytes);
+    boolean hasCopy = link.hasDuplicate();
+    long copyNanos = link.duplicateNanos();
+    boolean isCopyDamaged = link.isDuplicateCorrupted();
     if (arrivalNanos >= 0) {
-      schedule(arrivalNanos, link.isDamaged(), delivery);
+      schedule(arrivalNanos, link.isCorrupted(), delivery);
     } else {
-      post.drop(delivery, reasonOf(arrivalNanos));
+      dispatcher.drop(delivery, reasonOf(arrivalNanos));
     }
     if (hasCopy) {
-      link.trouble().duplicatedDatagrams++;
-      post.inFlight++;
+      link.errors().duplicatedDatagrams++;
+      dispatcher.inFlight++;
       schedule(copyNanos, isCopyDamaged, delivery);
     }
   }
 
   private void schedule(long atNanos, boolean damaged, MessageDelivered delivery) {
-    post.queue.schedule(atNanos, this, damaged ? new Corrupted(delivery) : delivery);
+    dispatcher.queue.schedule(atNanos, this, damaged ? new Corrupted(delivery) : delivery);
   }
 
-  private static DropReason reasonOf(long fate) {
-    if (fate == Link.CUT) {
+  private static DropReason reasonOf(long result) {
+    if (result == Link.CUT) {
       return DropReason.PARTITIONED;
     }
-    return fate == Link.TAIL_DROPPED ? DropReason.QUEUE_FULL : DropReason.LOST;
+    return result == Link.TAIL_DROPPED ? DropReason.QUEUE_FULL : DropReason.LOST;
   }
 
   @Override
   public void onEvent(@Nullable Object payload) {
     if (payload instanceof MessageDelivered delivery) {
-      post.deliver(delivery);
+      dispatcher.deliver(delivery);
     } else if (payload instanceof Corrupted corrupted) {
       onCorrupted(corrupted.message());
     }
   }
 
   private void onCorrupted(MessageDelivered delivery) {
-    post.fabric.link(delivery.from(), delivery.to()).trouble().corruptedReceived++;
-    post.drop(delivery, DropReason.CORRUPTED);
-    Host host = post.fabric.host(delivery.to());
+    dispatcher.fabric.link(delivery.from(), delivery.to()).errors().corruptedReceived++;
+    dispatcher.drop(delivery, DropReason.CORRUPTED);
+    NetworkHost host = dispatcher.fabric.host(delivery.to());
     if (host.running && host.endpoint != null) {
       host.endpoint.onCorrupted(delivery.from(), delivery.channel(), delivery.message());
     }

@@ -4,25 +4,25 @@ import dev.skew.kernel.EventTarget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt to open a TCP connection: SYN, SYN-ACK, and again after 1, 3 and 7 seconds (RFC 6298,
- * initial time-out of one second) until it is answered, refused or out of time.
+ * An attempt to open a TCP connection. The SYN is retransmitted after 1, 3 and 7 seconds (RFC 6298,
+ * initial timeout of one second) until it is accepted, refused or timed out.
  */
 final class Dial implements EventTarget {
 
   private static final int SYN_BYTES = 60;
   private static final long FIRST_RETRY_NANOS = 1_000_000_000L;
 
-  /** What came of it. */
-  interface Outcome {
+  /** Receives the result. */
+  interface Listener {
 
     /**
-     * The dialler's end is open.
+     * The dialer's end is open.
      *
-     * @param roundTripNanos from the last SYN to its answer
+     * @param roundTripNanos from the last SYN to its SYN-ACK
      */
     void onEstablished(long roundTripNanos);
 
-    /** It was refused or took too long. */
+    /** The attempt was refused or timed out. */
     void onFailed();
   }
 
@@ -39,44 +39,43 @@ final class Dial implements EventTarget {
     TIMED_OUT
   }
 
-  private final Post post;
-  private final Link there;
-  private final Link back;
-  private final Outcome outcome;
+  private final EndpointDispatcher dispatcher;
+  private final Link forward;
+  private final Link reverse;
+  private final Listener listener;
   private boolean done;
   private long deadlineHandle = -1;
   private long retryHandle = -1;
 
   /**
-   * An attempt that has not begun.
-   *
-   * @param there the link from who dials to who is dialled
-   * @param back the link by which the answer comes
+   * @param forward the link from the dialer to the listener
+   * @param reverse the reverse link
    */
-  Dial(Post post, Link there, Link back, Outcome outcome) {
-    this.post = post;
-    this.there = there;
-    this.back = back;
-    this.outcome = outcome;
+  Dial(EndpointDispatcher dispatcher, Link forward, Link reverse, Listener listener) {
+    this.dispatcher = dispatcher;
+    this.forward = forward;
+    this.reverse = reverse;
+    this.listener = listener;
   }
 
   void start(long timeoutNanos) {
-    deadlineHandle = post.queue.schedule(post.queue.nowNanos() + timeoutNanos, this, End.TIMED_OUT);
+    deadlineHandle =
+        dispatcher.queue.schedule(dispatcher.queue.nowNanos() + timeoutNanos, this, End.TIMED_OUT);
     sendSyn(FIRST_RETRY_NANOS);
   }
 
-  /** Forgets the attempt; what is under way finds nobody. */
+  /** Cancels the attempt; packets in flight are ignored. */
   void cancel() {
     done = true;
-    post.queue.cancel(deadlineHandle);
-    post.queue.cancel(retryHandle);
+    dispatcher.queue.cancel(deadlineHandle);
+    dispatcher.queue.cancel(retryHandle);
   }
 
   private void sendSyn(long nextRetryNanos) {
-    long now = post.queue.nowNanos();
-    schedule(arrivalOn(there), new SynArrived(now));
+    long now = dispatcher.queue.nowNanos();
+    schedule(arrivalOn(forward), new SynArrived(now));
     retryHandle =
-        post.queue.schedule(
+        dispatcher.queue.schedule(
             KernelTimer.dueNanos(now, nextRetryNanos), this, new SynDue(2 * nextRetryNanos));
   }
 
@@ -88,25 +87,25 @@ final class Dial implements EventTarget {
     if (payload instanceof SynDue due) {
       sendSyn(due.nextRetryNanos());
     } else if (payload instanceof SynArrived syn) {
-      boolean listening = post.fabric.host(there.to.node()).running;
-      schedule(arrivalOn(back), listening ? new SynAckArrived(syn.sentNanos()) : End.REFUSED);
-    } else if (payload instanceof SynAckArrived answer) {
+      boolean listening = dispatcher.fabric.host(forward.to.node()).running;
+      schedule(arrivalOn(reverse), listening ? new SynAckArrived(syn.sentNanos()) : End.REFUSED);
+    } else if (payload instanceof SynAckArrived synAck) {
       cancel();
-      outcome.onEstablished(post.queue.nowNanos() - answer.sentNanos());
+      listener.onEstablished(dispatcher.queue.nowNanos() - synAck.sentNanos());
     } else {
       cancel();
-      outcome.onFailed();
+      listener.onFailed();
     }
   }
 
   private long arrivalOn(Link link) {
-    long atNanos = link.transmit(post.queue.nowNanos(), SYN_BYTES);
-    return link.isDamaged() ? Link.LOST : atNanos;
+    long atNanos = link.transmit(dispatcher.queue.nowNanos(), SYN_BYTES);
+    return link.isCorrupted() ? Link.LOST : atNanos;
   }
 
   private void schedule(long atNanos, Step step) {
     if (atNanos >= 0) {
-      post.queue.schedule(atNanos, this, step);
+      dispatcher.queue.schedule(atNanos, this, step);
     }
   }
 }

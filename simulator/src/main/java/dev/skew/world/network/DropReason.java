@@ -2,7 +2,7 @@ package dev.skew.world.network;
 
 /** Why a message will never arrive. */
 public enum DropReason {
-  /** Lost on the link; datagrams only, a stream sends again. */
+  /** Lost on the link; datagrams only, because a stream retransmits. */
   LOST("lost"),
   /** The link is cut; datagrams only. */
   PARTITIONED("partitioned"),
@@ -10,7 +10,7 @@ public enum DropReason {
   QUEUE_FULL("queue-full"),
   /** The checksum did not match; datagrams only. */
   CORRUPTED("corrupted"),
-  /** No connection, and none can be waited for. */
+  /** No connection exists, and the message cannot wait for one. */
   NOT_CONNECTED("not-connected"),
   /** The sender's outgoing buffer was full. */
   BUFFER_FULL("buffer-full"),

@@ -3,29 +3,26 @@ package dev.skew.world.network;
 import dev.skew.world.topology.NodeId;
 
 /**
- * What a node shows to the network. Calls come from within an event of the queue, never from within
- * {@link VirtualNetwork#send}.
+ * A node's callbacks from the network. They run in a queue event, never within {@link
+ * VirtualNetwork#send}.
  */
 public interface Endpoint {
 
-  /** A message arrived; on a stream in the order in which it was sent. */
+  /** A message arrived; streams deliver in order. */
   void onMessage(NodeId from, Channel channel, WireMessage message);
 
   /** A connection to or from {@code peer} is ready for use. */
   default void onConnect(NodeId peer, Channel channel) {}
 
-  /** This node's kernel learned that the connection is gone: reset, closed or timed out. */
+  /** This node's kernel detected that the connection was reset, closed or timed out. */
   default void onDisconnect(NodeId peer, Channel channel) {}
 
   /**
-   * A message was given up before it left this node, because no connection could take it; etcd's
-   * rafthttp calls this {@code ReportUnreachable}. What is lost later is not reported to anybody.
+   * A message was dropped before it left this node, because no connection could take it (rafthttp's
+   * {@code ReportUnreachable}). Later losses are not reported.
    */
   default void onUnreachable(NodeId peer, Channel channel, WireMessage message) {}
 
-  /**
-   * A datagram arrived damaged. An application sees that only where nothing below it checks sums;
-   * whoever does not override this is protected by the UDP checksum.
-   */
+  /** A datagram arrived corrupted. By default it is ignored, as the UDP checksum ensures. */
   default void onCorrupted(NodeId from, Channel channel, WireMessage message) {}
 }

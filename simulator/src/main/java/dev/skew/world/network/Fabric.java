@@ -17,13 +17,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts, the links between them, and all that changes the links. Links come into being when
- * they are first used, so that a thousand nodes cost what they talk, not their square.
+ * The hosts, links, overlays and partitions of the network. Links are created on first use, so
+ * memory grows with traffic rather than with the square of the node count.
  */
 final class Fabric {
 
   private final Seed seed;
-  private @Nullable Host[] hosts = new Host[8];
+  private @Nullable NetworkHost[] hosts = new NetworkHost[8];
   private @Nullable Link[] @Nullable [] links = new @Nullable Link[8] @Nullable [];
   private int hostCount;
   private long linkCount;
@@ -49,14 +49,14 @@ final class Fabric {
     this.defaultProfile = defaultProfile;
   }
 
-  Host addHost(NodeId node, Region region) {
+  NetworkHost addHost(NodeId node, Region region) {
     int index = node.index();
     if (index >= hosts.length) {
       int capacity = Math.max(index + 1, hosts.length * 2);
       hosts = Arrays.copyOf(hosts, capacity);
       links = Arrays.copyOf(links, capacity);
     }
-    Host known = hosts[index];
+    NetworkHost known = hosts[index];
     if (known != null) {
       check(
           known.site.equals(new Site(node, region)),
@@ -66,7 +66,7 @@ final class Fabric {
           known.site);
       return known;
     }
-    Host host = new Host(new Site(node, region));
+    NetworkHost host = new NetworkHost(new Site(node, region));
     hosts[index] = host;
     hostCount = Math.max(hostCount, index + 1);
     return host;
@@ -77,12 +77,12 @@ final class Fabric {
     return hostCount;
   }
 
-  @Nullable Host hostAt(int index) {
+  @Nullable NetworkHost hostAt(int index) {
     return index < hosts.length ? hosts[index] : null;
   }
 
-  Host host(NodeId node) {
-    Host host = hostAt(node.index());
+  NetworkHost host(NodeId node) {
+    NetworkHost host = hostAt(node.index());
     if (host == null) {
       throw new IllegalArgumentException("node " + node + " was never attached to the network");
     }
@@ -100,7 +100,7 @@ final class Fabric {
     return link != null ? link : addLink(host(from), host(to));
   }
 
-  private Link addLink(Host from, Host to) {
+  private Link addLink(NetworkHost from, NetworkHost to) {
     int source = from.site.node().index();
     int target = to.site.node().index();
     @Nullable Link[] row = links[source];
@@ -132,9 +132,9 @@ final class Fabric {
     if (linkProfiles.isEmpty() && regionProfiles.isEmpty()) {
       return defaultProfile;
     }
-    LinkProfile own = linkProfiles.get(new NodePair(from.node().index(), to.node().index()));
-    if (own != null) {
-      return own;
+    LinkProfile specific = linkProfiles.get(new NodePair(from.node().index(), to.node().index()));
+    if (specific != null) {
+      return specific;
     }
     LinkProfile regional = regionProfiles.get(new RegionPair(from.region(), to.region()));
     return regional != null ? regional : defaultProfile;
@@ -219,7 +219,7 @@ final class Fabric {
     return List.copyOf(partitions.keySet());
   }
 
-  boolean canReach(Host from, Host to) {
+  boolean canReach(NetworkHost from, NetworkHost to) {
     if (from == to) {
       return true;
     }
@@ -231,11 +231,11 @@ final class Fabric {
     return true;
   }
 
-  /** How many directed links between attached nodes a selector chooses. */
+  /** The number of directed links between attached nodes that a selector matches. */
   int countLinks(LinkSelector selector) {
     int count = 0;
-    for (Host from : attached()) {
-      for (Host to : attached()) {
+    for (NetworkHost from : attached()) {
+      for (NetworkHost to : attached()) {
         if (from != to && selector.selects(from.site, to.site)) {
           count++;
         }
@@ -244,10 +244,10 @@ final class Fabric {
     return count;
   }
 
-  List<Host> attached() {
-    List<Host> all = new ArrayList<>(hostCount);
+  List<NetworkHost> attached() {
+    List<NetworkHost> all = new ArrayList<>(hostCount);
     for (int i = 0; i < hostCount; i++) {
-      Host host = hosts[i];
+      NetworkHost host = hosts[i];
       if (host != null) {
         all.add(host);
       }
@@ -255,20 +255,20 @@ final class Fabric {
     return all;
   }
 
-  List<TouchedLink> touchedLinks() {
-    List<TouchedLink> touched = new ArrayList<>();
+  List<TouchedLink> affectedLinks() {
+    List<TouchedLink> affected = new ArrayList<>();
     if (!(overlays.isEmpty() && partitions.isEmpty())) {
       forEachLink(
           link -> {
-            if (link.isTouched()) {
-              touched.add(link.touched());
+            if (link.isAffected()) {
+              affected.add(link.describeFaults());
             }
           });
     }
-    return touched;
+    return affected;
   }
 
-  /** In the order of node indexes. */
+  /** Visits the links in the order of node indexes. */
   void forEachLink(Consumer<Link> action) {
     for (int i = 0; i < hostCount; i++) {
       @Nullable Link[] row = links[i];
@@ -285,15 +285,12 @@ final class Fabric {
     return !link.isLoopback() && selector.selects(link.from, link.to);
   }
 
-  /**
-   * Groups of nodes that can reach each other both ways, directly or through others of the group;
-   * in the order of their first members.
-   */
+  /** The groups of nodes connected by two-way links, in the order of their first members. */
   List<List<NodeId>> components() {
-    List<Host> all = attached();
-    Map<Host, Integer> groupOf = new LinkedHashMap<>();
+    List<NetworkHost> all = attached();
+    Map<NetworkHost, Integer> groupOf = new LinkedHashMap<>();
     List<List<NodeId>> groups = new ArrayList<>();
-    for (Host first : all) {
+    for (NetworkHost first : all) {
       if (!groupOf.containsKey(first)) {
         groups.add(collect(first, all, groupOf, groups.size()));
       }
@@ -301,13 +298,14 @@ final class Fabric {
     return groups;
   }
 
-  private List<NodeId> collect(Host first, List<Host> all, Map<Host, Integer> groupOf, int group) {
-    List<Host> members = new ArrayList<>();
+  private List<NodeId> collect(
+      NetworkHost first, List<NetworkHost> all, Map<NetworkHost, Integer> groupOf, int group) {
+    List<NetworkHost> members = new ArrayList<>();
     members.add(first);
     groupOf.put(first, group);
     for (int i = 0; i < members.size(); i++) {
-      Host member = members.get(i);
-      for (Host other : all) {
+      NetworkHost member = members.get(i);
+      for (NetworkHost other : all) {
         if (!groupOf.containsKey(other) && canReach(member, other) && canReach(other, member)) {
           groupOf.put(other, group);
           members.add(other);

@@ -1,9 +1,8 @@
 package dev.skew.world.network;
 
 /**
- * When a timer of the Linux kernel really fires: it counts in jiffies, never fires early, and the
- * farther away it is the coarser is its wheel ({@code kernel/time/timer.c}). HZ is 250, as Debian
- * builds it.
+ * Computes when a Linux kernel timer fires: it counts in jiffies, never fires early, and is coarser
+ * for longer delays ({@code kernel/time/timer.c}). HZ is 250, as in Debian.
  */
 final class KernelTimer {
 

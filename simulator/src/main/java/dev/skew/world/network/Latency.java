@@ -5,12 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a packet travels, as a distribution.
+ * The distribution of a packet's delay.
  *
- * <p>As in tc-netem ({@code tabledist} in Linux's {@code net/sched/sch_netem.c}) a sample is {@code
- * mean + jitter * table[u]}, where the table is an inverse distribution function and {@code u} a
- * uniform number that may be correlated with the one before; without a table it is uniform in mean
- * ± jitter. A sample below zero counts as zero.
+ * <p>As in tc-netem ({@code tabledist} in Linux's {@code net/sched/sch_netem.c}), a sample is
+ * {@code mean + jitter * table[u]}, where the table is an inverse distribution function and {@code
+ * u} a uniform number that may be correlated with the previous one; without a table it is uniform
+ * in mean ± jitter. Negative samples are clamped to zero.
  */
 public final class Latency {
 
@@ -30,7 +30,6 @@ public final class Latency {
     this.table = table;
   }
 
-  /** Always the same. */
   public static Latency constant(Duration latency) {
     return new Latency("constant", latency.toNanos(), 0, null);
   }
@@ -61,7 +60,7 @@ public final class Latency {
     return new Latency("lognormal", 0, 1, table);
   }
 
-  /** Every value equally likely; with a correlation, neighbours in size follow each other. */
+  /** Draws uniformly from the samples; with a correlation, successive values are similar. */
   public static Latency empirical(long[] samplesNanos) {
     if (samplesNanos.length == 0) {
       throw new IllegalArgumentException("an empirical latency needs at least one sample");
@@ -74,7 +73,7 @@ public final class Latency {
     return new Latency("empirical", 0, 1, table);
   }
 
-  /** The name of the distribution, as {@code paretonormal}. */
+  /** The name of the distribution, such as {@code paretonormal}. */
   public String name() {
     return name;
   }

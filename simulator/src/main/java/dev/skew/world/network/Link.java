@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction between two nodes: decides, when a packet is sent, whether and when it arrives.
- * What is under way when a link is cut or changes has left it already and arrives.
+ * One direction between two nodes. It decides at send time whether and when a packet arrives, so
+ * later changes do not affect packets in flight.
  */
 final class Link extends LinkCounters {
 
-  /** The packet was lost; further values say how. */
+  /** The packet was lost; the next constants are other causes of loss. */
   static final long LOST = NetemStage.LOST;
 
   static final long TAIL_DROPPED = NetemStage.TAIL_DROPPED;
@@ -28,11 +28,11 @@ final class Link extends LinkCounters {
   private final Seed root;
   private LinkProfile profile;
 
-  /** There once the link is not plain: of a million links of sound quality most never are. */
+  /** Created lazily, because most links of a large cluster never need it. */
   private @Nullable NetemStage base;
 
-  /** The first in the order of channels, with the others behind it; nearly always the only one. */
-  private @Nullable Lane firstLane;
+  /** The head of a list in channel order, which usually has one element. */
+  private @Nullable ChannelStream firstStream;
 
   private List<Overlay> overlays = List.of();
 
@@ -43,9 +43,9 @@ final class Link extends LinkCounters {
   private boolean lossy;
   private long plainNanos;
 
-  private boolean damaged;
-  private long copyNanos;
-  private boolean copyDamaged;
+  private boolean corrupted;
+  private long duplicateNanos;
+  private boolean duplicateCorrupted;
 
   Link(Seed seed, Site from, Site to, LinkProfile profile) {
     this.from = from;
@@ -55,38 +55,38 @@ final class Link extends LinkCounters {
     refresh();
   }
 
-  /** The root of this link's streams of randomness. */
+  /** The root seed of this link's random streams. */
   Seed seed() {
     return root.fork("network", from.node().name() + "->" + to.node().name());
   }
 
-  @Nullable Lane lane(Channel channel) {
-    Lane lane = firstLane;
-    while (lane != null && lane.channel != channel) {
-      lane = lane.following;
+  @Nullable ChannelStream stream(Channel channel) {
+    ChannelStream stream = firstStream;
+    while (stream != null && stream.channel != channel) {
+      stream = stream.next;
     }
-    return lane;
+    return stream;
   }
 
-  void addLane(Lane lane) {
-    Lane before = null;
-    Lane after = firstLane;
-    while (after != null && after.channel.compareTo(lane.channel) < 0) {
+  void addStream(ChannelStream stream) {
+    ChannelStream before = null;
+    ChannelStream after = firstStream;
+    while (after != null && after.channel.compareTo(stream.channel) < 0) {
       before = after;
-      after = after.following;
+      after = after.next;
     }
-    lane.following = after;
+    stream.next = after;
     if (before == null) {
-      firstLane = lane;
+      firstStream = stream;
     } else {
-      before.following = lane;
+      before.next = stream;
     }
   }
 
-  /** In the order of channels. */
-  void forEachLane(Consumer<Lane> action) {
-    for (Lane lane = firstLane; lane != null; lane = lane.following) {
-      action.accept(lane);
+  /** Visits the streams in channel order. */
+  void forEachStream(Consumer<ChannelStream> action) {
+    for (ChannelStream stream = firstStream; stream != null; stream = stream.next) {
+      action.accept(stream);
     }
   }
 
@@ -99,7 +99,6 @@ final class Link extends LinkCounters {
     return stage;
   }
 
-  /** Whether it leads from a node to itself. */
   boolean isLoopback() {
     return from.node().index() == to.node().index();
   }
@@ -112,9 +111,9 @@ final class Link extends LinkCounters {
     refresh();
   }
 
-  void addOverlay(OverlayId id, String name, LinkProfile quality) {
+  void addOverlay(OverlayId id, String name, LinkProfile stageProfile) {
     List<Overlay> more = new ArrayList<>(overlays);
-    more.add(new Overlay(id, new NetemStage(seed().fork("overlay", name), quality)));
+    more.add(new Overlay(id, new NetemStage(seed().fork("overlay", name), stageProfile)));
     overlays = more;
     refresh();
   }
@@ -138,62 +137,62 @@ final class Link extends LinkCounters {
     return cutCount > 0;
   }
 
-  /** Whether a fault cuts it or lies over it. */
-  boolean isTouched() {
+  /** Whether a partition or overlay affects it. */
+  boolean isAffected() {
     return cutCount > 0 || !overlays.isEmpty();
   }
 
-  TouchedLink touched() {
+  TouchedLink describeFaults() {
     long delayNanos = 0;
-    double passing = 1;
+    double deliveryRatio = 1;
     for (Overlay overlay : overlays) {
-      LinkProfile quality = overlay.stage().profile();
-      delayNanos += quality.latency().meanNanos();
-      passing *= 1 - quality.loss().meanRatio();
+      LinkProfile stageProfile = overlay.stage().profile();
+      delayNanos += stageProfile.latency().meanNanos();
+      deliveryRatio *= 1 - stageProfile.loss().meanRatio();
     }
-    return new TouchedLink(from.node(), to.node(), isCut(), delayNanos, 1 - passing);
+    return new TouchedLink(from.node(), to.node(), isCut(), delayNanos, 1 - deliveryRatio);
   }
 
-  /** Whether every packet takes the same time, and none needs a draw. */
+  /** Whether its delay is constant and needs no random draw. */
   boolean isPlain() {
     return plain;
   }
 
-  /** Whether a packet can vanish on the way. */
+  /** Whether it can lose packets. */
   boolean isImpaired() {
     return cutCount > 0 || lossy;
   }
 
   /**
-   * Sends one packet; afterwards {@link #isDamaged}, {@link #hasCopy} and the like describe it.
+   * Sends one packet, which {@link #isCorrupted} and {@link #hasDuplicate} then describe.
    *
-   * @return when it arrives, or a negative reason why it does not
+   * @return the arrival time, or a negative cause of loss
    */
   long transmit(long nowNanos, int bytes) {
-    copyNanos = NONE;
-    damaged = false;
+    duplicateNanos = NONE;
+    corrupted = false;
     if (plain) {
       return nowNanos + plainNanos;
     }
     if (cutCount > 0) {
-      trouble().cutPackets++;
+      errors().cutPackets++;
       return CUT;
     }
     return passStages(0, nowNanos, bytes, true);
   }
 
   /**
-   * Sends an acknowledgement, at a time that may lie ahead. It takes latency and loss like any
-   * packet, but no place in the queue: it is small, and it must not hold up what is sent before it.
+   * Sends an acknowledgment, possibly at a future time. It is subject to latency and loss but
+   * bypasses the queue, so that it cannot delay earlier packets.
    *
-   * @return when it arrives, or a negative reason why it does not
+   * @return the arrival time, or a negative cause of loss
    */
   long transmitAck(long nowNanos) {
     if (plain) {
       return nowNanos + plainNanos;
     }
     if (cutCount > 0) {
-      trouble().cutPackets++;
+      errors().cutPackets++;
       return CUT;
     }
     long atNanos = base().passAck(nowNanos);
@@ -201,52 +200,54 @@ final class Link extends LinkCounters {
       atNanos = overlays.get(i).stage().passAck(atNanos);
     }
     if (atNanos < 0) {
-      trouble().lostPackets++;
+      errors().lostPackets++;
     }
     return atNanos;
   }
 
-  /** How long a packet and its reply would take now; empty if either would not arrive. */
-  OptionalLong echoNanos(Link reverse, RandomSource chance) {
-    long there = probe(chance);
-    long back = reverse.probe(chance);
-    return there < 0 || back < 0 ? OptionalLong.empty() : OptionalLong.of(there + back);
+  /** The current round-trip time of a packet; empty if either direction would lose it. */
+  OptionalLong probeRoundTripNanos(Link reverse, RandomSource random) {
+    long forwardNanos = probe(random);
+    long reverseNanos = reverse.probe(random);
+    return forwardNanos < 0 || reverseNanos < 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(forwardNanos + reverseNanos);
   }
 
   /**
-   * How long a packet would take now, or a negative reason why it would not arrive. It leaves the
-   * link's own streams and queues as they are.
+   * The current delay of a packet, or a negative cause of loss. It does not change the link's
+   * random streams or queues.
    */
-  long probe(RandomSource chance) {
+  long probe(RandomSource random) {
     if (cutCount > 0) {
       return CUT;
     }
-    long takenNanos = 0;
+    long delayNanos = 0;
     for (int i = 0; i <= overlays.size(); i++) {
-      LinkProfile quality = i == 0 ? profile : overlays.get(i - 1).stage().profile();
-      if (chance.nextBoolean(quality.loss().meanRatio())) {
+      LinkProfile stageProfile = i == 0 ? profile : overlays.get(i - 1).stage().profile();
+      if (random.nextBoolean(stageProfile.loss().meanRatio())) {
         return LOST;
       }
-      takenNanos += quality.latency().sampleNanos(chance.nextDouble());
+      delayNanos += stageProfile.latency().sampleNanos(random.nextDouble());
     }
-    return takenNanos;
+    return delayNanos;
   }
 
-  boolean isDamaged() {
-    return damaged;
+  boolean isCorrupted() {
+    return corrupted;
   }
 
-  /** Whether the link made a copy of the last packet that will arrive too. */
-  boolean hasCopy() {
-    return copyNanos >= 0;
+  /** Whether a duplicate of the last packet will also arrive. */
+  boolean hasDuplicate() {
+    return duplicateNanos >= 0;
   }
 
-  long copyNanos() {
-    return copyNanos;
+  long duplicateNanos() {
+    return duplicateNanos;
   }
 
-  boolean isCopyDamaged() {
-    return copyDamaged;
+  boolean isDuplicateCorrupted() {
+    return duplicateCorrupted;
   }
 
   private long passStages(int first, long nowNanos, int bytes, boolean mayDuplicate) {
@@ -261,7 +262,7 @@ final class Link extends LinkCounters {
         copyStage = i;
         copyFromNanos = atNanos;
       }
-      flipped |= stage.hasDamaged();
+      flipped |= stage.hasCorrupted();
       atNanos = outNanos;
       if (outNanos < 0) {
         break;
@@ -270,21 +271,21 @@ final class Link extends LinkCounters {
     if (atNanos < 0) {
       countLoss(atNanos);
     } else if (flipped) {
-      trouble().corruptedPackets++;
+      errors().corruptedPackets++;
     }
     if (copyStage >= 0) {
-      copyNanos = passStages(copyStage, copyFromNanos, bytes, false);
-      copyDamaged = damaged;
+      duplicateNanos = passStages(copyStage, copyFromNanos, bytes, false);
+      duplicateCorrupted = corrupted;
     }
-    damaged = flipped;
+    corrupted = flipped;
     return atNanos;
   }
 
   private void countLoss(long reason) {
     if (reason == TAIL_DROPPED) {
-      trouble().tailDroppedPackets++;
+      errors().tailDroppedPackets++;
     } else {
-      trouble().lostPackets++;
+      errors().lostPackets++;
     }
   }
 

@@ -1,13 +1,12 @@
 package dev.skew.world.network;
 
 /**
- * What one directed link has seen, counted in messages unless it says packets.
+ * The counters of one directed link.
  *
- * <p>The first group is what an exporter on the node could read from its kernel ({@code netstat},
- * {@code /proc/net/snmp}); the rest is known only from outside and belongs to checkers.
+ * <p>Those marked sender or receiver could be read from a node's kernel ({@code netstat}, {@code
+ * /proc/net/snmp}); the others are ground truth for checkers.
  *
- * <p>The link itself, seen as what it has counted: a million links are read and written with every
- * message, and an object of its own would lie elsewhere in memory.
+ * <p>It is the link's superclass rather than a field, for memory locality on the per-message path.
  */
 public abstract class LinkCounters {
 
@@ -16,12 +15,12 @@ public abstract class LinkCounters {
   long receivedMessages;
   long receivedBytes;
 
-  private Trouble trouble = Trouble.NONE;
+  private ErrorCounters errors = ErrorCounters.NONE;
 
-  /** What most links of a large cluster never see. */
-  static final class Trouble {
+  /** The error counters, which most links of a large cluster never need. */
+  static final class ErrorCounters {
 
-    private static final Trouble NONE = new Trouble();
+    private static final ErrorCounters NONE = new ErrorCounters();
 
     long retransmittedPackets;
     long duplicatesReceived;
@@ -37,15 +36,15 @@ public abstract class LinkCounters {
 
   LinkCounters() {}
 
-  /** To be counted in. */
-  Trouble trouble() {
-    if (trouble == Trouble.NONE) {
-      trouble = new Trouble();
+  /** The error counters for updating, allocated on first use. */
+  ErrorCounters errors() {
+    if (errors == ErrorCounters.NONE) {
+      errors = new ErrorCounters();
     }
-    return trouble;
+    return errors;
   }
 
-  /** On the sender: messages handed to the network, those to itself included. */
+  /** On the sender: messages passed to the network, including loopback. */
   public long sentMessages() {
     return sentMessages;
   }
@@ -57,7 +56,7 @@ public abstract class LinkCounters {
 
   /** On the sender: {@code TcpRetransSegs}. */
   public long retransmittedPackets() {
-    return trouble.retransmittedPackets;
+    return errors.retransmittedPackets;
   }
 
   /** On the receiver: messages given to its endpoint. */
@@ -70,48 +69,48 @@ public abstract class LinkCounters {
     return receivedBytes;
   }
 
-  /** On the receiver: packets it already had. */
+  /** On the receiver: duplicate packets. */
   public long duplicatesReceived() {
-    return trouble.duplicatesReceived;
+    return errors.duplicatesReceived;
   }
 
   /** On the receiver: packets with a wrong checksum, {@code InCsumErrors}. */
   public long corruptedReceived() {
-    return trouble.corruptedReceived;
+    return errors.corruptedReceived;
   }
 
-  /** Truth: messages that will never arrive. */
+  /** Ground truth: messages that will never arrive. */
   public long droppedMessages() {
-    return trouble.droppedMessages;
+    return errors.droppedMessages;
   }
 
-  /** Truth: extra copies of datagrams that the link made. */
+  /** Ground truth: datagrams that the link duplicated. */
   public long duplicatedDatagrams() {
-    return trouble.duplicatedDatagrams;
+    return errors.duplicatedDatagrams;
   }
 
-  /** Truth: packets that the link lost by chance. */
+  /** Ground truth: packets lost at random. */
   public long lostPackets() {
-    return trouble.lostPackets;
+    return errors.lostPackets;
   }
 
-  /** Truth: packets that met a cut. */
+  /** Ground truth: packets dropped by a partition. */
   public long cutPackets() {
-    return trouble.cutPackets;
+    return errors.cutPackets;
   }
 
-  /** Truth: packets that found the queue full. */
+  /** Ground truth: packets dropped by a full queue. */
   public long tailDroppedPackets() {
-    return trouble.tailDroppedPackets;
+    return errors.tailDroppedPackets;
   }
 
-  /** Truth: packets that the link damaged. */
+  /** Ground truth: packets that the link corrupted. */
   public long corruptedPackets() {
-    return trouble.corruptedPackets;
+    return errors.corruptedPackets;
   }
 
-  /** Truth: messages neither delivered nor dropped yet, waiting ones included. */
+  /** Ground truth: messages neither delivered nor dropped yet, including buffered ones. */
   public long messagesInFlight() {
-    return sentMessages + trouble.duplicatedDatagrams - receivedMessages - trouble.droppedMessages;
+    return sentMessages + errors.duplicatedDatagrams - receivedMessages - errors.droppedMessages;
   }
 }

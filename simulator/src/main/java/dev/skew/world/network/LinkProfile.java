@@ -3,9 +3,9 @@ package dev.skew.world.network;
 import java.time.Duration;
 
 /**
- * How one direction of a link behaves, in the words and with the arithmetic of tc-netem. A fault
- * puts a further profile behind the link's own, as chained queueing disciplines: latencies add up,
- * every other impairment acts by itself.
+ * The behavior of one direction of a link, as in tc-netem. A fault chains another profile after the
+ * link's own, like a queueing discipline: latencies add up, and other impairments apply
+ * independently.
  *
  * @param latency drawn for each packet
  * @param jitterCorrelation weight of the last draw of latency in the next, from 0 to below 1
@@ -14,8 +14,7 @@ import java.time.Duration;
  * @param corruption which packets arrive with a flipped bit
  * @param reordering which packets skip the latency
  * @param bandwidth rate and queue; a rate keeps packets in order, as netem's does
- * @param fifo whether packets keep their order when their latencies differ; netem's own way is
- *     false: every packet has its own delay
+ * @param fifo whether packets keep their order when their latencies differ; false in netem
  */
 public record LinkProfile(
     Latency latency,
@@ -95,12 +94,12 @@ public record LinkProfile(
         latency, jitterCorrelation, loss, duplication, corruption, reordering, bandwidth, value);
   }
 
-  /** Whether a packet can vanish: what makes a quiet connection worth watching. */
+  /** Whether packets can be lost, so that an idle connection can time out. */
   boolean isLossy() {
     return !(loss instanceof Loss.None) || corruption.ratio() > 0 || bandwidth.isLimited();
   }
 
-  /** Whether every packet takes the same time and nothing else happens to it. */
+  /** Whether the latency is constant and there is no other impairment. */
   boolean isPlain() {
     return latency.isConstant()
         && !isLossy()

@@ -6,16 +6,16 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Chooses directed links; must be a pure function. A node's link to itself is never asked for. */
+/** Selects directed links; must be a pure function. It is never called for a loopback link. */
 @FunctionalInterface
 public interface LinkSelector {
 
   boolean selects(Site from, Site to);
 
   /**
-   * A node and where it stands.
+   * A node and its location.
    *
-   * @param region where the node was attached
+   * @param region the region in which the node was attached
    */
   record Site(NodeId node, Region region) {}
 
@@ -40,13 +40,13 @@ public interface LinkSelector {
     return (source, target) -> from.contains(source.node()) && to.contains(target.node());
   }
 
-  /** What these nodes send. */
+  /** The links from these nodes. */
   static LinkSelector outgoing(Collection<NodeId> nodes) {
     Set<NodeId> chosen = new HashSet<>(nodes);
     return (from, to) -> chosen.contains(from.node());
   }
 
-  /** What these nodes send or receive. */
+  /** The links from or to these nodes. */
   static LinkSelector touching(Collection<NodeId> nodes) {
     Set<NodeId> chosen = new HashSet<>(nodes);
     return (from, to) -> chosen.contains(from.node()) || chosen.contains(to.node());

@@ -1,9 +1,9 @@
 package dev.skew.world.network;
 
-/** Which packets a link loses, in netem's terms. */
+/** The packet loss model of a link, in netem's terms. */
 public sealed interface Loss {
 
-  /** The share of packets lost in the long run. */
+  /** The fraction of packets lost in the long run. */
   double meanRatio();
 
   /** No packet is lost. */
@@ -15,9 +15,9 @@ public sealed interface Loss {
   }
 
   /**
-   * netem's {@code loss random}: each packet on its own, or following its forerunner.
+   * netem's {@code loss random}: independent or correlated loss.
    *
-   * @param ratio share of packets lost, from 0 to 1
+   * @param ratio fraction of packets lost, from 0 to 1
    * @param correlation weight of the last draw in the next, from 0 to below 1
    */
   record Independent(double ratio, double correlation) implements Loss {
@@ -33,8 +33,8 @@ public sealed interface Loss {
   }
 
   /**
-   * netem's {@code loss gemodel}: bursts. Before each packet the state may change; the packet is
-   * judged by the state that it met (Gilbert 1960, Elliott 1963).
+   * netem's {@code loss gemodel}: burst loss (Gilbert 1960, Elliott 1963). The state may change
+   * with each packet, whose loss depends on the state before the change.
    *
    * @param toBad probability of the step from good to bad, netem's p
    * @param toGood probability of the step from bad to good, netem's r

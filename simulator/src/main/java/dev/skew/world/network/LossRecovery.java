@@ -5,12 +5,11 @@ import dev.skew.kernel.EventTarget;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a TCP sender finds out what was lost and sends it again, as Linux 6 does with its defaults:
- * SACK, RACK and tail loss probes (RFC 8985; {@code tcp_recovery.c}, {@code
- * tcp_schedule_loss_probe}), the retransmission timer with doubling (RFC 6298; {@code
- * tcp_enter_loss}), small segments sharing a packet when they are sent again ({@code
- * tcp_retrans_try_collapse}), and undoing by timestamps what a delay caused (RFC 3522). Left out:
- * F-RTO's preference for new data, compression of SACKs.
+ * TCP loss detection and retransmission as in Linux 6 with its defaults: SACK, RACK and tail loss
+ * probes (RFC 8985; {@code tcp_recovery.c}, {@code tcp_schedule_loss_probe}), the retransmission
+ * timer with exponential backoff (RFC 6298; {@code tcp_enter_loss}), collapsing of small
+ * retransmitted segments ({@code tcp_retrans_try_collapse}), and timestamp-based undo of spurious
+ * retransmissions (RFC 3522). It omits F-RTO's preference for new data and SACK compression.
  */
 final class LossRecovery implements EventTarget {
 
@@ -35,22 +34,22 @@ final class LossRecovery implements EventTarget {
   private final EventQueue queue;
   private final TcpFlow flow;
   private final SegmentRing ring;
-  private final RoundTrip roundTrip;
+  private final RttEstimator roundTrip;
   private final CongestionWindow window;
 
   private boolean active;
   private State state = State.OPEN;
-  private long recoveryEnd; // sequence whose acknowledgement ends the episode
+  private long recoveryEnd; // sequence whose acknowledgment ends the episode
   private long firstRetransmissionNanos = NONE; // in the episode
-  private boolean undoable; // the last episode reduced the window and nothing took that back
-  private int unprovenRetransmissions; // of the last episode: not known to be needless
+  private boolean undoable; // the last episode's window reduction has not been undone
+  private int unprovenRetransmissions; // of the last episode, not yet proven spurious
   private int retries;
   private long probeEnd = NONE; // SND.NXT at the time of the last tail loss probe
   private boolean probeWasRetransmission;
   private Timer timer = Timer.NONE;
   private long timerHandle;
   private final Rack rack;
-  private final RoundTripSample sample = new RoundTripSample();
+  private final RttSample sample = new RttSample();
 
   LossRecovery(EventQueue queue, TcpFlow flow) {
     this.queue = queue;
@@ -78,7 +77,7 @@ final class LossRecovery implements EventTarget {
     cancelTimer();
   }
 
-  /** Nothing sent will be acknowledged any more: make sure that a timer finds out. */
+  /** No more acknowledgments will arrive, so ensure that a timer detects it. */
   void onReceiverClosed() {
     if (timer == Timer.NONE && !ring.isEmpty()) {
       arm(Timer.RETRANSMISSION, roundTrip.rtoNanos());
@@ -87,7 +86,7 @@ final class LossRecovery implements EventTarget {
 
   // ---- sending
 
-  /** Sends what waits, as far as the window allows. */
+  /** Sends pending data as far as the window allows. */
   void sendPending() {
     int outBefore = ring.countPacketsOut();
     boolean sent = false;
@@ -110,11 +109,11 @@ final class LossRecovery implements EventTarget {
   /** Sets the timer after new data, as {@code tcp_event_new_data_sent} and its callers do. */
   void onNewDataSent(int packetsOutBefore) {
     if (canProbe()) {
-      armProbe(rtoLeftOfHead());
+      armProbe(remainingRtoNanos());
     } else if (packetsOutBefore == 0) {
       arm(Timer.RETRANSMISSION, roundTrip.rtoNanos());
     } else if (timer == Timer.LOSS_PROBE || timer == Timer.NONE) {
-      arm(Timer.RETRANSMISSION, rtoLeftOfHead());
+      arm(Timer.RETRANSMISSION, remainingRtoNanos());
     }
   }
 
@@ -133,7 +132,7 @@ final class LossRecovery implements EventTarget {
     }
   }
 
-  /** Sends a segment again, with as many small ones behind it as fit its packet. */
+  /** Retransmits a segment, collapsed with the following small ones that fit its packet. */
   private long retransmit(long first) {
     Segment head = ring.at(first);
     long end = first + 1;
@@ -160,14 +159,14 @@ final class LossRecovery implements EventTarget {
     return !segment.acked && segment.packets <= 1 && segment.bytes <= space;
   }
 
-  /** A segment that shared a packet with one that now leaves it counts by itself. */
+  /** A segment that shared the retransmitted one's packet now counts as its own packet. */
   private void detach(long sequence) {
     if (sequence < ring.next() && ring.at(sequence).packets == 0) {
       ring.at(sequence).packets = 1;
     }
   }
 
-  // ---- acknowledgements
+  // ---- acknowledgments
 
   void onAck(TcpFlow.Ack ack) {
     long now = queue.nowNanos();
@@ -178,7 +177,7 @@ final class LossRecovery implements EventTarget {
     removeAcknowledged();
     boolean advanced = ring.first() > firstBefore;
     if (ack.duplicate()) {
-      onDuplicateReported();
+      onDsack();
     }
     if (advanced) {
       retries = 0;
@@ -193,36 +192,36 @@ final class LossRecovery implements EventTarget {
       retransmitLost();
     }
     sendPending();
-    settle();
+    finishIfIdle();
   }
 
   /**
-   * A DSACK. When every retransmission of an episode was needless nothing was lost, and the window
-   * is what it was ({@code tcp_try_undo_dsack}).
+   * Handles a DSACK. If all retransmissions of an episode were spurious, it restores the window
+   * ({@code tcp_try_undo_dsack}).
    */
-  private void onDuplicateReported() {
+  private void onDsack() {
     if (probeEnd != NONE && probeWasRetransmission) {
-      probeEnd = NONE; // the probe was needless, which is no news about reordering
+      probeEnd = NONE; // a spurious probe does not indicate reordering
       return;
     }
-    rack.onNeedlessRetransmission();
+    rack.onSpuriousRetransmission();
     if (undoable && --unprovenRetransmissions == 0) {
       undoable = false;
       window.undo();
-      forgetLosses();
+      clearLostMarks();
       open();
     }
   }
 
   private void adjustWindow(int delivered, boolean advanced, boolean newlyLost) {
-    if (window.isRepairing()) {
-      window.onRepairAck(delivered, ring.countPacketsInFlight(), advanced, newlyLost);
+    if (window.isInRecovery()) {
+      window.onRecoveryAck(delivered, ring.countPacketsInFlight(), advanced, newlyLost);
     } else if (advanced) {
       window.onAcked(delivered, ring.first(), ring.next(), ring.countPacketsInFlight());
     }
   }
 
-  private void settle() {
+  private void finishIfIdle() {
     if (!ring.isEmpty()) {
       if (timer == Timer.NONE) {
         arm(Timer.RETRANSMISSION, roundTrip.rtoNanos());
@@ -230,11 +229,11 @@ final class LossRecovery implements EventTarget {
     } else if (!flow.hasPending()) {
       cancelTimer();
       active = false;
-      flow.onSettled();
+      flow.resumeFastPath();
     }
   }
 
-  /** Returns how many packets became known to have arrived, at least one if any segment did. */
+  /** Returns the number of newly delivered packets, at least one if any segment was delivered. */
   private int markAcknowledged(TcpFlow.Ack ack, long now) {
     boolean any = false;
     boolean inOrder = true;
@@ -255,7 +254,7 @@ final class LossRecovery implements EventTarget {
       }
     }
     long sampleNanos = sample.nanos(now - ack.echoNanos());
-    if (sampleNanos != RoundTripSample.NONE) {
+    if (sampleNanos != RttSample.NONE) {
       roundTrip.sample(sampleNanos, ring.first(), ring.next());
     }
     return any ? Math.max(1, packets) : 0;
@@ -268,14 +267,14 @@ final class LossRecovery implements EventTarget {
   }
 
   private void onAdvance(TcpFlow.Ack ack) {
-    followProbe();
+    processProbeAck();
     if (state == State.OPEN) {
       return;
     }
     if (ack.echoNanos() < firstRetransmissionNanos) {
       undoable = false;
       window.undo();
-      forgetLosses();
+      clearLostMarks();
       open();
     } else if (ring.first() >= recoveryEnd) {
       window.onRecovered();
@@ -284,10 +283,10 @@ final class LossRecovery implements EventTarget {
   }
 
   /**
-   * A probe that sent something again repaired a loss when data sent after it is acknowledged and
-   * no DSACK came before ({@code tcp_process_tlp_ack}).
+   * A retransmitting probe has repaired a loss if later data is acknowledged without a prior DSACK
+   * ({@code tcp_process_tlp_ack}).
    */
-  private void followProbe() {
+  private void processProbeAck() {
     if (probeEnd == NONE || ring.first() < probeEnd) {
       return;
     }
@@ -301,7 +300,7 @@ final class LossRecovery implements EventTarget {
     }
   }
 
-  private void forgetLosses() {
+  private void clearLostMarks() {
     for (long i = ring.first(); i < ring.next(); i++) {
       ring.at(i).lost = false;
     }
@@ -312,11 +311,10 @@ final class LossRecovery implements EventTarget {
     firstRetransmissionNanos = NONE;
   }
 
-  // ---- what is lost
+  // ---- loss detection
 
   /**
-   * Looks for losses; what needs more time to tell gets a timer. Returns whether more is lost than
-   * before.
+   * Marks lost segments and arms a timer for undecided ones. Returns whether it found new losses.
    */
   private boolean findLost(long now) {
     boolean found = rack.markLost(now, reorderingWindowNanos());
@@ -326,14 +324,14 @@ final class LossRecovery implements EventTarget {
     if (rack.waitNanos() > 0) {
       arm(Timer.REORDERING, rack.waitNanos() + PROBE_SLACK_NANOS);
     } else if (timer == Timer.REORDERING) {
-      arm(Timer.RETRANSMISSION, rtoLeftOfHead());
+      arm(Timer.RETRANSMISSION, remainingRtoNanos());
     }
     return found;
   }
 
   private long reorderingWindowNanos() {
-    boolean sure = state != State.OPEN || countAckedOutOfOrder() >= DUPLICATE_THRESHOLD;
-    return rack.reorderingWindowNanos(sure);
+    boolean isLossCertain = state != State.OPEN || countAckedOutOfOrder() >= DUPLICATE_THRESHOLD;
+    return rack.reorderingWindowNanos(isLossCertain);
   }
 
   private int countAckedOutOfOrder() {
@@ -376,7 +374,7 @@ final class LossRecovery implements EventTarget {
 
   private void onProbeTimer() {
     if (probeEnd != NONE) {
-      arm(Timer.RETRANSMISSION, rtoLeftOfHead());
+      arm(Timer.RETRANSMISSION, remainingRtoNanos());
       return;
     }
     probeWasRetransmission = !flow.hasPending();
@@ -403,7 +401,7 @@ final class LossRecovery implements EventTarget {
       retransmitLost();
     }
     if (timer == Timer.NONE) {
-      arm(Timer.RETRANSMISSION, rtoLeftOfHead());
+      arm(Timer.RETRANSMISSION, remainingRtoNanos());
     }
   }
 
@@ -412,15 +410,15 @@ final class LossRecovery implements EventTarget {
       flow.onRetriesExhausted();
       return;
     }
-    boolean again =
+    boolean alreadyReduced =
         state == State.LOSS ? retries > 0 : state == State.RECOVERY && ring.first() < recoveryEnd;
     retries++;
     probeEnd = NONE;
     markTimedOut(queue.nowNanos());
     state = State.LOSS;
     recoveryEnd = ring.next();
-    window.onTimeout(again, ring.countPacketsInFlight());
-    if (!again) {
+    window.onTimeout(alreadyReduced, ring.countPacketsInFlight());
+    if (!alreadyReduced) {
       allowUndo();
     }
     roundTrip.doubleRto();
@@ -430,12 +428,12 @@ final class LossRecovery implements EventTarget {
     }
   }
 
-  /** The head is lost, and all but what was sent within the last round trip. */
+  /** Marks the head as lost, and all segments sent before the last round trip. */
   private void markTimedOut(long now) {
     long windowNanos = reorderingWindowNanos();
     for (long i = ring.first(); i < ring.next(); i++) {
       Segment segment = ring.at(i);
-      boolean recent = rack.nanosLeft(segment, windowNanos, now) > 0;
+      boolean recent = rack.remainingNanos(segment, windowNanos, now) > 0;
       if (!segment.acked && (i == ring.first() || !recent)) {
         segment.lost = true;
       }
@@ -446,26 +444,26 @@ final class LossRecovery implements EventTarget {
     if (canProbe()) {
       armProbe(roundTrip.rtoNanos());
     } else if (timer == Timer.LOSS_PROBE || timer == Timer.REORDERING) {
-      arm(Timer.RETRANSMISSION, rtoLeftOfHead());
+      arm(Timer.RETRANSMISSION, remainingRtoNanos());
     } else {
       arm(Timer.RETRANSMISSION, roundTrip.rtoNanos());
     }
   }
 
-  /** Probes are for a tail: nothing is known to be lost and nothing arrived out of order. */
+  /** A tail loss probe requires that nothing is known to be lost or reordered. */
   private boolean canProbe() {
     return state == State.OPEN && !ring.isEmpty() && countAckedOutOfOrder() == 0;
   }
 
-  /** With a single packet out the receiver might delay its acknowledgement: wait for that too. */
+  /** With a single packet in flight, also allows for a delayed acknowledgment. */
   private void armProbe(long rtoLeftNanos) {
     long extraNanos =
-        ring.countPacketsOut() == 1 ? RoundTrip.MIN_VARIANCE_NANOS : PROBE_SLACK_NANOS;
+        ring.countPacketsOut() == 1 ? RttEstimator.MIN_VARIANCE_NANOS : PROBE_SLACK_NANOS;
     long nanos = 2 * roundTrip.smoothedNanos() + extraNanos;
     arm(Timer.LOSS_PROBE, Math.min(nanos, rtoLeftNanos));
   }
 
-  private long rtoLeftOfHead() {
+  private long remainingRtoNanos() {
     Segment head = ring.at(ring.first());
     return Math.max(1, head.sentNanos + roundTrip.rtoNanos() - queue.nowNanos());
   }

@@ -4,16 +4,16 @@ import dev.skew.kernel.Seed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One queueing discipline of a link with its state: the order of decisions and their arithmetic are
- * those of {@code netem_enqueue} in Linux's {@code net/sched/sch_netem.c}. Each purpose has its own
- * stream of randomness, so that a change of loss leaves the latencies as they were.
+ * One queueing discipline of a link, following the logic of {@code netem_enqueue} in Linux's {@code
+ * net/sched/sch_netem.c}. Each impairment has its own random stream, so changing the loss does not
+ * change the latencies.
  */
 final class NetemStage {
 
   static final long LOST = -1;
   static final long TAIL_DROPPED = -2;
 
-  /** What is drawn for; the names of the streams. */
+  /** The random streams. */
   private enum Purpose {
     LATENCY(0, "latency"),
     LOSS(1, "loss"),
@@ -44,7 +44,7 @@ final class NetemStage {
 
   private final Seed seed;
 
-  /** Begun when first drawn from. */
+  /** Created on first use. */
   private @Nullable CorrelatedUniform @Nullable [] draws;
 
   private LinkProfile profile;
@@ -52,7 +52,7 @@ final class NetemStage {
   private int sinceReordered;
   private long lastDepartureNanos;
   private boolean duplicated;
-  private boolean damaged;
+  private boolean corrupted;
 
   NetemStage(Seed seed, LinkProfile profile) {
     this.seed = seed;
@@ -60,16 +60,16 @@ final class NetemStage {
   }
 
   private double draw(Purpose purpose) {
-    @Nullable CorrelatedUniform[] begun = draws;
-    if (begun == null) {
-      begun = new CorrelatedUniform[Purpose.ALL.length];
-      draws = begun;
+    @Nullable CorrelatedUniform[] streams = draws;
+    if (streams == null) {
+      streams = new CorrelatedUniform[Purpose.ALL.length];
+      draws = streams;
     }
-    CorrelatedUniform stream = begun[purpose.slot];
+    CorrelatedUniform stream = streams[purpose.slot];
     if (stream == null) {
       stream = new CorrelatedUniform(seed.fork(purpose.stream, "").random());
       stream.setCorrelation(purpose.correlation(profile));
-      begun[purpose.slot] = stream;
+      streams[purpose.slot] = stream;
     }
     return stream.next();
   }
@@ -88,21 +88,21 @@ final class NetemStage {
     }
   }
 
-  /** Whether the last packet that passed is to be passed a second time. */
+  /** Whether the last packet is to be duplicated. */
   boolean hasDuplicated() {
     return duplicated;
   }
 
-  /** Whether the last packet that passed had a bit flipped here. */
-  boolean hasDamaged() {
-    return damaged;
+  /** Whether this stage corrupted the last packet. */
+  boolean hasCorrupted() {
+    return corrupted;
   }
 
   /**
    * Passes one packet.
    *
-   * @param mayDuplicate false for a copy: netem makes no copies of copies
-   * @return when it leaves this stage, or {@link #LOST} or {@link #TAIL_DROPPED}
+   * @param mayDuplicate false for a duplicate, which netem never duplicates again
+   * @return the departure time, or {@link #LOST} or {@link #TAIL_DROPPED}
    */
   long pass(long nowNanos, int bytes, boolean mayDuplicate) {
     int copies = 1;
@@ -113,20 +113,20 @@ final class NetemStage {
       copies--;
     }
     duplicated = copies > 1;
-    damaged = false;
+    corrupted = false;
     if (copies == 0) {
       return LOST;
     }
-    damaged = happens(profile.corruption(), Purpose.CORRUPTION);
-    return isSentAtOnce() ? nowNanos : departure(nowNanos, bytes);
+    corrupted = happens(profile.corruption(), Purpose.CORRUPTION);
+    return isReordered() ? nowNanos : departure(nowNanos, bytes);
   }
 
-  /** Passes an acknowledgement, which never waits for a rate and needs no copy. */
+  /** Passes an acknowledgment, which takes no bandwidth and is never duplicated. */
   long passAck(long nowNanos) {
     if (isLost() || happens(profile.corruption(), Purpose.CORRUPTION)) {
       return LOST;
     }
-    if (isSentAtOnce()) {
+    if (isReordered()) {
       return nowNanos;
     }
     long readyNanos = nowNanos + latencyNanos();
@@ -135,8 +135,8 @@ final class NetemStage {
         : readyNanos;
   }
 
-  private boolean happens(Chance chance, Purpose purpose) {
-    return chance.ratio() > 0 && draw(purpose) < chance.ratio();
+  private boolean happens(Chance probability, Purpose purpose) {
+    return probability.ratio() > 0 && draw(purpose) < probability.ratio();
   }
 
   private boolean isLost() {
@@ -150,19 +150,19 @@ final class NetemStage {
     return isLostInBurst((Loss.GilbertElliott) loss);
   }
 
-  /** Netem's {@code loss_gilb_ell}: one draw for the step, one for the packet. */
+  /** Netem's {@code loss_gilb_ell}: one draw for the transition, one for the packet. */
   private boolean isLostInBurst(Loss.GilbertElliott loss) {
-    double step = draw(Purpose.LOSS);
-    double fate = draw(Purpose.LOSS);
+    double transitionDraw = draw(Purpose.LOSS);
+    double lossDraw = draw(Purpose.LOSS);
     if (inBadState) {
-      inBadState = step >= loss.toGood();
-      return fate < loss.lossInBad();
+      inBadState = transitionDraw >= loss.toGood();
+      return lossDraw < loss.lossInBad();
     }
-    inBadState = step < loss.toBad();
-    return fate < loss.lossInGood();
+    inBadState = transitionDraw < loss.toBad();
+    return lossDraw < loss.lossInGood();
   }
 
-  private boolean isSentAtOnce() {
+  private boolean isReordered() {
     Reordering reordering = profile.reordering();
     if (reordering.chance().ratio() == 0) {
       return false;
@@ -195,8 +195,8 @@ final class NetemStage {
   }
 
   /**
-   * With a rate, a packet starts when its latency is over and the one before it is through. The
-   * queue is bounded in bytes, as bfifo's is, where netem counts packets.
+   * With a rate limit, transmission starts after the packet's latency and the previous packet. The
+   * queue is bounded in bytes, as in bfifo; netem counts packets.
    */
   private long queuedDeparture(long readyNanos, int bytes, Bandwidth bandwidth) {
     long startNanos = Math.max(readyNanos, lastDepartureNanos);

@@ -1,9 +1,9 @@
 package dev.skew.world.network;
 
 /**
- * The distribution tables of tc-netem, made anew from their definitions in iproute2's {@code netem}
- * folder (which took them from NISTnet): inverse distribution functions with unit scale, cut at ±4
- * because netem stores them as 16-bit numbers with a scale of 8192.
+ * The distribution tables of tc-netem, generated from their definitions in iproute2's {@code netem}
+ * directory (originally from NISTnet). They are inverse distribution functions with unit scale,
+ * clamped to ±4 because netem stores 16-bit numbers with a scale of 8192.
  */
 final class NetemTables {
 
@@ -68,8 +68,8 @@ final class NetemTables {
   }
 
   /**
-   * The standard normal quantile, by bisection of the distribution function: slow, but it runs only
-   * while tables are made, and as exact as {@link #normalDistribution}.
+   * The standard normal quantile, by bisection of {@link #normalDistribution}; slow, but used only
+   * to build the tables.
    */
   private static double inverseNormal(double probability) {
     double low = -9;

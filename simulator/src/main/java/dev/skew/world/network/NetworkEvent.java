@@ -4,14 +4,14 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
-/** What the network puts into the trace. */
+/** A trace event of the network. */
 public sealed interface NetworkEvent extends TraceEvent {
 
   /**
-   * A message reached its endpoint. The same record travels through the event queue, so that a
-   * message costs one object.
+   * A message reached its endpoint. The record is also the queue payload, so a message costs one
+   * object.
    *
-   * @param sentNanos when it was handed to the network
+   * @param sentNanos the time at which it was sent
    */
   record MessageDelivered(
       NodeId from, NodeId to, Channel channel, WireMessage message, long sentNanos)
@@ -47,7 +47,7 @@ public sealed interface NetworkEvent extends TraceEvent {
     }
   }
 
-  /** A node has a connection to use; both ends record it, each at its own time. */
+  /** A connection is ready; each end records it at its own time. */
   record Connected(NodeId node, NodeId peer, Channel channel) implements NetworkEvent {
 
     @Override
@@ -62,7 +62,7 @@ public sealed interface NetworkEvent extends TraceEvent {
   }
 
   /**
-   * A node learned that a connection is gone.
+   * A node detected that a connection is gone.
    *
    * @param cause {@code reset}, {@code closed}, {@code read-timeout} or {@code retries-exhausted}
    */
@@ -109,7 +109,7 @@ public sealed interface NetworkEvent extends TraceEvent {
     }
   }
 
-  /** The quality of links changed: an overlay began or ended. */
+  /** An overlay was added to links or removed. */
   record LinksChanged(OverlayId id, String name, boolean active, int links)
       implements NetworkEvent {
 

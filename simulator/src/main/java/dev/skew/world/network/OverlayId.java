@@ -1,9 +1,9 @@
 package dev.skew.world.network;
 
 /**
- * A change of link quality in force.
+ * Identifies an overlay, which impairs links.
  *
- * @param number counted from 1 in the order in which they began
+ * @param number from 1, in order of creation
  */
 public record OverlayId(int number) implements Comparable<OverlayId> {
 

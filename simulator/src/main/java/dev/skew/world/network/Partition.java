@@ -8,15 +8,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A set of directed links on which nothing passes; packets vanish without a word, as behind a
- * firewall's DROP.
+ * A set of directed links that silently drop all packets, like a firewall's DROP.
  *
- * @param name as it stands in the trace
- * @param cutLinks which directed links are cut
+ * @param name the name in the trace
+ * @param cutLinks the directed links that are cut
  */
 public record Partition(String name, LinkSelector cutLinks) {
 
-  /** Cuts these nodes off from everybody else, in both directions. */
+  /** Isolates these nodes from all others, in both directions. */
   public static Partition isolate(String name, Collection<NodeId> side) {
     Set<NodeId> inside = new HashSet<>(side);
     return new Partition(
@@ -24,8 +23,7 @@ public record Partition(String name, LinkSelector cutLinks) {
   }
 
   /**
-   * Splits these nodes into groups; a node in none of them still sees everybody. Clients are left
-   * out this way.
+   * Splits these nodes into groups; a node in no group, such as a client, still reaches all nodes.
    */
   public static Partition groups(String name, List<? extends Collection<NodeId>> groups) {
     List<Set<NodeId>> sides = groups.stream().<Set<NodeId>>map(HashSet::new).toList();
@@ -38,18 +36,18 @@ public record Partition(String name, LinkSelector cutLinks) {
         });
   }
 
-  /** Cuts one direction: what {@code sources} send no longer reaches {@code targets}. */
+  /** Cuts the links from {@code sources} to {@code targets}. */
   public static Partition oneWay(
       String name, Collection<NodeId> sources, Collection<NodeId> targets) {
     return new Partition(name, LinkSelector.fromTo(sources, targets));
   }
 
-  /** Cuts one pair: with A-B-C, A and C still see B. */
+  /** Cuts one pair; both still reach all other nodes. */
   public static Partition between(String name, NodeId one, NodeId other) {
     return new Partition(name, LinkSelector.between(one, other));
   }
 
-  /** Cuts a region off from all others. */
+  /** Isolates a region from all others. */
   public static Partition region(String name, Region region) {
     return new Partition(
         name, (from, to) -> from.region().equals(region) != to.region().equals(region));

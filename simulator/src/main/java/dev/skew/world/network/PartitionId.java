@@ -1,9 +1,9 @@
 package dev.skew.world.network;
 
 /**
- * A partition in force.
+ * Identifies a partition.
  *
- * @param number counted from 1 in the order in which they began
+ * @param number from 1, in order of creation
  */
 public record PartitionId(int number) implements Comparable<PartitionId> {
 

@@ -1,8 +1,8 @@
 package dev.skew.world.network;
 
 /**
- * RACK (RFC 8985, {@code tcp_recovery.c}): what was sent earlier than something that has arrived is
- * lost once a round trip and a little more have passed.
+ * RACK (RFC 8985, {@code tcp_recovery.c}): a segment sent before a delivered one is lost after a
+ * round trip plus the reordering window.
  */
 final class Rack {
 
@@ -10,9 +10,9 @@ final class Rack {
   private static final int MAX_STEPS = 255;
 
   private final SegmentRing ring;
-  private final RoundTrip roundTrip;
+  private final RttEstimator roundTrip;
 
-  // The latest sent of all transmissions that are known to have arrived.
+  // The most recently sent transmission that is known to be delivered.
   private long sentNanos = NONE;
   private long sequence;
   private long roundTripNanos;
@@ -22,7 +22,7 @@ final class Rack {
   private long highestArrived = NONE;
   private long waitNanos;
 
-  Rack(SegmentRing ring, RoundTrip roundTrip) {
+  Rack(SegmentRing ring, RttEstimator roundTrip) {
     this.ring = ring;
     this.roundTrip = roundTrip;
   }
@@ -33,20 +33,20 @@ final class Rack {
     highestArrived = NONE;
   }
 
-  /** When the latest of all that arrived was sent, or -1. */
+  /** The send time of that transmission, or -1. */
   long sentNanos() {
     return sentNanos;
   }
 
-  /** A segment is known to have arrived. */
+  /** Records that a segment was delivered. */
   void onArrived(Segment segment, long number, long now) {
     reorderingSeen |= !segment.retransmitted && number < highestArrived;
     highestArrived = Math.max(highestArrived, number);
-    long tookNanos = now - segment.sentNanos;
-    if (segment.retransmitted && tookNanos < roundTrip.minNanos()) {
-      return; // too fast to be the answer to the retransmission
+    long elapsedNanos = now - segment.sentNanos;
+    if (segment.retransmitted && elapsedNanos < roundTrip.minNanos()) {
+      return; // too fast to acknowledge the retransmission
     }
-    roundTripNanos = tookNanos;
+    roundTripNanos = elapsedNanos;
     if (isSentAfter(segment.sentNanos, number, sentNanos, sequence)) {
       sentNanos = segment.sentNanos;
       sequence = number;
@@ -54,28 +54,28 @@ final class Rack {
   }
 
   /**
-   * A DSACK told that something was sent again for nothing: be slower to judge, but only where the
-   * path was seen to reorder ({@code tcp_dsack_seen}); else a lost acknowledgement is to blame.
+   * A DSACK revealed a spurious retransmission. Widens the reordering window, but only if
+   * reordering was seen ({@code tcp_dsack_seen}); otherwise the cause is a lost acknowledgment.
    */
-  void onNeedlessRetransmission() {
+  void onSpuriousRetransmission() {
     if (reorderingSeen) {
       reorderingSteps = Math.min(reorderingSteps + 1, MAX_STEPS);
     }
   }
 
   /**
-   * How much longer than a round trip a packet may take before it counts as lost.
+   * The time beyond a round trip after which a packet counts as lost.
    *
-   * @param sure other signs say that there was a loss; counts until reordering has been seen
+   * @param isLossCertain whether other signals indicate a loss; ignored once reordering was seen
    */
-  long reorderingWindowNanos(boolean sure) {
-    if (sure && !reorderingSeen) {
+  long reorderingWindowNanos(boolean isLossCertain) {
+    if (isLossCertain && !reorderingSeen) {
       return 0;
     }
     return Math.min(roundTrip.minNanos() / 4 * reorderingSteps, roundTrip.smoothedNanos());
   }
 
-  /** Marks what is lost; afterwards {@link #waitNanos} says how long the rest needs to tell. */
+  /** Marks lost segments, and sets {@link #waitNanos} for the undecided ones. */
   boolean markLost(long now, long windowNanos) {
     waitNanos = 0;
     boolean found = false;
@@ -84,28 +84,28 @@ final class Rack {
       if (segment.acked || segment.lost) {
         continue;
       }
-      boolean isTorn = segment.torn == segment.sentNanos;
-      if (!isTorn && !isSentAfter(sentNanos, sequence, segment.sentNanos, i)) {
+      boolean hasGap = segment.gapSentNanos == segment.sentNanos;
+      if (!hasGap && !isSentAfter(sentNanos, sequence, segment.sentNanos, i)) {
         continue;
       }
-      long leftNanos = isTorn ? 0 : nanosLeft(segment, windowNanos, now);
-      if (leftNanos <= 0) {
+      long remaining = hasGap ? 0 : remainingNanos(segment, windowNanos, now);
+      if (remaining <= 0) {
         segment.lost = true;
         found = true;
       } else {
-        waitNanos = Math.max(waitNanos, leftNanos);
+        waitNanos = Math.max(waitNanos, remaining);
       }
     }
     return found;
   }
 
-  /** Zero when the last search left nothing open. */
+  /** The time until the remaining segments can be decided; 0 if there are none. */
   long waitNanos() {
     return waitNanos;
   }
 
-  /** How long a segment still has before it should have been acknowledged. */
-  long nanosLeft(Segment segment, long windowNanos, long now) {
+  /** The time until a segment's acknowledgment is overdue. */
+  long remainingNanos(Segment segment, long windowNanos, long now) {
     return segment.sentNanos + roundTripNanos + windowNanos - now;
   }
 

@@ -1,11 +1,11 @@
 package dev.skew.world.network;
 
 /**
- * netem's {@code reorder PERCENT [CORRELATION] [gap DISTANCE]}: every gap-th packet is, with that
- * probability, sent at once, ahead of those whose delay still runs.
+ * netem's {@code reorder PERCENT [CORRELATION] [gap DISTANCE]}: every gap-th packet may be sent
+ * immediately, ahead of delayed ones.
  *
- * @param chance probability that a candidate jumps the queue
- * @param gap each gap-th packet is a candidate; 1 makes every packet one
+ * @param chance the probability that a candidate is sent immediately
+ * @param gap every gap-th packet is a candidate; 1 for all
  */
 public record Reordering(Chance chance, int gap) {
 

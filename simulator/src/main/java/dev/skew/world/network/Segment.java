@@ -4,12 +4,12 @@ import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stretch of a byte stream that is sent, acknowledged and lost as one: a message, or what the
- * window let through of a large one. Used again and again by its {@link SegmentRing}.
+ * The unit of sending, acknowledgment and loss: a message, or the part of a large one that fit the
+ * window. Its {@link SegmentRing} reuses it.
  */
 final class Segment {
 
-  /** What a segment carries. */
+  /** The content of a segment. */
   enum Kind {
     DATA,
     KEEP_ALIVE,
@@ -20,15 +20,15 @@ final class Segment {
   Kind kind = Kind.DATA;
 
   /**
-   * The message that is whole once this segment is there; null for a part, for no data, and while
-   * {@link #scheduled}, when the event has it: of a thousand idle connections none need be touched
-   * by a collector for what it carried last.
+   * The message that this segment completes. Null for a partial or control segment, and while
+   * {@link #scheduled}, when the event holds it, so that the garbage collector need not scan idle
+   * connections.
    */
   @Nullable MessageDelivered message;
 
   int bytes;
 
-  /** Packets it was sent in; 0 when it shares the packet of the segment before. */
+  /** Its number of packets; 0 if it shares the previous segment's packet. */
   int packets;
 
   /** When it was last sent. */
@@ -39,22 +39,22 @@ final class Segment {
   /** The sender knows that it arrived. */
   boolean acked;
 
-  /** The sender believes that its last transmission was lost and has not sent it again. */
+  /** The sender considers it lost and has not yet retransmitted it. */
   boolean lost;
 
   /** Packets that the receiver lacks. */
   int missingPackets;
 
-  /** When the receiver had all of it; -1 until then. May lie ahead while nothing is held up. */
+  /** When the receiver had all of it, or -1; may be in the future on the fast path. */
   long receivedNanos;
 
-  /** The transmission of which the receiver saw later packets but not all; -1 for none. */
-  long torn;
+  /** The send time of a transmission that arrived with a gap; -1 for none. */
+  long gapSentNanos;
 
-  /** When its acknowledgement arrives, while nothing is held up. */
+  /** When its acknowledgment arrives, on the fast path. */
   long ackNanos;
 
-  /** Its delivery is an event of its own in the queue, with this handle. */
+  /** Whether its delivery is scheduled as an event, under {@code handle}. */
   boolean scheduled;
 
   long handle;
@@ -66,7 +66,7 @@ final class Segment {
     acked = false;
     lost = false;
     receivedNanos = -1;
-    torn = -1;
+    gapSentNanos = -1;
     ackNanos = -1;
     scheduled = false;
   }

@@ -5,12 +5,12 @@ import static dev.skew.kernel.Checks.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments sent and not yet acknowledged in order, by sequence number, in reused objects; one
- * at first, without an array, since most connections of a large cluster never hold more.
+ * A ring of the segments that are not yet cumulatively acknowledged. It starts with one segment and
+ * no array, because most connections of a large cluster never need more.
  */
-class SegmentRing extends RoundTrip {
+class SegmentRing extends RttEstimator {
 
-  private final Segment only = new Segment();
+  private final Segment single = new Segment();
   private Segment @Nullable [] segments;
   private long first;
   private long next;
@@ -19,12 +19,12 @@ class SegmentRing extends RoundTrip {
     super(handshakeNanos);
   }
 
-  /** The oldest that is not acknowledged: TCP's SND.UNA. */
+  /** The oldest unacknowledged sequence number: TCP's SND.UNA. */
   long first() {
     return first;
   }
 
-  /** The next to be sent: TCP's SND.NXT. */
+  /** The next sequence number to be sent: TCP's SND.NXT. */
   long next() {
     return next;
   }
@@ -34,11 +34,11 @@ class SegmentRing extends RoundTrip {
   }
 
   Segment at(long sequence) {
-    Segment[] many = segments;
-    return many == null ? only : many[(int) sequence & (many.length - 1)];
+    Segment[] array = segments;
+    return array == null ? single : array[(int) sequence & (array.length - 1)];
   }
 
-  /** Packets sent and not acknowledged in order. */
+  /** The packets sent and not cumulatively acknowledged. */
   int countPacketsOut() {
     int packets = 0;
     for (long i = first; i < next; i++) {
@@ -47,7 +47,7 @@ class SegmentRing extends RoundTrip {
     return packets;
   }
 
-  /** Packets that may still be on their way: neither known to have arrived nor held for lost. */
+  /** The packets that are neither acknowledged nor marked as lost. */
   int countPacketsInFlight() {
     int packets = 0;
     for (long i = first; i < next; i++) {
@@ -59,7 +59,7 @@ class SegmentRing extends RoundTrip {
     return packets;
   }
 
-  /** Appends a blank segment; its number is the former {@link #next}. */
+  /** Appends a blank segment, numbered with the previous {@link #next}. */
   Segment push() {
     if (next - first == capacity()) {
       grow();

@@ -4,17 +4,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a channel keeps its connections.
+ * The connection settings of a channel.
  *
  * @param dialer which end opens the connection
- * @param readTimeoutNanos the receiver gives a connection up when nothing arrived for so long; 0
- *     for never
- * @param keepAliveNanos the sender says something at least so often; 0 for never
- * @param dialTimeoutNanos a dial fails after so long
- * @param redialNanos shortest time between the starts of two dials; 0 when only a waiting message
- *     makes the sender dial again
- * @param bufferMessages messages that may wait in the sender; more are dropped
- * @param fallback where messages go while the channel has no connection; null drops them
+ * @param readTimeoutNanos the silence after which the receiver closes a connection; 0 for never
+ * @param keepAliveNanos the interval between the sender's keep-alives; 0 for none
+ * @param dialTimeoutNanos the timeout of a dial
+ * @param redialNanos the minimum time between the starts of two dials; 0 if only a waiting message
+ *     makes the sender redial
+ * @param bufferMessages the sender's buffer; further messages are dropped
+ * @param fallback the channel used while this one has no connection; null drops the messages
  */
 public record StreamSettings(
     Dialer dialer,
@@ -29,7 +28,7 @@ public record StreamSettings(
   public enum Dialer {
     /** The sender of messages. */
     SENDER,
-    /** The receiver: rafthttp's stream reader asks for the stream with an HTTP GET. */
+    /** The receiver: rafthttp's stream reader requests the stream with an HTTP GET. */
     RECEIVER
   }
 
@@ -47,10 +46,10 @@ public record StreamSettings(
   }
 
   /**
-   * The two streams of etcd 3.4's rafthttp: the reader dials, {@code ConnReadTimeout} 5 s, a link
-   * heartbeat each third of it, {@code DialRetryFrequency} 100 ms, {@code peerDialTimeout} one
-   * second and the election time-out, {@code streamBufSize} 4096; what finds no stream takes the
-   * pipeline ({@code peer.pick}).
+   * The two streams of etcd 3.4's rafthttp: the reader dials, {@code ConnReadTimeout} is 5 s with a
+   * link heartbeat every third of it, {@code DialRetryFrequency} 100 ms, {@code peerDialTimeout}
+   * one second plus the election timeout, and {@code streamBufSize} 4096. Messages without a stream
+   * take the pipeline ({@code peer.pick}).
    */
   public static StreamSettings raftStream(Duration electionTimeout) {
     long readTimeoutNanos = Duration.ofSeconds(5).toNanos();
@@ -66,7 +65,7 @@ public record StreamSettings(
 
   /**
    * rafthttp's pipeline: the sender posts, buffering {@code pipelineBufSize} 64 messages. The
-   * peer's server closes a connection that is quiet for {@code ConnReadTimeout}.
+   * peer's server closes a connection that is idle for {@code ConnReadTimeout}.
    */
   public static StreamSettings raftPipeline(Duration electionTimeout) {
     return new StreamSettings(
@@ -80,9 +79,8 @@ public record StreamSettings(
   }
 
   /**
-   * Requests and their replies over one connection that the client opens when it needs it. Nobody
-   * times a request out but the client itself. The dial time-out is that of Go's default HTTP
-   * transport, 30 s.
+   * Requests and replies over one connection that the client opens on demand. Only the client times
+   * requests out. The dial timeout is that of Go's default HTTP transport, 30 s.
    */
   public static StreamSettings rpc() {
     return new StreamSettings(
@@ -90,8 +88,8 @@ public record StreamSettings(
   }
 
   /**
-   * Cassandra's messages between replicas: each node dials, two seconds for TCP and the handshake
-   * ({@code internode_tcp_connect_timeout}), again at most every 200 ms.
+   * Cassandra's internode messaging: each node dials, with a timeout of two seconds ({@code
+   * internode_tcp_connect_timeout}), at most every 200 ms.
    */
   public static StreamSettings internode() {
     return new StreamSettings(
@@ -104,9 +102,7 @@ public record StreamSettings(
         null);
   }
 
-  /**
-   * A log that is shipped: the receiver dials, gives up after 60 s of silence, dials each second.
-   */
+  /** Log shipping: the receiver dials, times out after 60 s of silence, and redials each second. */
   public static StreamSettings replication() {
     return new StreamSettings(
         Dialer.RECEIVER,

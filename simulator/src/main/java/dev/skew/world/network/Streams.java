@@ -5,22 +5,22 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The transport where loss costs time: all lanes and the habits of their channels. */
+/** The TCP transport: all streams and the settings of their channels. */
 final class Streams {
 
-  private final Post post;
+  private final EndpointDispatcher dispatcher;
   private final StreamSettings[] settings;
 
-  Streams(Post post) {
-    this.post = post;
+  Streams(EndpointDispatcher dispatcher) {
+    this.dispatcher = dispatcher;
     this.settings =
         Arrays.stream(Channel.values())
             .map(StreamSettings::defaultFor)
             .toArray(StreamSettings[]::new);
   }
 
-  Post post() {
-    return post;
+  EndpointDispatcher dispatcher() {
+    return dispatcher;
   }
 
   StreamSettings settings(Channel channel) {
@@ -31,49 +31,49 @@ final class Streams {
     settings[channel.slot()] = value;
   }
 
-  Lane lane(Link link, Channel channel) {
-    Lane lane = link.lane(channel);
-    if (lane == null) {
-      lane = new Lane(this, link, channel);
-      post.laneCount++;
-      link.addLane(lane);
+  ChannelStream stream(Link link, Channel channel) {
+    ChannelStream stream = link.stream(channel);
+    if (stream == null) {
+      stream = new ChannelStream(this, link, channel);
+      dispatcher.streamCount++;
+      link.addStream(stream);
     }
-    return lane;
+    return stream;
   }
 
   void onProcessDied(NodeId node) {
-    forEachLaneOf(node, lane -> lane.onProcessDied(node));
+    forEachStreamOf(node, stream -> stream.onProcessDied(node));
   }
 
-  void onProcessBegan(NodeId node) {
-    forEachLaneOf(node, lane -> lane.onProcessBegan(node));
+  void onProcessStarted(NodeId node) {
+    forEachStreamOf(node, stream -> stream.onProcessStarted(node));
   }
 
-  void onProcessFrozen(NodeId node) {
-    forEachLaneOf(node, Lane::onLinksChanged);
+  void onProcessPaused(NodeId node) {
+    forEachStreamOf(node, ChannelStream::onLinksChanged);
   }
 
-  void onProcessThawed(NodeId node) {
-    forEachLaneOf(node, lane -> lane.onProcessThawed(node));
+  void onProcessResumed(NodeId node) {
+    forEachStreamOf(node, stream -> stream.onProcessResumed(node));
   }
 
   void onLinksChanged() {
-    post.fabric.forEachLink(link -> link.forEachLane(Lane::onLinksChanged));
+    dispatcher.fabric.forEachLink(link -> link.forEachStream(ChannelStream::onLinksChanged));
   }
 
-  /** Lanes that lead from or to a node, in the order of the other node's index. */
-  private void forEachLaneOf(NodeId node, Consumer<Lane> action) {
-    for (int other = 0; other < post.fabric.hostCount(); other++) {
-      forEachLane(post.fabric.linkIfUsed(node.index(), other), action);
+  /** Visits the streams from or to a node, in the order of the other node's index. */
+  private void forEachStreamOf(NodeId node, Consumer<ChannelStream> action) {
+    for (int other = 0; other < dispatcher.fabric.hostCount(); other++) {
+      forEachStream(dispatcher.fabric.linkIfUsed(node.index(), other), action);
       if (other != node.index()) {
-        forEachLane(post.fabric.linkIfUsed(other, node.index()), action);
+        forEachStream(dispatcher.fabric.linkIfUsed(other, node.index()), action);
       }
     }
   }
 
-  private static void forEachLane(@Nullable Link link, Consumer<Lane> action) {
+  private static void forEachStream(@Nullable Link link, Consumer<ChannelStream> action) {
     if (link != null) {
-      link.forEachLane(action);
+      link.forEachStream(action);
     }
   }
 }

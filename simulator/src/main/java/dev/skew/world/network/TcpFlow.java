@@ -7,16 +7,16 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a TCP connection: both ends' state, since the simulation sees both.
+ * One direction of a TCP connection, with the state of both ends.
  *
- * <p>While nothing is lost or held up the flow is <em>calm</em>: a message costs one event, its
- * delivery, and acknowledgements are worked off when the next message is sent. The moment a packet
- * or its acknowledgement is lost, overtaken or later than the sender's timer, {@link LossRecovery}
- * takes over, with an event for each arrival, acknowledgement and timer, until all is acknowledged.
+ * <p>Without loss or delay, the flow is on its <em>fast path</em>: a message costs one event, its
+ * delivery, and acknowledgments are processed at the next send. Once a packet or acknowledgment is
+ * lost, reordered or later than the sender's timer, {@link LossRecovery} takes over, with an event
+ * for each arrival, acknowledgment and timer, until all data is acknowledged.
  *
- * <p>The receiver acknowledges every packet at once: it reads what arrives, and Linux answers when
- * a one-way connection's buffer has been read empty ({@code tcp_cleanup_rbuf}); recorded packet
- * counts of etcd's streams agree.
+ * <p>The receiver acknowledges every packet immediately, as Linux does when a one-way connection's
+ * buffer has been drained ({@code tcp_cleanup_rbuf}); recorded packet counts of etcd's streams
+ * agree.
  */
 final class TcpFlow extends SegmentRing implements EventTarget {
 
@@ -25,72 +25,76 @@ final class TcpFlow extends SegmentRing implements EventTarget {
 
   private static final int CONTROL_BYTES = 20;
   private static final long PROBE_SLACK_NANOS = 2_000_000;
-  private static final long UNDRAWN = Long.MIN_VALUE;
+  private static final long NOT_SAMPLED = Long.MIN_VALUE;
 
-  /** A transmission of segments reaches the receiver, or part of its packets do. */
+  /** Some or all packets of a transmission reach the receiver. */
   private record Arrival(
-      long first, long end, long sentNanos, int packets, boolean torn, long ackNanos) {}
+      long first, long end, long sentNanos, int packets, boolean hasGap, long ackNanos) {}
 
   /**
-   * An acknowledgement reaches the sender.
+   * An acknowledgment reaches the sender.
    *
-   * @param sentNanos everything that the receiver had at that instant is acknowledged: SACK blocks
-   *     are taken to suffice
-   * @param echoNanos when the transmission was sent that caused it: the echoed timestamp
-   * @param duplicate whether the receiver had it all before: a DSACK
+   * @param sentNanos it covers everything received by this time, assuming enough SACK blocks
+   * @param echoNanos the echoed timestamp: the send time of the transmission that caused it
+   * @param duplicate whether it is a DSACK
    */
   record Ack(long sentNanos, long echoNanos, boolean duplicate) {}
 
-  /** What waits for the window. */
+  /** Data waiting for the window. */
   private record Pending(Segment.Kind kind, @Nullable MessageDelivered message, int bytes) {}
 
   private final EventQueue queue;
-  private final Fate fate;
+  private final TransmissionResult transmission;
   private final Link data;
   private final Link acks;
   private final FlowOwner owner;
   final CongestionWindow window;
 
-  /** There from the first trouble on. */
+  /** Created on first use. */
   private @Nullable LossRecovery recovery;
 
-  /** Null for nothing. */
+  /** Created on first use. */
   private @Nullable ArrayDeque<Pending> pending;
 
   private long nextExpected; // by the receiver: TCP's RCV.NXT
-  private int packetsOut; // while calm
+  private int packetsOut; // on the fast path
   private long lastArrivalNanos;
   private long latestAckNanos;
   private long lastSentNanos;
   private long lastActivityNanos;
   private boolean closed;
 
-  TcpFlow(Post post, Link data, Link acks, FlowOwner owner, Opening opening) {
-    super(opening.handshakeNanos);
-    this.queue = post.queue;
-    this.fate = post.fate;
+  TcpFlow(
+      EndpointDispatcher dispatcher,
+      Link data,
+      Link acks,
+      FlowOwner owner,
+      NewConnection connection) {
+    super(connection.handshakeNanos);
+    this.queue = dispatcher.queue;
+    this.transmission = dispatcher.transmission;
     this.data = data;
     this.acks = acks;
     this.owner = owner;
-    this.window = post.congestionControl.newWindow();
-    this.lastActivityNanos = opening.openedNanos;
-    this.lastSentNanos = opening.openedNanos;
-    if (opening.firstBytes > 0) {
-      takeOver(opening);
+    this.window = dispatcher.congestionControl.newWindow();
+    this.lastActivityNanos = connection.openedNanos;
+    this.lastSentNanos = connection.openedNanos;
+    if (connection.firstBytes > 0) {
+      takeOver(connection);
     }
   }
 
-  /** Goes on as if it had sent the first message itself. */
-  private void takeOver(Opening opening) {
-    int packets = packetsOf(opening.firstBytes);
-    Segment segment = push(Segment.Kind.DATA, null, opening.firstBytes, packets);
-    segment.sentNanos = opening.openedNanos;
-    noteCalm(segment, opening.firstArrivalNanos, opening.firstAckNanos);
-    segment.handle = opening.firstHandle;
-    segment.scheduled = !opening.isFirstDelivered;
-    if (opening.isFirstDelivered) {
+  /** Adopts the state of the first message, which was sent without a flow. */
+  private void takeOver(NewConnection connection) {
+    int packets = packetsOf(connection.firstBytes);
+    Segment segment = push(Segment.Kind.DATA, null, connection.firstBytes, packets);
+    segment.sentNanos = connection.openedNanos;
+    recordFastPathSend(segment, connection.firstArrivalNanos, connection.firstAckNanos);
+    segment.handle = connection.firstHandle;
+    segment.scheduled = !connection.isFirstDelivered;
+    if (connection.isFirstDelivered) {
       nextExpected = next();
-      lastActivityNanos = opening.firstArrivalNanos;
+      lastActivityNanos = connection.firstArrivalNanos;
     }
   }
 
@@ -98,39 +102,39 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     return lastSentNanos;
   }
 
-  /** When the receiver last read something. */
+  /** When the receiver last read data. */
   long lastActivityNanos() {
     return lastActivityNanos;
   }
 
-  /** Moves {@link #lastActivityNanos} forward, for what is known to have arrived unsimulated. */
-  void noteActivity(long nanos) {
+  /** Advances {@link #lastActivityNanos}, for keep-alives that were not simulated. */
+  void recordActivity(long nanos) {
     lastActivityNanos = Math.max(lastActivityNanos, nanos);
   }
 
-  boolean isCalm() {
+  boolean isOnFastPath() {
     return recovery == null || !recovery.isActive();
   }
 
   private LossRecovery recovery() {
-    LossRecovery present = recovery;
-    if (present == null) {
-      present = new LossRecovery(queue, this);
-      recovery = present;
+    LossRecovery existing = recovery;
+    if (existing == null) {
+      existing = new LossRecovery(queue, this);
+      recovery = existing;
     }
-    return present;
+    return existing;
   }
 
   private ArrayDeque<Pending> pending() {
-    ArrayDeque<Pending> present = pending;
-    if (present == null) {
-      present = new ArrayDeque<>(1);
-      pending = present;
+    ArrayDeque<Pending> existing = pending;
+    if (existing == null) {
+      existing = new ArrayDeque<>(1);
+      pending = existing;
     }
-    return present;
+    return existing;
   }
 
-  /** Messages that wait in the sender and were never sent. */
+  /** The number of unsent messages in the sender's buffer. */
   int backlog() {
     return pending == null ? 0 : pending.size();
   }
@@ -140,25 +144,25 @@ final class TcpFlow extends SegmentRing implements EventTarget {
   void send(MessageDelivered message) {
     long now = queue.nowNanos();
     int bytes = bytesOf(message);
-    if (isCalm()) {
+    if (isOnFastPath()) {
       retireAcknowledged(now);
       int packets = packetsOf(bytes);
       if (packetsOut + packets <= window.packets()) {
-        sendAtOnce(message, bytes, packets, now);
+        sendImmediately(message, bytes, packets, now);
         return;
       }
-      holdUp(next());
+      leaveFastPath(next());
     }
     pending().add(new Pending(Segment.Kind.DATA, message, bytes));
     recovery().sendPending();
   }
 
-  /** Sends a few bytes that mean nothing, so that the receiver hears something. */
+  /** Sends a keep-alive, which resets the receiver's read timeout. */
   void sendKeepAlive() {
     sendControl(Segment.Kind.KEEP_ALIVE);
   }
 
-  /** Closes the sender's side once all before it has arrived. */
+  /** Closes the sender's side after all earlier data. */
   void finish() {
     sendControl(Segment.Kind.FIN);
   }
@@ -167,15 +171,15 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     if (closed) {
       return;
     }
-    if (isCalm()) {
+    if (isOnFastPath()) {
       retireAcknowledged(queue.nowNanos());
-      holdUp(next());
+      leaveFastPath(next());
     }
     pending().add(new Pending(kind, null, CONTROL_BYTES));
     recovery().sendPending();
   }
 
-  private void sendAtOnce(MessageDelivered message, int bytes, int packets, long now) {
+  private void sendImmediately(MessageDelivered message, int bytes, int packets, long now) {
     boolean wasIdle = isEmpty();
     if (wasIdle && now - lastSentNanos > rtoNanos()) {
       window.onIdle();
@@ -185,23 +189,25 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     Segment segment = push(Segment.Kind.DATA, null, bytes, packets);
     segment.sentNanos = now;
     lastSentNanos = now;
-    fate.draw(data, now, bytes, packets);
-    boolean arrives = fate.arrived() == packets;
-    long ackNanos = arrives ? acks.transmitAck(fate.arrivalNanos()) : UNDRAWN;
-    if (arrives && fate.arrivalNanos() >= lastArrivalNanos && isInTime(ackNanos, wasIdle, now)) {
-      segment.handle = queue.schedule(fate.arrivalNanos(), this, message);
+    transmission.transmit(data, now, bytes, packets);
+    boolean arrives = transmission.arrived() == packets;
+    long ackNanos = arrives ? acks.transmitAck(transmission.arrivalNanos()) : NOT_SAMPLED;
+    if (arrives
+        && transmission.arrivalNanos() >= lastArrivalNanos
+        && isInTime(ackNanos, wasIdle, now)) {
+      segment.handle = queue.schedule(transmission.arrivalNanos(), this, message);
       segment.scheduled = true;
-      noteCalm(segment, fate.arrivalNanos(), ackNanos);
+      recordFastPathSend(segment, transmission.arrivalNanos(), ackNanos);
       return;
     }
     segment.message = message;
-    holdUp(sequence);
+    leaveFastPath(sequence);
     scheduleArrival(sequence, sequence + 1, now, ackNanos);
     recovery().onNewDataSent(outBefore);
   }
 
-  /** A segment is on its way, and nothing can happen to it. */
-  private void noteCalm(Segment segment, long arrivalNanos, long ackNanos) {
+  /** Records a segment that is certain to arrive. */
+  private void recordFastPathSend(Segment segment, long arrivalNanos, long ackNanos) {
     segment.missingPackets = 0;
     segment.receivedNanos = arrivalNanos;
     segment.ackNanos = ackNanos;
@@ -211,16 +217,16 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     window.onSent(segment.packets, packetsOut);
   }
 
-  /** Whether no timer of the sender can fire before every acknowledgement is back. */
+  /** Whether all acknowledgments return before any timer of the sender can fire. */
   private boolean isInTime(long ackNanos, boolean wasIdle, long now) {
     if (ackNanos < 0) {
       return false;
     }
     long rtoNanos = rtoNanos();
-    long patience = Math.min(2 * smoothedNanos() + PROBE_SLACK_NANOS, rtoNanos);
+    long probeTimeoutNanos = Math.min(2 * smoothedNanos() + PROBE_SLACK_NANOS, rtoNanos);
     return wasIdle
         ? ackNanos - now <= rtoNanos
-        : Math.max(ackNanos, latestAckNanos) - now <= patience;
+        : Math.max(ackNanos, latestAckNanos) - now <= probeTimeoutNanos;
   }
 
   private void retireAcknowledged(long now) {
@@ -236,8 +242,8 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     }
   }
 
-  /** Hands over to {@link LossRecovery}: what was implied becomes events. */
-  private void holdUp(long end) {
+  /** Leaves the fast path for {@link LossRecovery}, scheduling the implied acknowledgments. */
+  private void leaveFastPath(long end) {
     recovery().begin();
     long now = queue.nowNanos();
     for (long i = first(); i < end; i++) {
@@ -246,11 +252,11 @@ final class TcpFlow extends SegmentRing implements EventTarget {
           Math.max(now, segment.ackNanos),
           new Ack(segment.receivedNanos, segment.sentNanos, false));
     }
-    owner.onHeldUp(this);
+    owner.onStalled(this);
   }
 
-  /** The flow is calm again. */
-  void onSettled() {
+  /** Returns to the fast path. */
+  void resumeFastPath() {
     packetsOut = 0;
     latestAckNanos = 0;
     lastArrivalNanos = queue.nowNanos();
@@ -261,10 +267,10 @@ final class TcpFlow extends SegmentRing implements EventTarget {
   }
 
   /**
-   * Sends what waits, as one transmission: small messages share a packet, as bytes written to a
-   * socket do while the window is closed; a large message goes as far as there is room.
+   * Sends pending data as one transmission. Small messages are coalesced into a packet; a large one
+   * is sent as far as the window allows.
    *
-   * @param room packets that the window lets through, at least one
+   * @param room the free packets in the window, at least one
    */
   void sendNextPending(int room) {
     long first = next();
@@ -301,13 +307,13 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     return segment;
   }
 
-  /** Puts segments on the wire: one of several packets, or several in one packet. */
-  void transmit(long first, long end, boolean again) {
+  /** Transmits one segment in several packets, or several segments in one packet. */
+  void transmit(long first, long end, boolean isRetransmission) {
     long now = queue.nowNanos();
     Segment head = at(first);
     int packets = 1;
     if (head.packets > 1) {
-      packets = again ? Math.max(1, head.missingPackets) : head.packets;
+      packets = isRetransmission ? Math.max(1, head.missingPackets) : head.packets;
     } else {
       head.packets = 1;
     }
@@ -316,25 +322,25 @@ final class TcpFlow extends SegmentRing implements EventTarget {
       Segment segment = at(i);
       segment.sentNanos = now;
       segment.lost = false;
-      segment.retransmitted |= again;
+      segment.retransmitted |= isRetransmission;
       bytes += segment.bytes;
       if (i > first) {
         segment.packets = 0;
       }
     }
-    if (again) {
-      data.trouble().retransmittedPackets += packets;
+    if (isRetransmission) {
+      data.errors().retransmittedPackets += packets;
     }
-    fate.draw(data, now, bytes, packets);
-    scheduleArrival(first, end, now, UNDRAWN);
+    transmission.transmit(data, now, bytes, packets);
+    scheduleArrival(first, end, now, NOT_SAMPLED);
   }
 
   private void scheduleArrival(long first, long end, long now, long ackNanos) {
-    if (fate.arrived() > 0) {
+    if (transmission.arrived() > 0) {
       queue.schedule(
-          fate.arrivalNanos(),
+          transmission.arrivalNanos(),
           this,
-          new Arrival(first, end, now, fate.arrived(), fate.isTorn(), ackNanos));
+          new Arrival(first, end, now, transmission.arrived(), transmission.hasGap(), ackNanos));
     }
   }
 
@@ -360,21 +366,21 @@ final class TcpFlow extends SegmentRing implements EventTarget {
       return;
     }
     if (payload instanceof MessageDelivered message) {
-      onCalmArrival(message);
+      onFastPathArrival(message);
     } else if (payload instanceof Arrival arrival) {
       onArrival(arrival);
-    } else if (payload instanceof Ack ack && !isCalm()) {
+    } else if (payload instanceof Ack ack && !isOnFastPath()) {
       recovery().onAck(ack);
     }
   }
 
-  private void onCalmArrival(MessageDelivered message) {
+  private void onFastPathArrival(MessageDelivered message) {
     Segment segment = at(nextExpected);
     segment.scheduled = false;
     nextExpected++;
     lastActivityNanos = queue.nowNanos();
     owner.onDelivery(data, message);
-    if (!isCalm()) {
+    if (!isOnFastPath()) {
       deliverInOrder();
     }
   }
@@ -386,17 +392,18 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     }
     boolean duplicate = accept(arrival);
     if (duplicate) {
-      data.trouble().duplicatesReceived++;
+      data.errors().duplicatesReceived++;
     }
-    if (!isCalm()) {
+    if (!isOnFastPath()) {
       long now = queue.nowNanos();
-      long ackNanos = arrival.ackNanos() == UNDRAWN ? acks.transmitAck(now) : arrival.ackNanos();
+      long ackNanos =
+          arrival.ackNanos() == NOT_SAMPLED ? acks.transmitAck(now) : arrival.ackNanos();
       scheduleAck(ackNanos, new Ack(now, arrival.sentNanos(), duplicate));
     }
     deliverInOrder();
   }
 
-  /** Returns whether the receiver had it all before. */
+  /** Returns whether the arrival is a duplicate. */
   private boolean accept(Arrival arrival) {
     long now = queue.nowNanos();
     boolean duplicate = true;
@@ -410,8 +417,8 @@ final class TcpFlow extends SegmentRing implements EventTarget {
       if (segment.missingPackets <= 0) {
         segment.receivedNanos = now;
         unschedule(segment);
-      } else if (arrival.torn()) {
-        segment.torn = arrival.sentNanos();
+      } else if (arrival.hasGap()) {
+        segment.gapSentNanos = arrival.sentNanos();
       }
     }
     return duplicate;
@@ -440,16 +447,16 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     return nextExpected;
   }
 
-  // ---- ends
+  // ---- closing
 
-  /** The receiver's socket is closed: what is under way will find nobody. */
+  /** The receiver's socket is closed, so data in flight will not be delivered. */
   void onReceiverClosed() {
     if (closed) {
       return;
     }
-    if (isCalm()) {
+    if (isOnFastPath()) {
       retireAcknowledged(queue.nowNanos());
-      holdUp(Math.min(nextExpected, next()));
+      leaveFastPath(Math.min(nextExpected, next()));
     }
     for (long i = nextExpected; i < next(); i++) {
       Segment segment = at(i);
@@ -461,7 +468,7 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     recovery().onReceiverClosed();
   }
 
-  /** The sender's socket is gone: nothing is sent any more, what did not arrive never will. */
+  /** The sender's socket is closed: sending stops, and undelivered messages are dropped. */
   void abort() {
     if (closed) {
       return;

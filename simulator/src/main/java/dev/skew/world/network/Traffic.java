@@ -1,11 +1,11 @@
 package dev.skew.world.network;
 
 /**
- * What the kernel of one machine knows of its traffic with another, since the machine began ({@code
- * netstat}, {@code ss -ti}).
+ * A kernel's statistics of its traffic with another machine since boot ({@code netstat}, {@code ss
+ * -ti}).
  *
- * @param roundTripNanos the smoothed estimate of the connection that it sends on, or the time of
- *     the path if that is idle; 0 without a connection
+ * @param roundTripNanos the smoothed RTT of the outgoing connection, or the path's RTT if that is
+ *     idle; 0 without a connection
  */
 public record Traffic(long sentBytes, long receivedBytes, long roundTripNanos) {
 

@@ -15,79 +15,79 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network of one sandbox: carries messages between endpoints through links of stated quality,
- * as datagrams or over simulated TCP, and lets faults change the links while it runs.
+ * The network of one run: carries messages between endpoints as datagrams or over simulated TCP, on
+ * links that faults can change.
  *
- * <p>Whatever happens to a packet is drawn when it is sent, from streams of its own directed link,
- * so that traffic on one link never changes another's luck.
+ * <p>A packet's outcome is drawn at send time from the random streams of its directed link, so
+ * traffic on one link never affects another.
  */
 public final class VirtualNetwork {
 
   private final EventQueue queue;
   private final Fabric fabric;
-  private final Post post;
+  private final EndpointDispatcher dispatcher;
   private final Datagrams datagrams;
   private final Streams streams;
 
   /**
-   * @param seed the sandbox's; each link forks its own streams from it
-   * @param defaultProfile quality of links that neither region nor pair describes
+   * @param seed the run's seed, from which each link forks its streams
+   * @param defaultProfile the profile of links without a region or pair profile
    */
   public VirtualNetwork(EventQueue queue, Trace trace, Seed seed, LinkProfile defaultProfile) {
     this.queue = queue;
     this.fabric = new Fabric(seed, defaultProfile);
-    this.post = new Post(queue, trace, seed, fabric);
-    this.datagrams = new Datagrams(post);
-    this.streams = new Streams(post);
+    this.dispatcher = new EndpointDispatcher(queue, trace, seed, fabric);
+    this.datagrams = new Datagrams(dispatcher);
+    this.streams = new Streams(dispatcher);
   }
 
-  // ---- who is there
+  // ---- nodes
 
   /** Connects a node, or replaces its endpoint; its process counts as running from now on. */
   public void attach(NodeId node, Region region, Endpoint endpoint) {
-    Host host = fabric.addHost(node, region);
+    NetworkHost host = fabric.addHost(node, region);
     host.endpoint = endpoint;
     if (!host.running) {
       processUp(node);
     }
   }
 
-  /** Takes a node away: its process ends and its endpoint is forgotten. */
+  /** Removes a node: its process ends and its endpoint is released. */
   public void detach(NodeId node) {
     processDown(node);
     fabric.host(node).endpoint = null;
   }
 
   /**
-   * The process ended, its kernel lives: connections are closed, dials are refused. A machine
-   * without power is this and a partition around it.
+   * The process has exited: its kernel closes connections and refuses dials. A powered-off machine
+   * is modeled as this plus a partition.
    */
   public void processDown(NodeId node) {
     fabric.host(node).running = false;
-    fabric.host(node).frozen = false;
+    fabric.host(node).paused = false;
     streams.onProcessDied(node);
   }
 
   /**
-   * The process stands still (SIGSTOP) and its kernel lives: connections stay, and what arrives is
-   * acknowledged and delivered; but no link heartbeat is sent, nothing is dialled, no stream that
-   * is asked for is answered and no read time-out fires until {@link #processThawed}.
+   * The process is paused (SIGSTOP): its kernel keeps connections and acknowledges and delivers
+   * data. Link heartbeats, dials, stream handshakes and read timeouts are suspended until {@link
+   * #processThawed}.
    */
   public void processFrozen(NodeId node) {
-    fabric.host(node).frozen = true;
-    streams.onProcessFrozen(node);
+    fabric.host(node).paused = true;
+    streams.onProcessPaused(node);
   }
 
-  /** The process goes on, and does at once what has become due meanwhile. */
+  /** The process resumes and immediately runs its overdue actions. */
   public void processThawed(NodeId node) {
-    fabric.host(node).frozen = false;
-    streams.onProcessThawed(node);
+    fabric.host(node).paused = false;
+    streams.onProcessResumed(node);
   }
 
-  /** The process runs again, with no connection; those that it keeps it dials now. */
+  /** The process has restarted without connections, and dials its persistent streams. */
   public void processUp(NodeId node) {
     fabric.host(node).running = true;
-    streams.onProcessBegan(node);
+    streams.onProcessStarted(node);
   }
 
   public boolean isRunning(NodeId node) {
@@ -97,118 +97,119 @@ public final class VirtualNetwork {
   // ---- messages
 
   /**
-   * Sends a message. What becomes of it is told by {@link Endpoint}: delivery to the receiver, and
-   * to the sender only what its own machine can know.
+   * Sends a message. The receiver's {@link Endpoint} gets the delivery; the sender's gets only the
+   * failures that its own machine can detect.
    */
   public void send(NodeId from, NodeId to, Channel channel, WireMessage message) {
     Link link = fabric.link(from, to);
     link.sentMessages++;
-    post.inFlight++;
+    dispatcher.inFlight++;
     link.sentBytes += message.sizeBytes();
     MessageDelivered delivery = new MessageDelivered(from, to, channel, message, queue.nowNanos());
     if (!fabric.host(from).running) {
-      post.drop(delivery, DropReason.PROCESS_DOWN);
+      dispatcher.drop(delivery, DropReason.PROCESS_DOWN);
     } else if (link.isLoopback()) {
       datagrams.loopBack(delivery);
     } else if (channel.isDatagram()) {
       datagrams.send(link, delivery);
     } else {
-      streams.lane(link, channel).send(delivery);
+      streams.stream(link, channel).send(delivery);
     }
   }
 
-  /** Opens a channel's connection before there is anything to send, as rafthttp does at start. */
+  /** Opens a channel's connection in advance, as rafthttp does at startup. */
   public void connect(NodeId from, NodeId to, Channel channel) {
-    streams.lane(fabric.link(from, to), channel).open();
+    streams.stream(fabric.link(from, to), channel).open();
   }
 
   /**
-   * A client gives up the connection of a channel, as HTTP/1.1 clients do when a request timed out;
-   * the next message dials anew.
+   * Closes a channel's connection, as HTTP/1.1 clients do after a timeout; the next message
+   * redials.
    */
   public void abandon(NodeId from, NodeId to, Channel channel) {
-    streams.lane(fabric.link(from, to), channel).abandon();
+    streams.stream(fabric.link(from, to), channel).abandon();
   }
 
-  /** How a channel keeps its connections, for connections made from now on. */
+  /** Sets a channel's settings for new connections. */
   public void configure(Channel channel, StreamSettings value) {
     streams.configure(channel, value);
   }
 
-  /** What the nodes' kernels do about congestion, for connections made from now on. */
+  /** Sets the congestion control of new connections. */
   public void setCongestionControl(CongestionControl value) {
-    post.congestionControl = value;
+    dispatcher.congestionControl = value;
   }
 
   public StreamSettings settings(Channel channel) {
     return streams.settings(channel);
   }
 
-  // ---- quality of links
+  // ---- link profiles
 
   public void setDefaultProfile(LinkProfile profile) {
     fabric.setDefaultProfile(profile);
     streams.onLinksChanged();
   }
 
-  /** The quality of all links from one region to another, or within one; one direction. */
+  /** Sets the profile of the links from one region to another, or within one. */
   public void setRegionProfile(Region from, Region to, LinkProfile profile) {
     fabric.setRegionProfile(from, to, profile);
     streams.onLinksChanged();
   }
 
-  /** The quality of one directed link, or null to fall back on what its regions have. */
+  /** Sets the profile of one directed link; null restores that of its regions. */
   public void setLinkProfile(NodeId from, NodeId to, @Nullable LinkProfile profile) {
     fabric.setLinkProfile(from, to, profile);
     streams.onLinksChanged();
   }
 
   /**
-   * Puts one more stage behind every chosen link, present and future, until it is removed.
+   * Adds a stage to every selected link, present and future, until it is removed.
    *
-   * @param name of the fault; also names its streams of randomness, so that faults added before it
-   *     under other names do not change its draws
+   * @param name the fault's name; it also names the random streams, so that other faults do not
+   *     change its draws
    */
   public OverlayId addOverlay(String name, LinkSelector links, LinkProfile profile) {
     OverlayId id = fabric.addOverlay(name, links, profile);
     streams.onLinksChanged();
-    post.record(new LinksChanged(id, name, true, fabric.countLinks(links)));
+    dispatcher.record(new LinksChanged(id, name, true, fabric.countLinks(links)));
     return id;
   }
 
-  /** Returns false when it was removed before. */
+  /** Returns false if it was already removed. */
   public boolean removeOverlay(OverlayId id) {
     Fabric.Overlay overlay = fabric.removeOverlay(id);
     if (overlay == null) {
       return false;
     }
-    post.record(new LinksChanged(id, overlay.name(), false, fabric.countLinks(overlay.links())));
+    dispatcher.record(
+        new LinksChanged(id, overlay.name(), false, fabric.countLinks(overlay.links())));
     return true;
   }
 
-  /** Those in force, oldest first. */
+  /** The active overlays, oldest first. */
   public List<OverlayId> overlays() {
     return fabric.overlays();
   }
 
   // ---- partitions
 
-  /** Cuts links; partitions overlap freely, and a link works when none of them cuts it. */
+  /** Cuts links; partitions may overlap, and a link works if none cuts it. */
   public PartitionId partition(Partition partition) {
     PartitionId id = fabric.addPartition(partition);
     streams.onLinksChanged();
-    post.record(
+    dispatcher.record(
         new PartitionStarted(id, partition.name(), fabric.countLinks(partition.cutLinks())));
     return id;
   }
 
-  /** Returns false when it was healed before. */
+  /** Returns false if it was already healed. */
   public boolean heal(PartitionId id) {
     Partition partition = fabric.removePartition(id);
     if (partition == null) {
       return false;
     }
-    post.record(new PartitionHealed(id, partition.name()));
+    dispatcher.record(new PartitionHealed(id, partition.name()));
     return true;
   }
 
@@ -216,7 +217,7 @@ public final class VirtualNetwork {
     fabric.partitions().forEach(this::heal);
   }
 
-  /** Those in force, oldest first. */
+  /** The active partitions, oldest first. */
   public List<PartitionId> partitions() {
     return fabric.partitions();
   }
@@ -227,28 +228,28 @@ public final class VirtualNetwork {
   }
 
   /**
-   * The sides of the present partitions: groups of nodes that reach each other both ways, directly
-   * or through others, in the order of their first members.
+   * The sides of the active partitions: groups of nodes connected by two-way links, in the order of
+   * their first members.
    */
   public List<List<NodeId>> components() {
     return fabric.components();
   }
 
-  /** Truth: links, once used, that a fault touches now; in the order of nodes. */
+  /** Ground truth: the used links that a fault currently affects, in node order. */
   public List<TouchedLink> touchedLinks() {
-    return fabric.touchedLinks();
+    return fabric.affectedLinks();
   }
 
-  // ---- what can be known
+  // ---- observation
 
   /**
-   * How long an echo between two machines would take now, as {@code ping} measures it.
+   * The current round-trip time between two machines, as {@code ping} measures it.
    *
-   * @param chance whoever asks brings its own, so that the world stays as it was
-   * @return nanoseconds there and back; empty when a packet is lost on the way
+   * @param random the caller's own random source, so that the run is unaffected
+   * @return nanoseconds; empty if a packet is lost
    */
-  public OptionalLong echoNanos(NodeId from, NodeId to, RandomSource chance) {
-    return fabric.link(from, to).echoNanos(fabric.link(to, from), chance);
+  public OptionalLong echoNanos(NodeId from, NodeId to, RandomSource random) {
+    return fabric.link(from, to).probeRoundTripNanos(fabric.link(to, from), random);
   }
 
   /** Live counters of one directed link. */
@@ -256,28 +257,28 @@ public final class VirtualNetwork {
     return fabric.link(from, to);
   }
 
-  /** The same, or null for a link that was never used and has counted nothing. */
+  /** The same, or null for a link that was never used. */
   public @Nullable LinkCounters countersIfUsed(NodeId from, NodeId to) {
     return fabric.linkIfUsed(from.index(), to.index());
   }
 
   /**
-   * What a machine's kernel knows of its traffic with another.
+   * A kernel's statistics of its traffic with another machine.
    *
-   * @param channel whose connection the round trip is of
+   * @param channel the channel whose round-trip time is reported
    */
   public Traffic traffic(NodeId self, NodeId peer, Channel channel) {
     Link out = fabric.linkIfUsed(self.index(), peer.index());
     Link in = fabric.linkIfUsed(peer.index(), self.index());
-    Lane lane = out == null ? null : out.lane(channel);
+    ChannelStream stream = out == null ? null : out.stream(channel);
     return new Traffic(
         out == null ? 0 : out.sentBytes(),
         in == null ? 0 : in.receivedBytes(),
-        lane == null ? 0 : lane.roundTripNanos());
+        stream == null ? 0 : stream.roundTripNanos());
   }
 
   /** Estimated heap of links, connections and messages in flight. */
   public long estimatedBytes() {
-    return fabric.estimatedBytes() + post.laneCount * 400 + post.inFlight * 350;
+    return fabric.estimatedBytes() + dispatcher.streamCount * 400 + dispatcher.inFlight * 350;
   }
 }

@@ -2,15 +2,15 @@ package dev.skew.world.network;
 
 import dev.skew.kernel.TraceFields;
 
-/** What travels between nodes: immutable, with a size and a description for the trace. */
+/** An immutable message between nodes, with a size and a description for the trace. */
 public interface WireMessage {
 
-  /** The kind, in kebab-case, as it stands in trace files: {@code append-entries}. */
+  /** The kind in trace files, in kebab-case: {@code append-entries}. */
   String kind();
 
-  /** Bytes on the wire, payload and framing; what bandwidth and queues count. */
+  /** The size on the wire, including framing, which counts against bandwidth and queues. */
   int sizeBytes();
 
-  /** Puts what tells this message from another of its kind, always in the same order. */
+  /** Writes the fields that distinguish this message, always in the same order. */
   void describe(TraceFields fields);
 }

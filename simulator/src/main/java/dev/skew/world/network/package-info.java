@@ -1,15 +1,14 @@
 /**
- * Links, transports and partitions: how messages travel.
+ * The simulated network: links, transports and partitions.
  *
  * <p>{@link dev.skew.world.network.VirtualNetwork} carries every {@link
  * dev.skew.world.network.WireMessage} between the {@link dev.skew.world.network.Endpoint}s of a
- * sandbox. A link has one direction and a quality in the words of tc-netem ({@link
- * dev.skew.world.network.LinkProfile}), further stages that faults put behind it, and cuts ({@link
- * dev.skew.world.network.Partition}). A {@link dev.skew.world.network.Channel} says whether
- * messages go as datagrams or over a TCP connection as Linux runs it, with the habits that {@link
- * dev.skew.world.network.StreamSettings} names.
+ * run. A link is directed and has a tc-netem {@link dev.skew.world.network.LinkProfile}; faults add
+ * further stages or a {@link dev.skew.world.network.Partition}. A {@link
+ * dev.skew.world.network.Channel} uses datagrams or a model of Linux TCP, configured by {@link
+ * dev.skew.world.network.StreamSettings}.
  *
- * <p>Imports kernel and topology; nothing above, no Pekko.
+ * <p>Imports only kernel and topology, and no Pekko.
  */
 @NullMarked
 package dev.skew.world.network;

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The protocol layers between a client and a server on a shared host, such as HTTP and etcd's JSON
- * gateway. They delay requests and replies and keep their order. What they hold ends with the
- * server's process.
+ * gateway. They delay requests and replies in order, and drop them if the server's process exits.
  */
 final class ClientGateway {
 
@@ -33,17 +32,19 @@ final class ClientGateway {
   }
 
   void request(EventTarget machine, NodeActor.Deliver request) {
-    lastRequestNanos = Math.max(lastRequestNanos, passedNanos());
-    at(lastRequestNanos, () -> machine.onEvent(request));
+    lastRequestNanos = Math.max(lastRequestNanos, completionNanos());
+    schedule(lastRequestNanos, () -> machine.onEvent(request));
   }
 
   void reply(NodeId client, WireMessage reply) {
-    lastReplyNanos = Math.max(lastReplyNanos, passedNanos());
-    at(lastReplyNanos, () -> setup.network().send(setup.id(), client, Channel.CLIENT_REPLY, reply));
+    lastReplyNanos = Math.max(lastReplyNanos, completionNanos());
+    schedule(
+        lastReplyNanos,
+        () -> setup.network().send(setup.id(), client, Channel.CLIENT_REPLY, reply));
   }
 
-  /** Client and gateway both have to wake up, and half of the work is slower after a sleep. */
-  private long passedNanos() {
+  /** Both client and gateway must wake up, and half of the work pays the cold-start penalty. */
+  private long completionNanos() {
     long nowNanos = setup.queue().nowNanos();
     long sleptNanos = Math.max(0, nowNanos - Math.max(lastRequestNanos, lastReplyNanos));
     double factor = (host.coldness(0) + host.coldness(sleptNanos)) / 2;
@@ -51,14 +52,14 @@ final class ClientGateway {
     return nowNanos + host.turnNanos() + host.turnNanos() + workNanos;
   }
 
-  private void at(long dueNanos, Runnable action) {
-    int life = setup.handle().life();
-    EventTarget unlessEnded =
-        nothing -> {
-          if (setup.handle().life() == life) {
+  private void schedule(long dueNanos, Runnable action) {
+    int incarnation = setup.handle().life();
+    EventTarget ifSameProcess =
+        ignored -> {
+          if (setup.handle().life() == incarnation) {
             action.run();
           }
         };
-    setup.queue().schedule(dueNanos, unlessEnded, null);
+    setup.queue().schedule(dueNanos, ifSameProcess, null);
   }
 }

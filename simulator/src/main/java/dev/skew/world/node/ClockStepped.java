@@ -5,11 +5,11 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
 /**
- * Somebody has set a machine's wall clock. A leap second is none of this: the kernel keeps it by
- * itself.
+ * A program has stepped a machine's wall clock. Leap seconds, which the kernel handles, are not
+ * included.
  *
- * @param program that did it: {@code ntpd}, {@code ntpdate} or {@code date}
- * @param byNanos forward where positive
+ * @param program {@code ntpd}, {@code ntpdate} or {@code date}
+ * @param byNanos forward if positive
  */
 public record ClockStepped(NodeId node, String program, long byNanos) implements TraceEvent {
 

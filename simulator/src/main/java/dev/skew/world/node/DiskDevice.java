@@ -1,22 +1,19 @@
 package dev.skew.world.node;
 
-/** The medium below one or more logs: it does one thing at a time. */
+/** The device under one or more logs, which serves one request at a time. */
 public final class DiskDevice {
 
   private long idleAtNanos;
-  private double slowness = 1;
+  private double slowdown = 1;
 
-  /**
-   * What the same work takes from now on, as a multiple of its usual cost: a virtual disk is work
-   * of the physical machine, which its neighbours slow down.
-   */
+  /** Sets the multiplier of service times, which models other tenants of the physical machine. */
   public void slowDown(double factor) {
-    slowness = factor;
+    slowdown = factor;
   }
 
-  /** Queues a request behind what the device has to do already; returns when it will be done. */
+  /** Queues a request and returns its completion time. */
   long serve(long nowNanos, long costNanos) {
-    idleAtNanos = Math.max(nowNanos, idleAtNanos) + Math.round((double) costNanos * slowness);
+    idleAtNanos = Math.max(nowNanos, idleAtNanos) + Math.round((double) costNanos * slowdown);
     return idleAtNanos;
   }
 }

@@ -3,11 +3,11 @@ package dev.skew.world.node;
 import dev.skew.world.network.Latency;
 
 /**
- * What a disk is like.
+ * The characteristics of a disk.
  *
- * @param append handing a record over before it is synced
- * @param fsync making what was handed over durable
- * @param capacityBytes after which no space is left
- * @param device which does the work; several logs may share one
+ * @param append the latency of appending a record
+ * @param fsync the latency of making appended records durable
+ * @param capacityBytes the size at which it is full
+ * @param device the underlying device; several logs may share one
  */
 public record DiskProfile(Latency append, Latency fsync, long capacityBytes, DiskDevice device) {}

@@ -4,21 +4,20 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.world.network.Latency;
 
 /**
- * The processors of a host on which several machines run, as containers do: a few cores that serve
- * them all, first come first served, and that now and then stand still because the hypervisor or
- * another tenant has them.
+ * The CPUs of a host shared by several machines, as with containers: a few cores that serve work in
+ * FIFO order and occasionally stall for the hypervisor or another tenant.
  */
 public final class HostProcessors {
 
   private final long[] freeAtNanos;
-  private final Habits habits;
+  private final Habits profile;
   private final RandomSource random;
   private double occupancy;
-  private double slowness = 1;
+  private double slowdown = 1;
   private long nextStallNanos;
   private long stallEndNanos;
 
-  /** How a host with so many cores behaves. */
+  /** The core count and scheduling behavior of a host. */
   public record Habits(int cores, Sleep sleep, Stalls stalls, Contention contention) {
 
     public Habits {
@@ -29,11 +28,10 @@ public final class HostProcessors {
   }
 
   /**
-   * Work costs a process more that has slept long: its caches are cold and the core has to leave an
-   * idle state.
+   * The cold-start penalty after a process has slept, from cold caches and CPU idle states.
    *
-   * @param coldFactor how much more after a long sleep; 0 for no difference
-   * @param warmNanos after so much sleep half of that is lost
+   * @param coldFactor the extra cost after a long sleep; 0 for none
+   * @param warmNanos the sleep after which half of the penalty applies
    */
   public record Sleep(double coldFactor, long warmNanos) {
 
@@ -45,64 +43,63 @@ public final class HostProcessors {
   }
 
   /**
-   * The hypervisor takes the cores away.
+   * CPU steal by the hypervisor.
    *
    * @param everyNanos mean time between two stalls; 0 for none
-   * @param length how long one lasts
+   * @param length the duration of one
    */
   public record Stalls(long everyNanos, Latency length) {}
 
   /**
-   * A process of raised priority takes a core from other tenants at once, but for those times when
-   * the scheduler lets them end their slice or they are within the kernel.
+   * The wait of a high-priority process that cannot preempt another tenant immediately, because
+   * that one finishes its slice or is in the kernel.
    *
-   * @param share of all wake-ups that have to wait where other tenants keep every core busy
-   * @param meanNanos how long those wait
+   * @param share the fraction of wake-ups that wait when other tenants keep every core busy
+   * @param meanNanos their mean wait
    */
   public record Contention(double share, long meanNanos) {
 
     public static final Contention NONE = new Contention(0, 0);
   }
 
-  public HostProcessors(Habits habits, RandomSource random) {
-    this.habits = habits;
+  public HostProcessors(Habits profile, RandomSource random) {
+    this.profile = profile;
     this.random = random;
-    this.freeAtNanos = new long[habits.cores()];
-    this.nextStallNanos = habits.stalls().everyNanos() == 0 ? Long.MAX_VALUE : untilNextStall();
+    this.freeAtNanos = new long[profile.cores()];
+    this.nextStallNanos = profile.stalls().everyNanos() == 0 ? Long.MAX_VALUE : untilNextStall();
   }
 
   /**
-   * How much of the host other tenants keep busy, from 0 to 1. What they keep busy never falls
-   * asleep, so that waking up is cheaper there.
+   * Sets the utilization by other tenants, from 0 to 1. Busy cores never idle, so wake-ups are
+   * cheaper.
    */
-  public void occupy(double share) {
-    occupancy = share;
+  public void occupy(double utilization) {
+    occupancy = utilization;
   }
 
   /**
-   * What the same work takes from now on, as a multiple of its usual cost: neighbours on the
-   * physical machine share its caches, memory and clock rate, which no load average of this host
-   * shows.
+   * Sets the multiplier of service times, which models neighbors competing for caches, memory and
+   * clock rate. It does not show in the load average.
    */
   public void slowDown(double factor) {
-    slowness = factor;
+    slowdown = factor;
   }
 
-  /** How many times its usual cost work takes after a sleep. */
+  /** The multiplier of service time after a sleep. */
   public double coldness(long sleptNanos) {
-    double asleep = (double) sleptNanos / (sleptNanos + habits.sleep().warmNanos());
-    return slowness * (1 + habits.sleep().coldFactor() * (1 - occupancy) * asleep);
+    double asleep = (double) sleptNanos / (sleptNanos + profile.sleep().warmNanos());
+    return slowdown * (1 + profile.sleep().coldFactor() * (1 - occupancy) * asleep);
   }
 
-  /** How long a process that wakes waits for its turn beside other tenants: mostly not at all. */
+  /** The scheduling delay of a wake-up due to other tenants; usually zero. */
   public long turnNanos() {
-    Contention contention = habits.contention();
+    Contention contention = profile.contention();
     return occupancy > 0 && random.nextDouble() < occupancy * contention.share()
         ? exponential(contention.meanNanos())
         : 0;
   }
 
-  /** Has the next free core do a piece of work; returns when it will be done. */
+  /** Runs work on the next free core and returns its completion time. */
   public long serve(long nowNanos, long costNanos) {
     int core = 0;
     for (int i = 1; i < freeAtNanos.length; i++) {
@@ -117,7 +114,7 @@ public final class HostProcessors {
 
   private long afterStall(long nanos) {
     while (nextStallNanos <= nanos) {
-      long length = habits.stalls().length().sampleNanos(random.nextDouble());
+      long length = profile.stalls().length().sampleNanos(random.nextDouble());
       stallEndNanos = Math.max(stallEndNanos, nextStallNanos + length);
       nextStallNanos += untilNextStall();
     }
@@ -125,7 +122,7 @@ public final class HostProcessors {
   }
 
   private long untilNextStall() {
-    return exponential(habits.stalls().everyNanos()) + 1;
+    return exponential(profile.stalls().everyNanos()) + 1;
   }
 
   private long exponential(long meanNanos) {

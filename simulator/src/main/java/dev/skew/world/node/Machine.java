@@ -16,17 +16,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine: one processor with a bounded queue before it, a clock, a disk that outlives crashes,
- * and the server process of its present life.
+ * A machine: one CPU with a bounded input queue, a clock, a disk that survives crashes, and the
+ * current server process.
  *
- * <p>Handling a message takes effect when it begins and keeps the processor busy afterwards: an
- * idle machine answers once it has woken up, a busy one after all that waits before. On shared
- * processors it takes effect when it is done, and waking up for a timer or the disk takes time as
- * well.
+ * <p>A message takes effect when its handling starts, and then keeps the CPU busy: an idle machine
+ * responds once it has woken up, a busy one after its backlog. On shared CPUs it takes effect when
+ * the handling ends, and waking up for a timer or the disk also takes time.
  */
 final class Machine implements NodeContext {
 
-  /** What the machine is doing. */
+  /** The state of the process. */
   enum Status {
     DOWN("down"),
     BOOTING("booting"),
@@ -39,13 +38,13 @@ final class Machine implements NodeContext {
       this.label = label;
     }
 
-    /** The name as traces write it. */
+    /** The name in traces. */
     String label() {
       return label;
     }
   }
 
-  /** How many times the cost of a mere wake-up a message costs, decoding and answering included. */
+  /** The cost of a message, including decoding and replying, relative to a bare wake-up. */
   private static final int MESSAGE_PER_WAKE_UP = 4;
 
   private final MachineSetup setup;
@@ -60,26 +59,26 @@ final class Machine implements NodeContext {
 
   private @Nullable NodeProcess process;
 
-  /** What a shared processor is doing for this machine. */
-  private NodeActor.@Nullable Command underWay;
+  /** The work in progress on a shared CPU. */
+  private NodeActor.@Nullable Command inProgress;
 
   private Status status = Status.DOWN;
-  private int life;
+  private int incarnation;
   private long busyUntilNanos;
-  private double slowness = 1;
+  private double slowdown = 1;
   private NodeActor.Pressure pressure = NodeActor.Pressure.NONE;
-  private boolean wakeSet;
+  private boolean wakeScheduled;
   private long restartNanos;
   private long restartTimer;
 
-  /** Whether the process was stopped while it was being loaded. */
-  private boolean frozenAtBoot;
+  /** Whether the process was paused while booting. */
+  private boolean pausedAtBoot;
 
-  /** Whether nothing but that keeps it from running. */
+  /** Whether its boot has finished during that pause. */
   private boolean bootDue;
 
   /**
-   * @param self the machine's actor, to be told what its own events bring
+   * @param self the machine's actor, which receives its events
    */
   Machine(MachineSetup setup, EventTarget self) {
     this.setup = setup;
@@ -88,11 +87,11 @@ final class Machine implements NodeContext {
     this.wakeUp = setup.service().wakeUp();
     this.gateway = ClientGateway.of(setup);
     this.self = self;
-    handle.machineIs(this);
+    handle.setMachine(this);
     this.disk =
         token -> {
           if (token != null) {
-            self.onEvent(new NodeActor.DiskDone(life, token));
+            self.onEvent(new NodeActor.DiskDone(incarnation, token));
           }
         };
     setup
@@ -101,14 +100,14 @@ final class Machine implements NodeContext {
     setup.network().processDown(setup.id());
   }
 
-  /** Loads the process; it serves once its boot is over. */
+  /** Starts the process, which serves once it has booted. */
   void start() {
     start(false);
   }
 
-  /** Restarts a process that failed, unless something else has started or stopped it since. */
-  void respawn(int failedLife) {
-    if (life != failedLife || !handle.unit().isBackingOff()) {
+  /** Restarts a failed process, unless it has been started or stopped since. */
+  void respawn(int failedIncarnation) {
+    if (incarnation != failedIncarnation || !handle.unit().isBackingOff()) {
       return;
     }
     if (handle.unit().isEnabled()) {
@@ -131,7 +130,8 @@ final class Machine implements NodeContext {
       trace(new UnitFailed(self(), exit, unit.restarts(), delay.orElse(-1)));
     }
     delay.ifPresent(
-        nanos -> setup.queue().schedule(nowNanos() + nanos, self, new NodeActor.Respawn(life)));
+        nanos ->
+            setup.queue().schedule(nowNanos() + nanos, self, new NodeActor.Respawn(incarnation)));
   }
 
   private void start(boolean isAutomatic) {
@@ -139,26 +139,26 @@ final class Machine implements NodeContext {
       return;
     }
     handle.unit().onStart(nowNanos(), isAutomatic);
-    handle.restartIsDue(false);
-    handle.poweredAt(clock().monotonicNanos(nowNanos()));
-    become(Status.BOOTING);
-    Latency boot = life == 0 ? setup.service().firstBoot() : setup.service().boot();
-    setup.queue().schedule(nowNanos() + draw(boot), self, new NodeActor.Booted(life));
+    handle.setRestarting(false);
+    handle.onPowered(clock().monotonicNanos(nowNanos()));
+    setStatus(Status.BOOTING);
+    Latency boot = incarnation == 0 ? setup.service().firstBoot() : setup.service().boot();
+    setup.queue().schedule(nowNanos() + sampleNanos(boot), self, new NodeActor.Booted(incarnation));
   }
 
-  void booted(int bootedLife) {
-    if (status != Status.BOOTING || bootedLife != life) {
+  void onBooted(int bootedIncarnation) {
+    if (status != Status.BOOTING || bootedIncarnation != incarnation) {
       return;
     }
-    if (frozenAtBoot) {
+    if (pausedAtBoot) {
       bootDue = true;
       return;
     }
-    NodeProcess booted = setup.software().boot(this, life);
+    NodeProcess booted = setup.software().boot(this, incarnation);
     process = booted;
-    handle.processIs(booted);
-    handle.startedAt(clock().monotonicNanos(nowNanos()));
-    become(Status.RUNNING);
+    handle.setProcess(booted);
+    handle.onStarted(clock().monotonicNanos(nowNanos()));
+    setStatus(Status.RUNNING);
     setup.network().processUp(self());
     booted.onStart();
     setup.observer().onStepped(self());
@@ -166,13 +166,13 @@ final class Machine implements NodeContext {
 
   void crash(boolean powerLost, boolean torn) {
     if (powerLost) {
-      handle.powerLost();
+      handle.onPowerLost();
     }
     if (status == Status.DOWN) {
       if (handle.unit().isBackingOff()) {
         handle.unit().onExit(ServiceUnit.Exit.SIGNAL);
       } else if (handle.isRestarting()) {
-        handle.restartIsDue(false);
+        handle.setRestarting(false);
         setup.queue().cancel(restartTimer);
       }
       return;
@@ -190,37 +190,37 @@ final class Machine implements NodeContext {
 
   void pause() {
     if (status == Status.RUNNING) {
-      become(Status.PAUSED);
+      setStatus(Status.PAUSED);
       setup.network().processFrozen(self());
     } else if (status == Status.BOOTING) {
-      frozenAtBoot = true;
+      pausedAtBoot = true;
     }
   }
 
   void resume() {
     if (status == Status.PAUSED) {
-      become(Status.RUNNING);
+      setStatus(Status.RUNNING);
       setup.network().processThawed(self());
       busyUntilNanos = nowNanos();
       serveNext();
-    } else if (frozenAtBoot) {
-      frozenAtBoot = false;
+    } else if (pausedAtBoot) {
+      pausedAtBoot = false;
       if (bootDue) {
         bootDue = false;
-        booted(life);
+        onBooted(incarnation);
       }
     }
   }
 
   void slowDown(double factor) {
-    slowness = factor;
+    slowdown = factor;
   }
 
   void setPressure(NodeActor.Pressure current) {
     pressure = current;
   }
 
-  /** Takes work in: at once when the processor is free, else it waits its turn. */
+  /** Runs work immediately if the CPU is free, and otherwise queues it. */
   void admit(NodeActor.Command work) {
     if (status == Status.DOWN || status == Status.BOOTING || isStale(work)) {
       return;
@@ -235,10 +235,10 @@ final class Machine implements NodeContext {
     }
     if (status == Status.RUNNING
         && backlog.isEmpty()
-        && underWay == null
+        && inProgress == null
         && busyUntilNanos <= nowNanos()) {
       if (wakeUp != null && work instanceof NodeActor.Deliver) {
-        // Waiting for the scheduler uses no processor time, and later messages share the wait.
+        // Waiting for the scheduler uses no CPU time, and later messages share the wait.
         long delayNanos = wakeUp.sampleNanos(setup.random().nextDouble());
         busyUntilNanos = nowNanos() + Math.round(delayNanos * pressure.cpuFactor());
         backlog.addLast(work);
@@ -255,13 +255,13 @@ final class Machine implements NodeContext {
     }
   }
 
-  /** The processor is free. */
+  /** Serves queued work once the CPU is free. */
   void serveNext() {
-    wakeSet = false;
+    wakeScheduled = false;
     while (status == Status.RUNNING && hasWork() && busyUntilNanos <= nowNanos()) {
-      NodeActor.Command done = underWay;
+      NodeActor.Command done = inProgress;
       if (done != null) {
-        underWay = null;
+        inProgress = null;
         serve(done);
         continue;
       }
@@ -273,42 +273,43 @@ final class Machine implements NodeContext {
     wakeWhenFree();
   }
 
-  /** How long work that comes now waits for the processor, by what work costs in the median. */
+  /** The queueing delay of new work, assuming the median service time. */
   long waitNanos() {
-    double cost = setup.service().message().sampleNanos(0.5) * slowness * pressure.cpuFactor();
+    double cost = setup.service().message().sampleNanos(0.5) * slowdown * pressure.cpuFactor();
     return Math.max(0, busyUntilNanos - nowNanos()) + Math.round(backlog.size() * cost);
   }
 
   private boolean hasWork() {
-    return underWay != null || !backlog.isEmpty();
+    return inProgress != null || !backlog.isEmpty();
   }
 
-  /** Its own processor takes work up at once; a shared one tells when it will be done. */
+  /** A dedicated CPU serves work immediately; a shared one, at its completion time. */
   private void begin(NodeActor.Command work) {
     HostProcessors shared = host;
     if (shared == null) {
       if (work instanceof NodeActor.Deliver) {
-        busyUntilNanos = nowNanos() + useCpu(draw(setup.service().message()));
+        busyUntilNanos = nowNanos() + useCpu(sampleNanos(setup.service().message()));
       }
       serve(work);
       return;
     }
-    underWay = work;
-    double cost = draw(setup.service().message()) * shared.coldness(nowNanos() - busyUntilNanos);
+    inProgress = work;
+    double cost =
+        sampleNanos(setup.service().message()) * shared.coldness(nowNanos() - busyUntilNanos);
     boolean isMessage = work instanceof NodeActor.Deliver;
     busyUntilNanos =
         shared.serve(nowNanos(), useCpu(Math.round(isMessage ? cost : cost / MESSAGE_PER_WAKE_UP)));
   }
 
-  /** Accounts for processor time, and returns how long the work takes beside other processes. */
+  /** Accounts for CPU time, and returns the elapsed time under contention. */
   private long useCpu(long nanos) {
     handle.useCpu(nanos);
     return Math.round(nanos * pressure.cpuFactor());
   }
 
   private void wakeWhenFree() {
-    if (!wakeSet && status == Status.RUNNING && hasWork()) {
-      wakeSet = true;
+    if (!wakeScheduled && status == Status.RUNNING && hasWork()) {
+      wakeScheduled = true;
       setup.queue().schedule(busyUntilNanos, self, NodeActor.Processor.FREE);
     }
   }
@@ -328,43 +329,43 @@ final class Machine implements NodeContext {
       running.onDisconnect(lost.peer(), lost.channel());
     } else if (work instanceof NodeActor.Unreachable failed) {
       running.onUnreachable(failed.peer(), failed.channel());
-    } else if (work instanceof NodeActor.Terminate order) {
-      restartNanos = order.restartNanos();
+    } else if (work instanceof NodeActor.Terminate terminate) {
+      restartNanos = terminate.restartNanos();
       running.onTerminate();
     }
     setup.observer().onStepped(self());
   }
 
-  /** Whether work was meant for a life of the machine that has ended. */
+  /** Whether work belongs to an earlier incarnation of the process. */
   private boolean isStale(NodeActor.Command work) {
-    return (work instanceof NodeActor.TimerFired timer && timer.life() != life)
-        || (work instanceof NodeActor.DiskDone done && done.life() != life);
+    return (work instanceof NodeActor.TimerFired timer && timer.incarnation() != incarnation)
+        || (work instanceof NodeActor.DiskDone done && done.incarnation() != incarnation);
   }
 
   private void end(ServiceUnit.Exit exit) {
     handle.unit().onExit(exit);
     process = null;
-    handle.processIs(null);
-    life++;
-    handle.lifeEnded();
+    handle.setProcess(null);
+    incarnation++;
+    handle.onProcessEnded();
     connected.clear();
     backlog.clear();
-    underWay = null;
-    frozenAtBoot = false;
+    inProgress = null;
+    pausedAtBoot = false;
     bootDue = false;
     busyUntilNanos = nowNanos();
     setup.network().processDown(self());
-    become(Status.DOWN);
+    setStatus(Status.DOWN);
   }
 
-  private void become(Status next) {
+  private void setStatus(Status next) {
     status = next;
-    handle.statusIs(next);
+    handle.setStatus(next);
     trace(new MachineChanged(self(), next.label()));
   }
 
-  private long draw(Latency latency) {
-    return Math.round(latency.sampleNanos(setup.random().nextDouble()) * slowness);
+  private long sampleNanos(Latency latency) {
+    return Math.round(latency.sampleNanos(setup.random().nextDouble()) * slowdown);
   }
 
   @Override
@@ -405,7 +406,8 @@ final class Machine implements NodeContext {
   public long setTimerAt(long dueNanos, Object token) {
     return setup
         .queue()
-        .schedule(Math.max(dueNanos, nowNanos()), self, new NodeActor.TimerFired(life, token));
+        .schedule(
+            Math.max(dueNanos, nowNanos()), self, new NodeActor.TimerFired(incarnation, token));
   }
 
   @Override
@@ -434,8 +436,8 @@ final class Machine implements NodeContext {
   }
 
   @Override
-  public void panic(String complaint) {
-    trace(new ProcessPanicked(self(), complaint));
+  public void panic(String message) {
+    trace(new ProcessPanicked(self(), message));
     fail(ServiceUnit.Exit.EXIT_CODE);
   }
 
@@ -447,7 +449,7 @@ final class Machine implements NodeContext {
       restartNanos = 0;
       return;
     }
-    handle.restartIsDue(true);
+    handle.setRestarting(true);
     restartTimer = setup.queue().schedule(nowNanos() + restartNanos, self, new NodeActor.Start());
   }
 

@@ -8,7 +8,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the network tells a machine becomes a message to its actor. */
+/** Converts network callbacks into messages to the machine's actor. */
 record MachineEndpoint(EventTarget machine, Set<NodeId> connected, @Nullable ClientGateway gateway)
     implements Endpoint {
 

@@ -10,11 +10,11 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 
 /**
- * What a machine is made of.
+ * The dependencies of a machine.
  *
- * @param random for the machine's own draws: how long a boot or a message takes
- * @param handle where the machine shows what it is doing
- * @param observer told after every step of the process
+ * @param random draws boot and service times
+ * @param handle exposes the machine's state
+ * @param observer called after every step of the process
  */
 public record MachineSetup(
     NodeId id,

@@ -6,10 +6,10 @@ import dev.skew.world.topology.NodeId;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** A machine with one server process on it: a shell around {@link Machine}. */
+/** The actor that wraps a {@link Machine} and its server process. */
 public final class NodeActor {
 
-  /** What a machine can be told. */
+  /** A message to a machine. */
   public sealed interface Command {}
 
   /** A message arrived from the network. */
@@ -18,36 +18,35 @@ public final class NodeActor {
   /** The connection from or to a peer broke. */
   public record Disconnected(NodeId peer, Channel channel) implements Command {}
 
-  /** A message to a peer found no connection and was given up. */
+  /** A message to a peer was dropped for lack of a connection. */
   public record Unreachable(NodeId peer, Channel channel) implements Command {}
 
   /** Starts the process, at the beginning or after a crash. */
   public record Start() implements Command {}
 
   /**
-   * The process is killed.
+   * Kills the process.
    *
-   * @param powerLost whether the machine loses power with it, and what its disk has not synced
-   * @param torn whether the last record lies half written then
+   * @param powerLost whether the machine also loses power, and so its unsynced writes
+   * @param torn whether the last record is left half written
    */
   public record Crash(boolean powerLost, boolean torn) implements Command {}
 
   /**
-   * The process is asked to end (SIGTERM). It ends in its own time, and its supervisor starts it
-   * again then.
+   * Sends SIGTERM; the process exits when it is ready, and its supervisor restarts it.
    *
-   * @param restartNanos from its end to its start; negative if it stays down
+   * @param restartNanos the delay from exit to restart; negative if it stays down
    */
   public record Terminate(long restartNanos) implements Command {}
 
-  /** The process is frozen (SIGSTOP, a long collection): its timers and messages wait. */
+  /** Pauses the process (SIGSTOP, a long GC pause); its timers and messages wait. */
   public record Pause() implements Command {}
 
-  /** A frozen process goes on. */
+  /** Resumes a paused process. */
   public record Resume() implements Command {}
 
   /**
-   * Everything the process does takes so many times as long.
+   * Multiplies the process's service times.
    *
    * @param factor 1 is healthy
    */
@@ -56,7 +55,7 @@ public final class NodeActor {
   /**
    * Other processes compete for the host's resources.
    *
-   * @param cpuFactor how many times longer work takes, without using more processor time
+   * @param cpuFactor the multiplier of elapsed time, without more CPU time
    * @param wakeUpNanos how long an idle process waits before it can run
    * @param acceptsConnections false while descriptors or connection tracking entries are exhausted
    */
@@ -71,18 +70,18 @@ public final class NodeActor {
   /** Another process kills it with SIGKILL, which its unit treats as a failure. */
   public record Kill() implements Command {}
 
-  /** The back-off after a failure is over. */
-  record Respawn(int life) implements Command {}
+  /** The backoff after a failure has ended. */
+  record Respawn(int incarnation) implements Command {}
 
-  record TimerFired(int life, Object token) implements Command {}
+  record TimerFired(int incarnation, Object token) implements Command {}
 
-  record DiskDone(int life, Object token) implements Command {}
+  record DiskDone(int incarnation, Object token) implements Command {}
 
   /** The process has been loaded and has read its disk. */
-  record Booted(int life) implements Command {}
+  record Booted(int incarnation) implements Command {}
 
   enum Processor implements Command {
-    /** The processor is free for the next message of its queue. */
+    /** The CPU is free for the next queued message. */
     FREE
   }
 
@@ -96,7 +95,7 @@ public final class NodeActor {
 
   private NodeActor() {}
 
-  /** The commonest first: a list of matchers, searched anew for each message, costs more. */
+  /** Tests the most common types first, which is cheaper per message than a list of matchers. */
   private static Behavior<Command> onCommand(Machine machine, Command command) {
     if (command instanceof Deliver
         || command instanceof TimerFired
@@ -107,37 +106,37 @@ public final class NodeActor {
     } else if (command == Processor.FREE) {
       machine.serveNext();
     } else {
-      onOrder(machine, command);
+      onControl(machine, command);
     }
     return Behaviors.same();
   }
 
-  /** What operators and faults do to a machine. */
-  private static void onOrder(Machine machine, Command order) {
-    if (order instanceof Booted booted) {
-      machine.booted(booted.life());
-    } else if (order instanceof Start) {
+  /** Handles lifecycle, fault and operator commands. */
+  private static void onControl(Machine machine, Command command) {
+    if (command instanceof Booted booted) {
+      machine.onBooted(booted.incarnation());
+    } else if (command instanceof Start) {
       machine.start();
-    } else if (order instanceof Crash crash) {
+    } else if (command instanceof Crash crash) {
       machine.crash(crash.powerLost(), crash.torn());
-    } else if (order instanceof Terminate) {
-      machine.admit(order); // a frozen process hears of it when it goes on
-    } else if (order instanceof Pause) {
+    } else if (command instanceof Terminate) {
+      machine.admit(command); // a paused process handles it when it resumes
+    } else if (command instanceof Pause) {
       machine.pause();
-    } else if (order instanceof Resume) {
+    } else if (command instanceof Resume) {
       machine.resume();
-    } else if (order instanceof SlowDown slow) {
+    } else if (command instanceof SlowDown slow) {
       machine.slowDown(slow.factor());
-    } else if (order instanceof Pressure pressure) {
+    } else if (command instanceof Pressure pressure) {
       machine.setPressure(pressure);
-    } else if (order instanceof OomKill) {
+    } else if (command instanceof OomKill) {
       machine.fail(ServiceUnit.Exit.OOM_KILL);
-    } else if (order instanceof Kill) {
+    } else if (command instanceof Kill) {
       machine.fail(ServiceUnit.Exit.SIGNAL);
-    } else if (order instanceof Respawn respawn) {
-      machine.respawn(respawn.life());
+    } else if (command instanceof Respawn respawn) {
+      machine.respawn(respawn.incarnation());
     } else {
-      throw new AssertionError("no machine understands " + order);
+      throw new AssertionError("unknown command " + command);
     }
   }
 }

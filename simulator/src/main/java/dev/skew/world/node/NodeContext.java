@@ -9,57 +9,54 @@ import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
-/** The machine as the process that runs on it sees it. */
+/** The machine's interface to the process that runs on it. */
 public interface NodeContext {
 
   NodeId self();
 
-  /** Virtual time, for the bookkeeping of the simulation; what the code believes is the clock's. */
+  /** Virtual time, for the simulation's bookkeeping; the process's own time is {@link #clock}. */
   long nowNanos();
 
   NodeClock clock();
 
   void send(NodeId to, Channel channel, WireMessage message);
 
-  /** Closes the connection on which this node sends to a peer, with what is under way on it. */
+  /** Closes the outgoing connection to a peer, dropping messages in flight. */
   void disconnect(NodeId peer, Channel channel);
 
   /**
-   * Has {@link NodeProcess#onTimer} called with {@code token} after {@code localNanos} on this
-   * node's own clock.
+   * Schedules {@link NodeProcess#onTimer} with {@code token} after {@code localNanos} on this
+   * node's clock.
    *
    * @return a handle for {@link #cancelTimer}
    */
   long setTimer(long localNanos, Object token);
 
-  /** As {@link #setTimer}, at a virtual instant that the caller reckoned with the clock. */
+  /** Like {@link #setTimer}, at a virtual time that the caller computed from the clock. */
   long setTimerAt(long dueNanos, Object token);
 
   void cancelTimer(long handle);
 
-  /** Whom the disk tells of a finished write; {@link NodeProcess#onDisk} is called then. */
+  /** The target for disk completions, which calls {@link NodeProcess#onDisk}. */
   EventTarget disk();
 
-  /**
-   * The peers that have a connection for raft messages with this node at the moment, the one that
-   * has had it longest first.
-   */
+  /** The peers with a Raft message connection to this node, oldest connection first. */
   List<NodeId> connectedPeers();
 
-  /** What this machine's kernel has counted of its traffic with a peer. */
+  /** The kernel's statistics of its traffic with a peer. */
   Traffic traffic(NodeId peer);
 
   void trace(TraceEvent event);
 
-  /** The process ends with this complaint, as a panic does; the machine stays up. */
-  void panic(String complaint);
+  /** Exits the process with a panic message; the machine stays up. */
+  void panic(String message);
 
-  /** The process ends as it was asked to; its supervisor starts it again. */
+  /** Exits the process after a termination request; its supervisor restarts it. */
   void exit();
 
   /**
-   * The process ends of its own accord; its supervisor starts it again after a while (systemd's
-   * {@code RestartSec}), with what is installed then.
+   * Exits the process voluntarily; its supervisor starts the version then installed after a delay
+   * (systemd's {@code RestartSec}).
    */
   void restart(long afterNanos);
 }

@@ -4,10 +4,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A machine as the simulation outside sees it: what it is doing, and its process. Nothing in the
- * world reads it.
- */
+/** The external view of a machine's state and process. Simulated code does not read it. */
 public final class NodeHandle {
 
   private final ServiceUnit unit = new ServiceUnit();
@@ -24,17 +21,16 @@ public final class NodeHandle {
   private long cpuAtStartNanos;
   private boolean restarting;
 
-  /** Whether the process runs or is frozen. */
+  /** Whether the process is running or paused. */
   public boolean isUp() {
     return status == Machine.Status.RUNNING || status == Machine.Status.PAUSED;
   }
 
-  /** Whether the process is frozen. */
   public boolean isPaused() {
     return status == Machine.Status.PAUSED;
   }
 
-  /** Whether there is no process, and none that is being loaded. */
+  /** Whether no process is running or booting. */
   public boolean isDown() {
     return status == Machine.Status.DOWN;
   }
@@ -48,7 +44,7 @@ public final class NodeHandle {
     return unit;
   }
 
-  /** What the current process holds, leaks included; nothing while there is none. */
+  /** The resources of the current process, including leaks; none if it is down. */
   public ProcessUsage usage() {
     if (process == null) {
       return ProcessUsage.NONE;
@@ -60,7 +56,7 @@ public final class NodeHandle {
         own.connections());
   }
 
-  /** Sets what runs when the machine boots after a power loss. */
+  /** Sets an action to run when the machine boots after a power loss. */
   public void onPowerOn(Runnable action) {
     onPowerOn = action;
   }
@@ -70,7 +66,7 @@ public final class NodeHandle {
     return status.label();
   }
 
-  /** The process of the present life, null while there is none. */
+  /** The current process, or null if there is none. */
   public @Nullable NodeProcess process() {
     return process;
   }
@@ -80,7 +76,7 @@ public final class NodeHandle {
     return startedNanos;
   }
 
-  /** Whether the machine itself is on, whatever its process does. */
+  /** Whether the machine is on, regardless of its process. */
   public boolean isPowered() {
     return powered;
   }
@@ -90,17 +86,17 @@ public final class NodeHandle {
     return poweredNanos;
   }
 
-  /** How long whatever comes now waits until the processor has time for it. */
+  /** The queueing delay of new work for the CPU. */
   public long waitNanos() {
     return machine == null ? 0 : machine.waitNanos();
   }
 
-  /** Processor time that all processes of the server have used. */
+  /** The CPU time that all incarnations of the server have used. */
   public long cpuNanos() {
     return cpuNanos;
   }
 
-  /** Processor time that the current process has used. */
+  /** The CPU time that the current process has used. */
   public long processCpuNanos() {
     return cpuNanos - cpuAtStartNanos;
   }
@@ -110,26 +106,26 @@ public final class NodeHandle {
     return machine == null ? List.of() : machine.connectedPeers();
   }
 
-  /** How many lives have ended. */
+  /** The incarnation: the number of processes that have exited. */
   public int life() {
     return life;
   }
 
-  /** Messages dropped because too many waited. */
+  /** The number of messages dropped by a full input queue. */
   public long overloadDrops() {
     return overloadDrops;
   }
 
-  void machineIs(Machine now) {
-    machine = now;
+  void setMachine(Machine value) {
+    machine = value;
   }
 
-  void powerLost() {
+  void onPowerLost() {
     powered = false;
   }
 
-  /** Power is there, or there again. */
-  void poweredAt(long monotonicNanos) {
+  /** Records a power-on, unless the machine is already on. */
+  void onPowered(long monotonicNanos) {
     if (!powered) {
       powered = true;
       poweredNanos = monotonicNanos;
@@ -137,7 +133,7 @@ public final class NodeHandle {
     }
   }
 
-  void startedAt(long monotonicNanos) {
+  void onStarted(long monotonicNanos) {
     startedNanos = monotonicNanos;
     cpuAtStartNanos = cpuNanos;
   }
@@ -146,19 +142,19 @@ public final class NodeHandle {
     cpuNanos += nanos;
   }
 
-  void statusIs(Machine.Status now) {
-    status = now;
+  void setStatus(Machine.Status value) {
+    status = value;
   }
 
-  void processIs(@Nullable NodeProcess now) {
-    process = now;
+  void setProcess(@Nullable NodeProcess value) {
+    process = value;
   }
 
-  void restartIsDue(boolean due) {
+  void setRestarting(boolean due) {
     restarting = due;
   }
 
-  void lifeEnded() {
+  void onProcessEnded() {
     life++;
   }
 

@@ -7,10 +7,10 @@ import dev.skew.world.version.Version;
 import java.util.List;
 import java.util.Optional;
 
-/** A server process on a node, from its start to its crash. What must survive is on its disk. */
+/** One incarnation of a server process; only its disk survives a crash. */
 public interface NodeProcess {
 
-  /** The process has started, and recovered what its disk holds. */
+  /** The process has started and recovered its state from disk. */
   default void onStart() {}
 
   void onMessage(NodeId from, Channel channel, WireMessage message);
@@ -20,13 +20,13 @@ public interface NodeProcess {
   /** A disk request is complete. */
   default void onDisk(Object token) {}
 
-  /** The connection to a peer broke; messages sent to it lately may be lost. */
+  /** The connection to a peer broke; recently sent messages may be lost. */
   default void onDisconnect(NodeId peer, Channel channel) {}
 
-  /** The process is asked to end, and does so by {@link NodeContext#exit} when it is ready. */
+  /** Handles SIGTERM; the process calls {@link NodeContext#exit} when it is ready. */
   void onTerminate();
 
-  /** A message to a peer found no connection and was given up. */
+  /** A message to a peer was dropped for lack of a connection. */
   default void onUnreachable(NodeId peer, Channel channel) {}
 
   /** Estimated heap of the state that a crash discards, from counts. */
@@ -44,7 +44,7 @@ public interface NodeProcess {
     return Optional.empty();
   }
 
-  /** What it would report about its peers. */
+  /** Its view of its peers. */
   default PeerStatus peerStatus() {
     return new PeerStatus(null, List.of(), List.of());
   }

@@ -5,17 +5,17 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
 /**
- * A machine's time daemon writes that its clock is far off.
+ * ntpd logs a large clock offset.
  *
- * @param offsetNanos what the clock lacks, negative where it is ahead
+ * @param offsetNanos positive if the clock is behind
  */
 public record NtpdLogged(NodeId node, Finding finding, long offsetNanos) implements TraceEvent {
 
-  /** What ntpd says of it (ntp_loopfilter.c of 4.2.8). */
+  /** ntpd's message (ntp_loopfilter.c of 4.2.8). */
   public enum Finding {
-    /** More than the step threshold: it waits whether that lasts. */
+    /** Above the step threshold: it waits to see whether the offset persists. */
     SPIKE("spike_detect"),
-    /** More than it will set a clock by: it gives up and ends. */
+    /** Above the panic threshold: it exits. */
     PANIC("panic_stop");
 
     private final String label;

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server process believes about its peers.
+ * A server process's view of its peers.
  *
  * @param consensus null unless it is a member of a consensus group
  * @param missing peers that it considers down
@@ -15,10 +15,10 @@ public record PeerStatus(
     @Nullable Consensus consensus, List<NodeId> missing, List<NodeId> quarantined) {
 
   /**
-   * What a member says of its group.
+   * A member's view of its group.
    *
-   * @param role as {@code follower}
-   * @param leader whom it follows, null for nobody
+   * @param role such as {@code follower}
+   * @param leader null if it knows none
    */
   public record Consensus(String role, long term, long commitIndex, @Nullable NodeId leader) {}
 }

@@ -5,8 +5,8 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
-/** A process gave itself up, as etcd does when its log cannot be written. */
-public record ProcessPanicked(NodeId node, String complaint) implements TraceEvent {
+/** A process panicked, as etcd does when it cannot write its log. */
+public record ProcessPanicked(NodeId node, String message) implements TraceEvent {
 
   @Override
   public String kind() {
@@ -15,6 +15,6 @@ public record ProcessPanicked(NodeId node, String complaint) implements TraceEve
 
   @Override
   public void describe(TraceFields fields) {
-    fields.put("node", node.name()).putReason("complaint", Reason.verbatim(complaint));
+    fields.put("node", node.name()).putReason("complaint", Reason.verbatim(message));
   }
 }

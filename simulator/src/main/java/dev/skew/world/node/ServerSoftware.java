@@ -2,20 +2,22 @@ package dev.skew.world.node;
 
 import java.util.List;
 
-/** What is installed on a machine: makes its process, and keeps what outlives it. */
+/**
+ * The software installed on a machine: creates its process and holds the state that survives it.
+ */
 public interface ServerSoftware {
 
   /**
-   * Makes the process of a new life from what is on the disk.
+   * Creates a new process from the state on disk.
    *
-   * @param life how many lives the machine had before
+   * @param incarnation the number of earlier incarnations
    */
-  NodeProcess boot(NodeContext context, int life);
+  NodeProcess boot(NodeContext context, int incarnation);
 
-  /** The disk, which faults reach. */
+  /** The disk, to which faults apply. */
   WalDisk<?> disk();
 
-  /** What its data directory holds. It is read every second, so it must be cheap and pure. */
+  /** The contents of its data directory. It is read every second, so it must be cheap and pure. */
   default List<DiskUsage> diskUsage() {
     return List.of(new DiskUsage("log", disk().usedBytes(), 1));
   }

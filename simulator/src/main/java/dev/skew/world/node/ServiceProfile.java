@@ -4,14 +4,14 @@ import dev.skew.world.network.Latency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much a server process can do.
+ * The capacity of a server process.
  *
- * @param message processor time for one message: until it has passed, the next one waits
- * @param queueLimit messages that may wait; what comes on top is dropped, as a full backlog drops
+ * @param message the CPU time per message, during which the next one waits
+ * @param queueLimit the size of the input queue; further messages are dropped
  * @param boot from the start of the process until it serves
  * @param firstBoot the same for the first process of the machine
  * @param wakeUp from the arrival of a message at an idle process until it runs; null for no delay
- * @param host whose processors the machine shares with others; null when it has one of its own
+ * @param host the CPUs that the machine shares with others; null for a dedicated one
  * @param gateway added to each client request and reply on a shared host; null for no gateway
  */
 public record ServiceProfile(
@@ -29,7 +29,7 @@ public record ServiceProfile(
     }
   }
 
-  /** A machine with a processor of its own and no scheduling delay. */
+  /** A machine with a dedicated CPU and no scheduling delay. */
   public ServiceProfile(Latency message, int queueLimit, Latency boot) {
     this(message, queueLimit, boot, boot, null, null, null);
   }

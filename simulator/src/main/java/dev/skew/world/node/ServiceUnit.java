@@ -77,7 +77,7 @@ public final class ServiceUnit {
     isStopRequested = true;
   }
 
-  /** Sets what the current process holds in addition to its {@link ProcessUsage}. */
+  /** Sets the resources that the current process holds in addition to its {@link ProcessUsage}. */
   public void setLeaks(long bytes, int descriptors) {
     leakedBytes = bytes;
     leakedDescriptors = descriptors;

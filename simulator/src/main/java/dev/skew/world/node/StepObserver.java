@@ -2,7 +2,7 @@ package dev.skew.world.node;
 
 import dev.skew.world.topology.NodeId;
 
-/** Looks on from outside after a node's process took a step; must not reach back into the world. */
+/** Called after each step of a node's process; must not change the simulation. */
 @FunctionalInterface
 public interface StepObserver {
 

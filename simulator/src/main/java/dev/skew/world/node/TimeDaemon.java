@@ -20,8 +20,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time daemon of one machine: runs a {@link TimeProgram} and polls servers that are outside the
- * sandbox, over a path of its own that has some delay and jitter.
+ * The NTP daemon of one machine: runs a {@link TimeProgram} and polls external servers over a
+ * separate path with delay and jitter.
  */
 public final class TimeDaemon {
 
@@ -30,25 +30,25 @@ public final class TimeDaemon {
   /** The error bound of a single query. */
   public static final long QUERY_ERROR_NANOS = NodeSources.PATH_NANOS + PATH_JITTER_NANOS;
 
-  /** Told what is done to the clock. */
+  /** Receives the daemon's changes to the clock. */
   @FunctionalInterface
   public interface Listener {
 
-    /** The clock has been set right, and may be wrong by no more than this. */
+    /** The clock was synchronized, with the given error bound. */
     void onSynchronized(long nowNanos, long errorBoundNanos);
 
     /**
-     * The clock has been set at once.
+     * The clock was stepped.
      *
-     * @param program that did it
-     * @param byNanos forward where positive
+     * @param program the program that stepped it
+     * @param byNanos forward if positive
      */
     default void onStepped(String program, long byNanos) {}
 
     /**
-     * The daemon has written that the clock is far off.
+     * The daemon logged a large offset.
      *
-     * @param offsetNanos what the clock lacks, negative where it is ahead
+     * @param offsetNanos positive if the clock is behind
      */
     default void onLogged(NtpdLogged.Finding finding, long offsetNanos) {}
 
@@ -57,13 +57,13 @@ public final class TimeDaemon {
   }
 
   /**
-   * What a daemon is made of.
+   * The parts of a daemon.
    *
-   * @param isStoppable if false, a daemon that is turned off keeps running and gets no answers
+   * @param isStoppable if false, a daemon that is turned off keeps running and gets no replies
    */
   public record Setup(TimeProgram program, NodeSources sources, boolean isStoppable) {}
 
-  private record Answer(int generation, int server, NtpSample sample) {}
+  private record Reply(int generation, int server, NtpSample sample) {}
 
   private record Timer(int generation, int server, int serial) {}
 
@@ -164,7 +164,7 @@ public final class TimeDaemon {
     return isEnabled && program.isRunning();
   }
 
-  /** Whether the daemon is turned off in a way that cuts the node off from all time servers. */
+  /** Whether the daemon is turned off in a way that isolates the node from all time servers. */
   public boolean isCutOff() {
     return !isEnabled && !isStoppable;
   }
@@ -185,22 +185,22 @@ public final class TimeDaemon {
     return sources;
   }
 
-  /** What {@code ntpq -p} shows. */
+  /** The data of {@code ntpq -p}. */
   public List<NtpPeerStatus> peers() {
     return program.peers(queue.nowNanos());
   }
 
-  /** What {@code chronyc sources} and {@code chronyc sourcestats} show. */
+  /** The data of {@code chronyc sources} and {@code chronyc sourcestats}. */
   public List<SourceStatus> sourceStatus() {
     return program.sources(queue.nowNanos());
   }
 
-  /** What {@code chronyc tracking} shows. */
+  /** The data of {@code chronyc tracking}. */
   public Tracking tracking() {
     return program.tracking(queue.nowNanos());
   }
 
-  /** What the kernel shows of the clock. */
+  /** The kernel's clock state. */
   public Timex timex() {
     return program.timex(queue.nowNanos());
   }
@@ -215,8 +215,8 @@ public final class TimeDaemon {
       if (timer.serial() == timerSerials[timer.server()]) {
         perform(program.onTimer(queue.nowNanos(), timer.server()));
       }
-    } else if (payload instanceof Answer answer && answer.generation() == generation) {
-      perform(program.onReply(queue.nowNanos(), answer.server(), answer.sample()));
+    } else if (payload instanceof Reply reply && reply.generation() == generation) {
+      perform(program.onReply(queue.nowNanos(), reply.server(), reply.sample()));
     }
   }
 
@@ -224,7 +224,7 @@ public final class TimeDaemon {
     long nowNanos = queue.nowNanos();
     for (NtpEffect effect : effects) {
       if (effect instanceof NtpEffect.Poll poll) {
-        ask(poll.server());
+        sendPoll(poll.server());
       } else if (effect instanceof NtpEffect.SetTimer timer) {
         setTimer(timer.server(), timer.localNanos());
       } else if (effect instanceof NtpEffect.ReplaceTimer timer) {
@@ -257,8 +257,8 @@ public final class TimeDaemon {
         new Timer(generation, server, timerSerials[server]));
   }
 
-  /** The delay out and the delay back differ, which is what the sample is wrong by. */
-  private void ask(int server) {
+  /** The asymmetry of the two delays is the error of the sample. */
+  private void sendPoll(int server) {
     long outNanos = NodeSources.PATH_NANOS + (long) (random.nextDouble() * PATH_JITTER_NANOS);
     long backNanos = NodeSources.PATH_NANOS + (long) (random.nextDouble() * PATH_JITTER_NANOS);
     long nowNanos = queue.nowNanos();
@@ -270,6 +270,6 @@ public final class TimeDaemon {
     queue.schedule(
         nowNanos + outNanos + backNanos,
         self,
-        new Answer(generation, server, new NtpSample(offsetNanos, outNanos + backNanos)));
+        new Reply(generation, server, new NtpSample(offsetNanos, outNanos + backNanos)));
   }
 }

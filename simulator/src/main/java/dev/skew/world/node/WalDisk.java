@@ -11,11 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk with one write-ahead log: a record is durable once synced, loss of power takes the rest,
- * and the record that was being written may be torn.
+ * A disk with one write-ahead log. A record is durable once synced; a power loss drops the rest,
+ * and may tear the record being written.
  *
- * <p>A record that nobody syncs becomes durable by itself after {@link #WRITEBACK_NANOS}, as Linux
- * writes dirty pages back ({@code vm.dirty_expire_centisecs}, 30 s by default).
+ * <p>An unsynced record becomes durable after {@link #WRITEBACK_NANOS}, as Linux writes back dirty
+ * pages ({@code vm.dirty_expire_centisecs}, 30 s by default).
  *
  * @param <R> a record of the log
  */
@@ -23,20 +23,22 @@ public final class WalDisk<R> {
 
   static final long WRITEBACK_NANOS = 30 * SimTime.SECOND;
 
-  /** Where durable records go: the owner keeps what they add up to, not their list. */
+  /**
+   * Receives durable records, so that the owner can keep the resulting state instead of the log.
+   */
   @FunctionalInterface
   public interface Image<R> {
 
-    /** A record became durable; records come in the order in which they were appended. */
+    /** A record became durable; records arrive in append order. */
     void onDurable(R record);
   }
 
   private record Dirty<R>(R record, long sequence, long appendedNanos, int bytes) {}
 
   private record Sync(
-      int life,
+      int incarnation,
       long sequence,
-      long begunNanos,
+      long startNanos,
       long readBytes,
       long writeBytes,
       EventTarget done,
@@ -55,11 +57,11 @@ public final class WalDisk<R> {
   private final RandomSource random;
   private final Image<R> image;
   private final ArrayDeque<Dirty<R>> dirty = new ArrayDeque<>();
-  private final List<Sync> stuck = new ArrayList<>();
+  private final List<Sync> stalledRequests = new ArrayList<>();
   private final EventTarget completion = this::onComplete;
 
   private final DiskMeter meter = new DiskMeter();
-  private int life;
+  private int incarnation;
   private long queueingNanos;
   private boolean isFilesystemFull;
   private long sequence;
@@ -80,8 +82,8 @@ public final class WalDisk<R> {
   /**
    * Appends a record and syncs the log up to and including it.
    *
-   * @param done told {@code token} when the record is durable
-   * @return false when no space is left and nothing was appended
+   * @param done receives {@code token} when the record is durable
+   * @return false if the disk is full and nothing was appended
    */
   public boolean write(R record, int bytes, EventTarget done, Object token) {
     if (!append(record, bytes)) {
@@ -92,9 +94,9 @@ public final class WalDisk<R> {
   }
 
   /**
-   * Appends a record to the page cache, which takes no time worth counting.
+   * Appends a record to the page cache, which takes no time.
    *
-   * @return false when no space is left and nothing was appended
+   * @return false if the disk is full and nothing was appended
    */
   public boolean append(R record, int bytes) {
     long nowNanos = queue.nowNanos();
@@ -111,7 +113,7 @@ public final class WalDisk<R> {
     return !full && !isFilesystemFull && usedBytes() + bytes <= profile.capacityBytes();
   }
 
-  /** Syncs all that was appended so far; {@code done} is told {@code token}. */
+  /** Syncs all records appended so far; {@code done} then receives {@code token}. */
   public void sync(EventTarget done, Object token) {
     long nowNanos = queue.nowNanos();
     long costNanos =
@@ -122,14 +124,14 @@ public final class WalDisk<R> {
     queue.schedule(
         profile.device().serve(nowNanos, costNanos) + queueingNanos,
         completion,
-        new Sync(life, sequence, nowNanos, 0, 0, done, token));
+        new Sync(incarnation, sequence, nowNanos, 0, 0, done, token));
   }
 
   /**
    * Reads and durably writes files other than the log. The request occupies the device, so log
    * syncs wait behind it, and disk faults apply to it. Split large transfers to let syncs pass.
    *
-   * @param done told {@code token} on completion
+   * @param done receives {@code token} on completion
    */
   public void transfer(long readBytes, long writeBytes, EventTarget done, Object token) {
     long nowNanos = queue.nowNanos();
@@ -141,7 +143,7 @@ public final class WalDisk<R> {
     queue.schedule(
         profile.device().serve(nowNanos, costNanos) + queueingNanos,
         completion,
-        new Sync(life, NO_RECORD, nowNanos, readBytes, writeBytes, done, token));
+        new Sync(incarnation, NO_RECORD, nowNanos, readBytes, writeBytes, done, token));
   }
 
   /** Deletes old log files. */
@@ -154,34 +156,34 @@ public final class WalDisk<R> {
     return writtenBytes - releasedBytes;
   }
 
-  /** The process ended and the kernel lives on: everything appended will reach the disk. */
+  /** The process exited and the kernel keeps running, so all appended records become durable. */
   public void processEnded() {
-    life++;
+    incarnation++;
     meter.onAborted(queue.nowNanos());
     syncs = newSyncs();
-    stuck.clear();
+    stalledRequests.clear();
     while (!dirty.isEmpty()) {
       image.onDurable(dirty.removeFirst().record());
     }
   }
 
   /**
-   * Power is lost: what was not synced is gone, and writes under way never complete.
+   * Loses power: unsynced records are dropped, and writes in flight never complete.
    *
-   * @return how many records were lost
+   * @return the number of lost records
    */
   public int powerLost() {
     writeBack(queue.nowNanos());
     int lost = dirty.size();
     dirty.clear();
-    life++;
+    incarnation++;
     meter.onAborted(queue.nowNanos());
     syncs = newSyncs();
-    stuck.clear();
+    stalledRequests.clear();
     return lost;
   }
 
-  /** Every sync takes so much longer from now on; 0 is healthy. */
+  /** Sets the latency added to every sync; 0 is healthy. */
   public void slowSyncs(long addedNanos) {
     addedSyncNanos = addedNanos;
   }
@@ -191,16 +193,19 @@ public final class WalDisk<R> {
     writeBack(queue.nowNanos());
     stalled = stalledNow;
     if (!stalled) {
-      for (Sync sync : stuck) {
+      for (Sync sync : stalledRequests) {
         queue.schedule(queue.nowNanos(), completion, sync);
       }
-      stuck.clear();
+      stalledRequests.clear();
     }
   }
 
-  /** How long the oldest request that a stall holds has waited; 0 if there is none. */
+  /** How long the oldest stalled request has waited; 0 if there is none. */
   public long blockedNanos() {
-    return stuck.stream().mapToLong(each -> queue.nowNanos() - each.begunNanos()).max().orElse(0);
+    return stalledRequests.stream()
+        .mapToLong(each -> queue.nowNanos() - each.startNanos())
+        .max()
+        .orElse(0);
   }
 
   public void fill(boolean noSpaceLeft) {
@@ -230,7 +235,7 @@ public final class WalDisk<R> {
     return writtenBytes;
   }
 
-  /** How long syncs took the present process, waiting included; one under way counts when done. */
+  /** The durations of the current process's completed syncs, including queueing. */
   public Histogram syncs() {
     return syncs;
   }
@@ -241,15 +246,15 @@ public final class WalDisk<R> {
   }
 
   private void onComplete(@Nullable Object payload) {
-    if (!(payload instanceof Sync sync) || sync.life() != life) {
+    if (!(payload instanceof Sync sync) || sync.incarnation() != incarnation) {
       return;
     }
     if (stalled) {
-      stuck.add(sync);
+      stalledRequests.add(sync);
       return;
     }
     if (sync.sequence() != NO_RECORD) {
-      syncs.observeNanos(queue.nowNanos() - sync.begunNanos());
+      syncs.observeNanos(queue.nowNanos() - sync.startNanos());
     }
     long bytes = sync.writeBytes();
     while (!dirty.isEmpty() && dirty.getFirst().sequence() <= sync.sequence()) {
@@ -259,7 +264,7 @@ public final class WalDisk<R> {
     long pages = (bytes + PAGE_BYTES - 1) / PAGE_BYTES;
     meter.onCompleted(
         queue.nowNanos(),
-        queue.nowNanos() - sync.begunNanos(),
+        queue.nowNanos() - sync.startNanos(),
         sync.readBytes(),
         pages * PAGE_BYTES);
     sync.done().onEvent(sync.token());
@@ -276,6 +281,6 @@ public final class WalDisk<R> {
 
   /** Estimated heap of the writes that are not synced. */
   public long estimatedBytes() {
-    return (dirty.size() + stuck.size()) * 100L;
+    return (dirty.size() + stalledRequests.size()) * 100L;
   }
 }

@@ -5,9 +5,9 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
 /**
- * Power failed and took log records that were not synced.
+ * A power loss dropped unsynced log records.
  *
- * @param torn whether the first of them lies half written on the disk
+ * @param torn whether the first of them is half written on the disk
  */
 public record WritesLost(NodeId node, int records, boolean torn) implements TraceEvent {
 

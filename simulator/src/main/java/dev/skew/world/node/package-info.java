@@ -1,11 +1,10 @@
 /**
- * Machines and the servers on them: actors that are thin shells around the pure protocol steps.
+ * Machines: thin actors that run the server processes.
  *
- * <p>{@link dev.skew.world.node.NodeActor} is a machine with a processor, a clock and a disk;
- * {@link dev.skew.system.etcd.server.EtcdServer} and {@link dev.skew.system.store.StoreServer} are
- * what runs on it. {@link dev.skew.world.node.NodeHandle} is how the simulation looks in from
- * outside. Imports the kernel and the world below it; must not import workload, fault, check or
- * anything above.
+ * <p>{@link dev.skew.world.node.NodeActor} is a machine with a CPU, a clock and a disk, on which a
+ * {@link dev.skew.world.node.NodeProcess} runs. {@link dev.skew.world.node.NodeHandle} exposes its
+ * state to observers. Imports the kernel and lower world packages; must not import workload, fault,
+ * check or anything above.
  */
 @NullMarked
 package dev.skew.world.node;

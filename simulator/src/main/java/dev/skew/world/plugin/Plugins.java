@@ -31,13 +31,13 @@ public final class Plugins {
    *
    * @throws ServiceConfigurationError naming the duplicate
    */
-  public static <T> List<T> unique(String what, List<T> declared, Function<T, String> name) {
+  public static <T> List<T> unique(String kind, List<T> declared, Function<T, String> name) {
     Set<String> seen = new HashSet<>();
     for (T each : declared) {
       if (!seen.add(name.apply(each))) {
         throw new ServiceConfigurationError(
             "%s \"%s\" is declared twice; rename one, or remove a system from the class path"
-                .formatted(what, name.apply(each)));
+                .formatted(kind, name.apply(each)));
       }
     }
     return declared;

@@ -1,4 +1,4 @@
-/** Discovery of the simulated systems. Each layer asks for the facet of them that it needs. */
+/** Discovery of the simulated systems; each layer looks up the interface that it needs. */
 @NullMarked
 package dev.skew.world.plugin;
 

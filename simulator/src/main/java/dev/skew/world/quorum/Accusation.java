@@ -9,50 +9,50 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What proves that a node lied. It holds what nodes said, which is taken as signed, as in Castro
- * and Liskov 1999: an accuser cannot make it up, and every member judges for itself.
+ * Evidence that a node is Byzantine. The responses in it are treated as signed, as in Castro and
+ * Liskov 1999, so an accuser cannot forge it and every member verifies it independently.
  */
 sealed interface Accusation {
 
-  /** Whose lie it was, by place on the ring. */
+  /** The ring position of the accused node. */
   int accused();
 
-  /** What the lie was about: a key, or a key range. */
+  /** The affected key or key range. */
   String subject();
 
   /**
-   * Why a member does not hold it for proved, empty when it does.
+   * The reason for which a member rejects the evidence; empty if it is valid.
    *
-   * @param judge the member
+   * @param verifier the member's state
    */
-  Optional<Reason> objection(Judge judge);
+  Optional<Reason> verify(Verifier verifier);
 
   /**
-   * What a member judges by.
+   * The state against which a member verifies evidence.
    *
-   * @param witnessesNeeded how many say the same where it is believed
-   * @param own what it has of a key itself
+   * @param witnessesNeeded the matching responses needed to accept a value
+   * @param localRows the member's local rows
    */
-  record Judge(Decree decree, int witnessesNeeded, RowSource own) {}
+  record Verifier(QuarantineDecision decision, int witnessesNeeded, RowSource localRows) {}
 
-  /** A member's own copies. */
+  /** Looks up a member's local rows. */
   @FunctionalInterface
   interface RowSource {
     @Nullable Row get(String key);
   }
 
   /**
-   * A node gave a write another value than so many replicas that not all of them can lie.
+   * A node reported a value for a write that contradicts more replicas than can be Byzantine.
    *
-   * @param told the value that it gave
-   * @param witnessed the value that the others gave
-   * @param witnesses their places
+   * @param reported the value that it reported
+   * @param witnessed the value that the others reported
+   * @param witnesses their ring positions
    */
   record FalseValue(
       int accused,
       String subject,
       WriteId write,
-      @Nullable String told,
+      @Nullable String reported,
       @Nullable String witnessed,
       List<Integer> witnesses)
       implements Accusation {
@@ -62,22 +62,23 @@ sealed interface Accusation {
     }
 
     @Override
-    public Optional<Reason> objection(Judge judge) {
-      long standing =
+    public Optional<Reason> verify(Verifier verifier) {
+      long validWitnesses =
           witnesses.stream()
-              .filter(place -> place != accused && !judge.decree.isOut(place))
+              .filter(place -> place != accused && !verifier.decision.isQuarantined(place))
               .distinct()
               .count();
-      if (standing < judge.witnessesNeeded || Objects.equals(told, witnessed)) {
+      if (validWitnesses < verifier.witnessesNeeded || Objects.equals(reported, witnessed)) {
         return Optional.of(StoreError.ACCUSATION_UNPROVEN.with());
       }
-      Row row = judge.own.get(subject);
-      boolean isDenied = row != null && row.claims().stream().anyMatch(this::isDeniedBy);
-      return isDenied ? Optional.of(StoreError.ACCUSATION_DENIED.with()) : Optional.empty();
+      Row row = verifier.localRows.get(subject);
+      boolean isContradicted =
+          row != null && row.claims().stream().anyMatch(this::isContradictedBy);
+      return isContradicted ? Optional.of(StoreError.ACCUSATION_DENIED.with()) : Optional.empty();
     }
 
-    /** Whether who has the write first hand has another value than the witnesses. */
-    private boolean isDeniedBy(Claim claim) {
+    /** Whether a first-hand local copy of the write contradicts the witnesses. */
+    private boolean isContradictedBy(Claim claim) {
       return claim.write().equals(write)
           && !claim.isHearsay()
           && !Objects.equals(claim.value(), witnessed);
@@ -85,16 +86,16 @@ sealed interface Accusation {
   }
 
   /**
-   * A node sent rows and, in the same message, a hash that is not theirs. In two messages that
-   * would prove nothing, for rows change in between.
+   * A node sent rows with a mismatching hash in the same message. Separate messages would prove
+   * nothing, because rows can change in between.
    *
-   * @param rows all that it has under the leaf, with the hash that it gave for them
+   * @param rows all of its rows under the leaf, with the hash that it reported
    */
   record FalseDigest(int accused, String subject, TreeRows rows) implements Accusation {
 
     @Override
-    public Optional<Reason> objection(Judge judge) {
-      return rows.isHashed()
+    public Optional<Reason> verify(Verifier verifier) {
+      return rows.digestMatchesRows()
           ? Optional.of(StoreError.ACCUSATION_UNPROVEN.with())
           : Optional.empty();
     }

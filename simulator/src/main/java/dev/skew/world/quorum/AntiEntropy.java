@@ -14,37 +14,39 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds rows that differ between replicas and brings them together, range by range (Dynamo section
- * 4.7; Riak's active anti-entropy). One root travels; where it differs, the leaves; where they
- * differ, their rows, in both directions. The trees are kept up with every change, so that a
- * comparison costs no scan.
+ * Reconciles replicas range by range with Merkle trees (Dynamo section 4.7; Riak's active
+ * anti-entropy). Peers compare roots, then leaves, then exchange the rows of differing leaves. The
+ * trees are updated on every change, so a comparison needs no scan.
  */
 final class AntiEntropy {
 
   private final StoreContext context;
   private final StoreSettings.Trees settings;
   private final Replica replica;
-  private final Liveness liveness;
+  private final FailureDetector failureDetector;
   private final Consumer<Accusation> accuser;
   private int cursor;
   private int peerCursor;
 
-  /** Leaves that this node, being a liar, has falsified. */
+  /** The leaves that this node has falsified while Byzantine. */
   private final Map<Comparison, Integer> falsified = new HashMap<>(); // never iterated
 
-  /** Of a tree with a peer, who began it or was asked by this node. */
-  private record Comparison(int peer, int keyspace, int range, boolean isPeers) {}
+  /** A tree comparison with a peer, started by either side. */
+  private record Comparison(int peer, int keyspace, int range, boolean isStartedByPeer) {}
 
   /**
-   * @param accuser told of what proves that a peer lied
+   * @param accuser receives evidence that a peer is Byzantine
    */
   AntiEntropy(
-      StoreContext context, Replica replica, Liveness liveness, Consumer<Accusation> accuser) {
+      StoreContext context,
+      Replica replica,
+      FailureDetector failureDetector,
+      Consumer<Accusation> accuser) {
     this.context = context;
     this.accuser = accuser;
     this.settings = context.settings.repair().trees();
     this.replica = replica;
-    this.liveness = liveness;
+    this.failureDetector = failureDetector;
   }
 
   void start() {
@@ -62,23 +64,23 @@ final class AntiEntropy {
       Map.Entry<Integer, MerkleTree> next = trees.ceilingEntry(cursor);
       int key = next == null ? -1 : next.getKey();
       peerCursor = key == cursor ? peerCursor : 0;
-      if (next != null && offer(key, next.getValue())) {
+      if (next != null && sendRoot(key, next.getValue())) {
         cursor = key;
         return;
       }
-      cursor = key + 1; // and from the start again after the last
+      cursor = key + 1; // wraps around after the last
       peerCursor = 0;
     }
   }
 
-  private boolean offer(int key, MerkleTree tree) {
+  private boolean sendRoot(int key, MerkleTree tree) {
     int keyspace = key / context.ring.rangeCount();
     int range = key % context.ring.rangeCount();
     int[] preference = context.ring.preference(range);
-    int copies = Placement.copies(context, keyspace);
-    while (peerCursor < copies) {
+    int replicationFactor = Placement.copies(context, keyspace);
+    while (peerCursor < replicationFactor) {
       int peer = preference[peerCursor++];
-      if (peer != context.place && !liveness.isSuspect(peer)) {
+      if (peer != context.place && !failureDetector.isSuspect(peer)) {
         context.counters.increment(Counter.TREES_COMPARED);
         long root =
             isFalsified(new Comparison(peer, keyspace, range, false)) ? ~tree.root() : tree.root();
@@ -89,9 +91,10 @@ final class AntiEntropy {
     return false;
   }
 
-  /** Whether this node lies about a leaf of the tree, which it then will show with that hash. */
+  /** Decides whether this node falsifies a leaf in this comparison, and records which. */
   private boolean isFalsified(Comparison comparison) {
-    int leaf = context.liar.falsifiedLeaf(comparison.peer, comparison.keyspace, comparison.range);
+    int leaf =
+        context.byzantine.falsifiedLeaf(comparison.peer, comparison.keyspace, comparison.range);
     if (leaf < 0) {
       falsified.remove(comparison);
       return false;
@@ -100,7 +103,7 @@ final class AntiEntropy {
     return true;
   }
 
-  /** The hash of a leaf, as this node has told it or would. */
+  /** The hash that this node reports for a leaf. */
   private static long hash(@Nullable MerkleTree tree, int leaf, int falsifiedLeaf) {
     long hash = tree == null ? 0 : tree.leaf(leaf);
     return leaf == falsifiedLeaf ? ~hash : hash;
@@ -145,30 +148,33 @@ final class AntiEntropy {
   }
 
   void onRows(int from, TreeRows message) {
-    if (context.settings.detectsLies() && message.isDigested() && !message.isHashed()) {
-      String subject = Liar.subject(context, message.leaf().keyspace(), message.leaf().range());
+    if (context.settings.detectsByzantine()
+        && message.hasDigest()
+        && !message.digestMatchesRows()) {
+      String subject =
+          ByzantineBehavior.subject(context, message.leaf().keyspace(), message.leaf().range());
       accuser.accept(new Accusation.FalseDigest(from, subject, message));
       return;
     }
-    absorb(from, message.rows());
+    applyRows(from, message.rows());
     if (message.isReply()) {
       return;
     }
-    List<KeyedRow> owns = rowsUnder(message.leaf());
-    List<KeyedRow> lacking = lacking(message.rows(), owns);
-    if (!lacking.isEmpty()) {
+    List<KeyedRow> localRows = rowsUnder(message.leaf());
+    List<KeyedRow> missing = missingRows(message.rows(), localRows);
+    if (!missing.isEmpty()) {
       context.send(
-          from, new TreeRows(context.stamp(), message.leaf(), lacking, TreeRows.Digest.NONE, true));
-    } else if (context.settings.detectsLies() && owns.size() == message.rows().size()) {
-      justify(from, message, owns);
+          from, new TreeRows(context.stamp(), message.leaf(), missing, TreeRows.Digest.NONE, true));
+    } else if (context.settings.detectsByzantine() && localRows.size() == message.rows().size()) {
+      sendProof(from, message, localRows);
     }
   }
 
   /**
-   * Rows that are the same have hashes that are the same, in one version. Who gave another for
-   * them, when it was asked for its leaves, owes them beside that hash, in one message.
+   * Equal rows have equal hashes within a version. If the reported hashes differ, this node must
+   * send its rows with its hash in one message, which the peer can verify.
    */
-  private void justify(int from, TreeRows message, List<KeyedRow> owns) {
+  private void sendProof(int from, TreeRows message, List<KeyedRow> localRows) {
     TreeRows.Leaf leaf = message.leaf();
     var comparison = new Comparison(from, leaf.keyspace(), leaf.range(), true);
     int falsifiedLeaf = falsified.getOrDefault(comparison, -1);
@@ -178,22 +184,22 @@ final class AntiEntropy {
     boolean isSameVersion = digest.rowHash() == message.digest().rowHash();
     if (isSameVersion && digest.hash() != message.digest().hash()) {
       falsified.remove(comparison);
-      context.send(from, new TreeRows(context.stamp(), leaf, owns, digest, true));
+      context.send(from, new TreeRows(context.stamp(), leaf, localRows, digest, true));
     }
   }
 
-  /** Which of this node's rows the other has not, or not so. */
-  static List<KeyedRow> lacking(List<KeyedRow> others, List<KeyedRow> owns) {
-    Map<String, Row> theirs = new HashMap<>(); // never iterated
-    others.forEach(keyed -> theirs.put(keyed.key(), keyed.row()));
-    List<KeyedRow> lacking = new ArrayList<>();
-    for (KeyedRow own : owns) {
-      Row their = theirs.get(own.key());
-      if (their == null || their.hash() != own.row().hash()) {
-        lacking.add(own);
+  /** The local rows that the peer lacks or has in another version. */
+  static List<KeyedRow> missingRows(List<KeyedRow> peerRows, List<KeyedRow> localRows) {
+    Map<String, Row> peerRowsByKey = new HashMap<>(); // never iterated
+    peerRows.forEach(keyed -> peerRowsByKey.put(keyed.key(), keyed.row()));
+    List<KeyedRow> missing = new ArrayList<>();
+    for (KeyedRow local : localRows) {
+      Row peerRow = peerRowsByKey.get(local.key());
+      if (peerRow == null || peerRow.hash() != local.row().hash()) {
+        missing.add(local);
       }
     }
-    return lacking;
+    return missing;
   }
 
   private List<KeyedRow> rowsUnder(TreeRows.Leaf leaf) {
@@ -206,7 +212,7 @@ final class AntiEntropy {
    *
    * @return how many of the rows were new
    */
-  int absorb(int from, List<KeyedRow> rows) {
+  int applyRows(int from, List<KeyedRow> rows) {
     int applied = 0;
     List<KeyedRow> tombstones = new ArrayList<>();
     for (KeyedRow keyed : rows) {

@@ -8,12 +8,11 @@ import dev.skew.world.version.Revision;
 import dev.skew.world.version.Rollout;
 
 /**
- * The part of a node that spreads versions: tells random peers what is to run, and has the node
- * restarted with what it hears of.
+ * Spreads the target version by gossip, and restarts the node on a newer one.
  *
- * <p>Push, and pull where the sender turns out to know less: while few know a revision pushing
- * doubles them, once most know it pulling ends it faster (Karp et al., FOCS 2000). Where beacons
- * are off it sets no timer and draws nothing.
+ * <p>It uses push, plus pull if the sender is behind: push doubles the informed nodes while they
+ * are few, and pull finishes faster once most are informed (Karp et al., FOCS 2000). When beacons
+ * are off, it sets no timer and uses no randomness.
  */
 final class Beacons {
 
@@ -21,16 +20,16 @@ final class Beacons {
   private final BeaconSettings settings;
   private final RandomSource random;
   private final Replica replica;
-  private final Liveness liveness;
+  private final FailureDetector failureDetector;
   private Rollout rollout;
-  private boolean isAdoptionSet;
+  private boolean isAdoptionScheduled;
 
-  Beacons(StoreContext context, Replica replica, Liveness liveness) {
+  Beacons(StoreContext context, Replica replica, FailureDetector failureDetector) {
     this.context = context;
     this.settings = context.settings.software().beacons();
     this.random = context.launch.chance();
     this.replica = replica;
-    this.liveness = liveness;
+    this.failureDetector = failureDetector;
     this.rollout = Rollout.of(context.launch.revision());
   }
 
@@ -40,20 +39,21 @@ final class Beacons {
     }
   }
 
-  /** The newest revision heard of. */
+  /** The newest known revision. */
   Revision newest() {
     return rollout.newest();
   }
 
-  /** A round of beacons. */
+  /** Sends a round of beacons. */
   void onTimer() {
     context.setTimer(Timers.BEACON, settings.intervalNanos());
     int others = context.ring.size() - 1;
     for (int i = 0; i < settings.fanout() && others > 0; i++) {
       int drawn = random.nextInt(others);
       int peer = drawn < context.place ? drawn : drawn + 1;
-      if (!liveness.isSuspect(peer)) { // a beacon to it would be lost, and gossip is used to that
-        tell(peer, false);
+      if (!failureDetector.isSuspect(
+          peer)) { // a beacon to a suspect would be lost, which gossip tolerates
+        sendBeacon(peer, false);
       }
     }
   }
@@ -61,41 +61,41 @@ final class Beacons {
   void onBeacon(int from, StoreMessage.Beaconed message) {
     Beacon beacon = message.beacon();
     compare(from, beacon);
-    if (!message.isReply() && rollout.knowsMoreThan(beacon.newest())) {
-      tell(from, true);
+    if (!message.isReply() && rollout.isAheadOf(beacon.newest())) {
+      sendBeacon(from, true);
     }
-    listen(from, beacon.newest());
-    if (rollout.isBehind() && !isAdoptionSet) {
-      isAdoptionSet = true;
+    learnRevision(from, beacon.newest());
+    if (rollout.isBehind() && !isAdoptionScheduled) {
+      isAdoptionScheduled = true;
       context.setTimer(Timers.ADOPTION, drawDelay());
     }
   }
 
-  private void listen(int from, Revision told) {
+  private void learnRevision(int from, Revision announced) {
     Rollout before = rollout;
-    rollout = before.heard(told);
+    rollout = before.merge(announced);
     if (!rollout.newest().equals(before.newest())) {
       context.record(
-          new StoreEvent.RevisionHeard(context.self, context.ring.at(from), told.version()));
+          new StoreEvent.RevisionHeard(context.self, context.ring.at(from), announced.version()));
     }
   }
 
   private long drawDelay() {
-    long within = settings.adoptWithinNanos();
-    return within == 0 ? 0 : random.nextLong(within);
+    long maxDelayNanos = settings.adoptWithinNanos();
+    return maxDelayNanos == 0 ? 0 : random.nextLong(maxDelayNanos);
   }
 
-  /** What has been heard of since counts, and what has been rolled back since is not adopted. */
+  /** Adopts the revision that is newest now, which may have changed or been rolled back. */
   void onAdoptionTimer() {
-    isAdoptionSet = false;
+    isAdoptionScheduled = false;
     if (rollout.isBehind()) {
       context.emit(new StoreEffect.Adopt(rollout.newest()));
     }
   }
 
   /**
-   * Differing hashes of the same ranges. A write under way makes two replicas differ for as long;
-   * what stays is divergence, or two versions that hash differently.
+   * Compares the hashes of shared ranges. A write in flight causes a transient mismatch; a lasting
+   * one means divergence, or versions with different hash functions.
    */
   private void compare(int from, Beacon beacon) {
     context.counters.increment(Counter.BEACONS_HEARD);
@@ -107,14 +107,14 @@ final class Beacons {
     }
   }
 
-  private void tell(int peer, boolean isReply) {
+  private void sendBeacon(int peer, boolean isReply) {
     Beacon beacon = new Beacon(rollout.running().version(), rollout.newest(), sharedHash(peer));
     context.send(peer, new StoreMessage.Beaconed(context.stamp(), beacon, isReply));
   }
 
   /**
-   * Over the ranges that this node and a peer both keep; 0 for none. The trees keep their roots, so
-   * that this costs a look at each of them.
+   * The hash of the ranges that this node and a peer both replicate; 0 for none. Roots are cached,
+   * so it costs one lookup per tree.
    */
   private long sharedHash(int peer) {
     int ranges = context.ring.rangeCount();

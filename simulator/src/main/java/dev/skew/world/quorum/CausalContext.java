@@ -4,20 +4,20 @@ import dev.skew.world.clock.HybridTimestamp;
 import dev.skew.world.clock.VectorClock;
 
 /**
- * What a client's session has seen, in the opaque string that it carries from answer to request.
+ * Encodes a session's causal context as the opaque string that clients pass from response to
+ * request.
  *
- * <p>Two kinds of entries: {@code h<wall>.<logical>;}, the newest hybrid timestamp, and {@code
- * <length>:<key><clock>;}, the causal context of a key. Contexts of the last {@value #KEYS_KEPT}
- * keys are kept, newest first: a session that writes a key whose context it has lost writes
- * blindly, which costs a sibling but never a value.
+ * <p>It has two kinds of entries: {@code h<wall>.<logical>;}, the newest hybrid timestamp, and
+ * {@code <length>:<key><clock>;}, the context of a key. The last {@value #MAX_KEYS} keys are kept,
+ * newest first; a write to an evicted key is blind, which creates a sibling but loses no value.
  */
 final class CausalContext {
 
-  private static final int KEYS_KEPT = 4;
+  private static final int MAX_KEYS = 4;
 
   private CausalContext() {}
 
-  /** The context of a key, empty when the session has none. */
+  /** The context of a key; empty if the session has none. */
   static VectorClock clockOf(String text, String key) {
     for (int at = 0; at < text.length(); at = endOf(text, at)) {
       if (text.charAt(at) != 'h' && isKeyAt(text, at, key)) {
@@ -41,38 +41,38 @@ final class CausalContext {
     return HybridTimestamp.ZERO;
   }
 
-  /** The context after a key was seen at a causal context. */
+  /** Returns the context with a key's clock replaced. */
   static String withClock(String text, String key, VectorClock clock) {
-    StringBuilder longer = new StringBuilder(text.length() + key.length() + 32);
+    StringBuilder result = new StringBuilder(text.length() + key.length() + 32);
     if (!clock.isEmpty()) {
-      longer.append(key.length()).append(':').append(key).append(clock).append(';');
+      result.append(key.length()).append(':').append(key).append(clock).append(';');
     }
     int kept = 1;
     for (int at = 0; at < text.length(); at = endOf(text, at)) {
       boolean isStamp = text.charAt(at) == 'h';
-      if (isStamp || (!isKeyAt(text, at, key) && kept++ < KEYS_KEPT)) {
-        longer.append(text, at, endOf(text, at));
+      if (isStamp || (!isKeyAt(text, at, key) && kept++ < MAX_KEYS)) {
+        result.append(text, at, endOf(text, at));
       }
     }
-    return longer.toString();
+    return result.toString();
   }
 
-  /** The context after a timestamp was seen. */
+  /** Returns the context with its timestamp advanced. */
   static String withStamp(String text, HybridTimestamp stamp) {
     if (stamp.compareTo(stampOf(text)) <= 0) {
       return text;
     }
-    StringBuilder other = new StringBuilder(text.length() + 32);
-    other.append('h').append(stamp).append(';');
+    StringBuilder result = new StringBuilder(text.length() + 32);
+    result.append('h').append(stamp).append(';');
     for (int at = 0; at < text.length(); at = endOf(text, at)) {
       if (text.charAt(at) != 'h') {
-        other.append(text, at, endOf(text, at));
+        result.append(text, at, endOf(text, at));
       }
     }
-    return other.toString();
+    return result.toString();
   }
 
-  /** Whether a text can have come from here; requests with others are refused. */
+  /** Whether the text is a valid context; other requests are rejected. */
   static boolean isWellFormed(String text) {
     try {
       stampOf(text);
@@ -94,7 +94,7 @@ final class CausalContext {
     return Integer.parseInt(text, at, colon, 10) == key.length() && text.startsWith(key, colon + 1);
   }
 
-  /** Where the next entry begins. */
+  /** The offset of the next entry. */
   private static int endOf(String text, int at) {
     int from = at;
     if (text.charAt(at) != 'h') {

@@ -4,27 +4,26 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That one write had one value.
+ * A replica's statement that a write had a value.
  *
- * @param write which one
  * @param value null for a deletion
- * @param isHearsay whether who says so has it from a single other replica only, and not from who
- *     coordinated the write
+ * @param isHearsay whether the replica has it only from one other replica, rather than from the
+ *     write's coordinator
  */
 public record Claim(WriteId write, @Nullable String value, boolean isHearsay) {
 
-  /** Whether the other gives the same write the same value, whoever it is from. */
-  boolean isOf(Claim other) {
+  /** Whether the other claim has the same write and value. */
+  boolean matches(Claim other) {
     return write.equals(other.write) && Objects.equals(value, other.value);
   }
 
   /**
-   * Names one write, of all that there are: no coordinator gives two the same. Two stamps can tie,
-   * but not of one writer; a dot is its actor's own.
+   * A globally unique id of a write: timestamps can tie only across writers, and a dot belongs to
+   * one actor.
    *
-   * @param time of the stamp, or the count of the dot
-   * @param logical part of a hybrid stamp, else 0
-   * @param writer index of the coordinator, or the actor of the dot
+   * @param time the timestamp, or the dot's counter
+   * @param logical the logical part of a hybrid timestamp, otherwise 0
+   * @param writer the coordinator's index, or the dot's actor
    */
   public record WriteId(long time, int logical, int writer) {}
 }

@@ -12,11 +12,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of a node's state is on its disk, and which acknowledgements wait for more to be there.
+ * The durable state of a node, and the acknowledgments that wait for a sync.
  *
- * <p>The simulated disk only counts records, so this keeps what is in them: those known to be
- * synced are folded into tables, the others wait in order. After a crash the disk says how far it
- * got.
+ * <p>The simulated disk only counts records, so this class holds their contents: synced records are
+ * applied to tables, and the others are queued. After a crash, the disk reports the last one that
+ * survived.
  */
 final class CommitLog {
 
@@ -27,43 +27,47 @@ final class CommitLog {
   private final Map<String, Row> rows;
   private final Map<HintKey, Row> hints;
   private final ArrayDeque<Entry> unsynced = new ArrayDeque<>();
-  private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-  private final ArrayDeque<Vote> votes = new ArrayDeque<>();
+  private final ArrayDeque<PendingAck> waiting = new ArrayDeque<>();
+  private final ArrayDeque<PendingVote> votes = new ArrayDeque<>();
   private final Set<String> unsaved = new HashSet<>(); // never iterated
-  private Minutes minutes = Minutes.NONE;
+  private AcceptorState acceptorState = AcceptorState.NONE;
   private long hintBytes;
   private long lastToken;
   private long awaitedToken;
   private long persistedToken;
 
-  /** Told when a row is safe, or cannot be made so. */
+  /** Notified when a row is durable, or could not be written. */
   interface AckSink {
     void acknowledge(Ack ack, boolean isStored);
   }
 
-  /** Who is to be told: the node at {@code place}, of its operation {@code id}. */
+  /** An acknowledgment of operation {@code id} for the node at ring position {@code place}. */
   record Ack(int place, long id, StoreMessage.Cause cause) {}
 
   /** A hint's target and key. */
   record HintKey(int target, String key) {}
 
-  /** A hint as it was on disk. */
+  /** A hint recovered from disk. */
   record SavedHint(int target, KeyedRow keyed) {}
 
   /**
-   * A record.
+   * A log record.
    *
-   * @param target the node that a hint is for, -1 for a row of this node's own
-   * @param row null when it was dropped
-   * @param minutes of decisions, null in a record of a row
+   * @param target the node that a hint is for; -1 for a local row
+   * @param row null if it was dropped
+   * @param acceptorState the Paxos acceptor state; null in a record of a row
    */
   private record Entry(
-      long token, int target, String key, @Nullable Row row, @Nullable Minutes minutes) {}
+      long token,
+      int target,
+      String key,
+      @Nullable Row row,
+      @Nullable AcceptorState acceptorState) {}
 
-  private record Waiting(long token, Ack ack) {}
+  private record PendingAck(long token, Ack ack) {}
 
-  /** What is done once a vote cannot be forgotten any more. */
-  private record Vote(long token, Runnable then) {}
+  /** An action to run once a vote is durable. */
+  private record PendingVote(long token, Runnable onDurable) {}
 
   CommitLog(StoreContext context, AckSink acks) {
     this(context, acks, new LinkedHashMap<>(), new LinkedHashMap<>(), 0);
@@ -84,7 +88,7 @@ final class CommitLog {
     this.persistedToken = lastToken;
   }
 
-  /** The log as the node's next life finds it. */
+  /** The log that the node's next incarnation recovers. */
   CommitLog afterCrash(long survivingToken, StoreContext next, AckSink nextAcks) {
     check(
         survivingToken >= persistedToken,
@@ -92,15 +96,15 @@ final class CommitLog {
         persistedToken,
         survivingToken);
     while (!unsynced.isEmpty() && unsynced.peek().token <= survivingToken) {
-      fold(unsynced.remove());
+      apply(unsynced.remove());
     }
     CommitLog log = new CommitLog(next, nextAcks, rows, hints, Math.min(survivingToken, lastToken));
-    log.minutes = minutes;
+    log.acceptorState = acceptorState;
     log.hintBytes = hintBytes;
     return log;
   }
 
-  /** Batch or not, what nobody waits for, as hints, is synced now and then. */
+  /** Starts the periodic sync, which in batch mode covers unawaited records such as hints. */
   void start() {
     context.setTimer(Timers.LOG_SYNC, context.settings.storage().periodNanos());
   }
@@ -111,7 +115,7 @@ final class CommitLog {
   }
 
   void sync() {
-    if (!unsynced.isEmpty()) { // what could not be written is not there to be synced
+    if (!unsynced.isEmpty()) { // failed appends need no sync
       context.emit(new StoreEffect.Sync(unsynced.getLast().token));
     }
   }
@@ -128,14 +132,14 @@ final class CommitLog {
   }
 
   /**
-   * Writes down how decisions stand.
+   * Appends the Paxos acceptor state.
    *
-   * @param then what may be done once it is on disk; null where nobody waits for that
+   * @param onDurable runs once it is durable; null if no sync is needed
    */
-  void appendMinutes(Minutes now, @Nullable Runnable then) {
-    append(new Entry(lastToken + 1, -1, "", null, now), then != null);
-    if (then != null) {
-      votes.add(new Vote(lastToken, then));
+  void appendAcceptorState(AcceptorState state, @Nullable Runnable onDurable) {
+    append(new Entry(lastToken + 1, -1, "", null, state), onDurable != null);
+    if (onDurable != null) {
+      votes.add(new PendingVote(lastToken, onDurable));
     }
   }
 
@@ -147,62 +151,61 @@ final class CommitLog {
     append(target, key, null, false);
   }
 
-  private void append(int target, String key, @Nullable Row row, boolean isSyncWanted) {
-    append(new Entry(lastToken + 1, target, key, row, null), isSyncWanted);
+  private void append(int target, String key, @Nullable Row row, boolean needsSync) {
+    append(new Entry(lastToken + 1, target, key, row, null), needsSync);
   }
 
-  private void append(Entry entry, boolean isSyncWanted) {
+  private void append(Entry entry, boolean needsSync) {
     lastToken++;
-    awaitedToken = isSyncWanted ? lastToken : awaitedToken;
+    awaitedToken = needsSync ? lastToken : awaitedToken;
     unsynced.add(entry);
     Row row = entry.row;
     int bytes = RECORD_BYTES + entry.key.length() + (row == null ? 0 : row.sizeBytes());
-    context.emit(new StoreEffect.Append(bytes, lastToken, isSyncWanted));
+    context.emit(new StoreEffect.Append(bytes, lastToken, needsSync));
   }
 
   /**
-   * Acknowledges once every row appended so far is safe; at once when the sync is periodic. Records
-   * that nobody waits for do not hold it up.
+   * Acknowledges once all awaited rows appended so far are durable; immediately in periodic mode.
    */
-  void acknowledgeWhenSafe(Ack ack) {
+  void acknowledgeWhenDurable(Ack ack) {
     if (persistedToken >= awaitedToken) {
       acks.acknowledge(ack, true);
     } else {
-      waiting.add(new Waiting(awaitedToken, ack));
+      waiting.add(new PendingAck(awaitedToken, ack));
     }
   }
 
   void onPersisted(long token) {
     persistedToken = Math.max(persistedToken, token);
     while (!unsynced.isEmpty() && unsynced.peek().token <= token) {
-      fold(unsynced.remove());
+      apply(unsynced.remove());
     }
     while (!waiting.isEmpty() && waiting.peek().token <= token) {
       acks.acknowledge(waiting.remove().ack, true);
     }
     while (!votes.isEmpty() && votes.peek().token <= token) {
-      votes.remove().then.run();
+      votes.remove().onDurable.run();
     }
   }
 
   void onFailed(long token) {
     unsynced.removeIf(
         entry -> {
-          if (entry.token == token && entry.target < 0 && entry.minutes == null) {
+          if (entry.token == token && entry.target < 0 && entry.acceptorState == null) {
             unsaved.add(entry.key);
           }
           return entry.token == token;
         });
     votes.removeIf(vote -> vote.token == token);
-    List<Ack> refused = new ArrayList<>();
+    List<Ack> failed = new ArrayList<>();
     waiting.removeIf(
         wait -> {
           if (wait.token == token) {
-            refused.add(wait.ack);
+            failed.add(wait.ack);
           }
           return wait.token == token;
         });
-    refused.forEach(ack -> acks.acknowledge(ack, false));
+    failed.forEach(ack -> acks.acknowledge(ack, false));
   }
 
   /** Whether the key's row is in memory only because its record could not be written. */
@@ -210,12 +213,12 @@ final class CommitLog {
     return !unsaved.isEmpty() && unsaved.contains(key);
   }
 
-  /** How decisions stood, as far as the disk knows. */
-  Minutes savedMinutes() {
-    return minutes;
+  /** The durable Paxos acceptor state. */
+  AcceptorState savedAcceptorState() {
+    return acceptorState;
   }
 
-  /** The rows that are on disk, in the order in which their keys came. */
+  /** The durable rows, in insertion order. */
   Map<String, Row> savedRows() {
     return rows;
   }
@@ -230,19 +233,19 @@ final class CommitLog {
     return context.settings.storage().isPeriodic();
   }
 
-  private void fold(Entry entry) {
-    if (entry.minutes != null) {
-      minutes = entry.minutes;
+  private void apply(Entry entry) {
+    if (entry.acceptorState != null) {
+      acceptorState = entry.acceptorState;
     } else if (entry.target < 0) {
-      fold(rows, entry.key, entry.row);
+      apply(rows, entry.key, entry.row);
     } else {
-      Row former = fold(hints, new HintKey(entry.target, entry.key), entry.row);
-      hintBytes += recordBytes(entry.key, entry.row) - recordBytes(entry.key, former);
+      Row previous = apply(hints, new HintKey(entry.target, entry.key), entry.row);
+      hintBytes += recordBytes(entry.key, entry.row) - recordBytes(entry.key, previous);
     }
   }
 
   /** Returns the row that was replaced. */
-  private static <K> @Nullable Row fold(Map<K, Row> table, K key, @Nullable Row row) {
+  private static <K> @Nullable Row apply(Map<K, Row> table, K key, @Nullable Row row) {
     return row == null ? table.remove(key) : table.put(key, row);
   }
 
@@ -259,7 +262,7 @@ final class CommitLog {
     rows.clear();
     hints.clear();
     hintBytes = 0;
-    unsynced.removeIf(entry -> entry.minutes == null);
+    unsynced.removeIf(entry -> entry.acceptorState == null);
   }
 
   /** Estimated heap of durable and unsynced records. */

@@ -48,7 +48,7 @@ final class Compaction {
     this.output = new SSTable(kept);
   }
 
-  /** The size of the temporary output once so much of the input is merged. */
+  /** The size of the temporary output after the given input has been merged. */
   long outputBytesAt(long merged) {
     return Math.round((double) output.diskBytes() * (double) merged / (double) inputBytes);
   }

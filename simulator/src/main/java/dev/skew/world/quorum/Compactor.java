@@ -33,10 +33,10 @@ final class Compactor {
   }
 
   /** A running compaction continues, at the new throughput from its next chunk. */
-  void configure(StoreInput.CompactionConfigured order) {
-    if (order.isAutomatic() != isAutomatic || order.bytesPerSecond() != bytesPerSecond) {
-      isAutomatic = order.isAutomatic();
-      bytesPerSecond = order.bytesPerSecond();
+  void configure(StoreInput.CompactionConfigured config) {
+    if (config.isAutomatic() != isAutomatic || config.bytesPerSecond() != bytesPerSecond) {
+      isAutomatic = config.isAutomatic();
+      bytesPerSecond = config.bytesPerSecond();
       context.record(
           new StorageEvent.CompactionConfigured(context.self, isAutomatic, bytesPerSecond));
       schedule();
@@ -83,7 +83,7 @@ final class Compactor {
     context.emit(new StoreEffect.Transfer(Timers.COMPACTION, chunkBytes, (int) written));
   }
 
-  /** A compaction that finds no space is given up. The next flush tries again. */
+  /** A compaction that runs out of space is aborted; the next flush retries it. */
   void onTransferred(boolean isWritten) {
     Compaction compaction = running;
     if (compaction == null) {

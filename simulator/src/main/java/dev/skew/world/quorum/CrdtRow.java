@@ -10,25 +10,25 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A row that merges by itself: a counter that goes up and down (two grow-only counters, one count
- * per actor) and an add-wins set (Shapiro et al. 2011, specifications 7 and 15; the set without
- * tombstones, Bieniusa et al. 2012).
+ * A CRDT row: a PN-counter (two grow-only counters) and an add-wins set (Shapiro et al. 2011,
+ * specifications 7 and 15; the set without tombstones, Bieniusa et al. 2012).
  *
- * @param up what each actor has added
- * @param down what each actor has taken off
+ * @param increments the increments per actor
+ * @param decrements the decrements per actor
  * @param set the elements
  */
-record CrdtRow(VectorClock up, VectorClock down, SiblingRow set, long hash) implements Row {
+record CrdtRow(VectorClock increments, VectorClock decrements, SiblingRow set, long hash)
+    implements Row {
 
   static final CrdtRow EMPTY = of(VectorClock.EMPTY, VectorClock.EMPTY, SiblingRow.EMPTY);
 
   private static final int OVERHEAD_BYTES = 8;
   private static final int ENTRY_BYTES = 12;
 
-  /** A count per actor that only grows, merged by maximum, is a vector clock by another name. */
-  static CrdtRow of(VectorClock up, VectorClock down, SiblingRow set) {
-    long digest = Hashing.combine(digest(up, set.hash()), digest(down, 1));
-    return new CrdtRow(up, down, set, digest);
+  /** A grow-only counter is represented as a vector clock, which also merges by maximum. */
+  static CrdtRow of(VectorClock increments, VectorClock decrements, SiblingRow set) {
+    long digest = Hashing.combine(digest(increments, set.hash()), digest(decrements, 1));
+    return new CrdtRow(increments, decrements, set, digest);
   }
 
   private static long digest(VectorClock counts, long start) {
@@ -42,20 +42,20 @@ record CrdtRow(VectorClock up, VectorClock down, SiblingRow set, long hash) impl
 
   CrdtRow plus(int actor, long amount) {
     return amount >= 0
-        ? of(up.with(actor, up.get(actor) + amount), down, set)
-        : of(up, down.with(actor, down.get(actor) - amount), set);
+        ? of(increments.with(actor, increments.get(actor) + amount), decrements, set)
+        : of(increments, decrements.with(actor, decrements.get(actor) - amount), set);
   }
 
   CrdtRow withSet(SiblingRow other) {
-    return of(up, down, other);
+    return of(increments, decrements, other);
   }
 
   boolean isCounter() {
-    return !up.isEmpty() || !down.isEmpty();
+    return !increments.isEmpty() || !decrements.isEmpty();
   }
 
   long count() {
-    return sum(up) - sum(down);
+    return sum(increments) - sum(decrements);
   }
 
   private static long sum(VectorClock counts) {
@@ -68,9 +68,13 @@ record CrdtRow(VectorClock up, VectorClock down, SiblingRow set, long hash) impl
 
   @Override
   public Row merge(Row other) {
-    check(other instanceof CrdtRow, "a row that merges by itself met a %s", other.getClass());
+    check(other instanceof CrdtRow, "cannot merge a CRDT row with a %s", other.getClass());
     CrdtRow that = (CrdtRow) other;
-    CrdtRow merged = of(up.merge(that.up), down.merge(that.down), set.merge(that.set));
+    CrdtRow merged =
+        of(
+            increments.merge(that.increments),
+            decrements.merge(that.decrements),
+            set.merge(that.set));
     if (merged.hash == hash) {
       return this;
     }
@@ -82,7 +86,7 @@ record CrdtRow(VectorClock up, VectorClock down, SiblingRow set, long hash) impl
     return set.claims();
   }
 
-  /** Counts say nothing of single writes: only elements are compared. */
+  /** Counters do not identify writes, so only elements are compared. */
   @Override
   public boolean contradicts(Row other) {
     return other instanceof CrdtRow that && set.contradicts(that.set);
@@ -104,10 +108,10 @@ record CrdtRow(VectorClock up, VectorClock down, SiblingRow set, long hash) impl
   }
 
   private CrdtRow with(SiblingRow other) {
-    return other == set ? this : of(up, down, other);
+    return other == set ? this : of(increments, decrements, other);
   }
 
-  /** The count first, where there is one, then the elements in order. */
+  /** The count, if any, followed by the elements in order. */
   @Override
   public List<String> values() {
     List<String> elements = set.elements();
@@ -142,6 +146,6 @@ record CrdtRow(VectorClock up, VectorClock down, SiblingRow set, long hash) impl
 
   @Override
   public int sizeBytes() {
-    return OVERHEAD_BYTES + ENTRY_BYTES * (up.size() + down.size()) + set.sizeBytes();
+    return OVERHEAD_BYTES + ENTRY_BYTES * (increments.size() + decrements.size()) + set.sizeBytes();
   }
 }

@@ -64,7 +64,7 @@ final class DataDirectory {
     partition.expired = tombstone;
   }
 
-  /** Forgets a key whose last version compaction has dropped. */
+  /** Removes a key whose last version compaction has dropped. */
   void purge(Partition partition) {
     setExpired(partition, null);
     partitions.remove(partition.key);
@@ -78,7 +78,7 @@ final class DataDirectory {
     return !flushing.isEmpty();
   }
 
-  /** Starts a new memtable, and returns the SSTables that the former one becomes, by keyspace. */
+  /** Starts a new memtable, and returns the SSTables of the previous one, by keyspace. */
   List<SSTable> beginFlush() {
     List<List<Fragment>> byKeyspace = new ArrayList<>();
     tables.forEach(table -> byKeyspace.add(new ArrayList<>()));

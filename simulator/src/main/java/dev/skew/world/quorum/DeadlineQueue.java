@@ -4,12 +4,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * Deadlines that never lie nearer than those set before them, so that the first set is the first
- * due: one timer serves them all, and those met in time cost none.
+ * A FIFO queue of non-decreasing deadlines that share one timer, so that operations that complete
+ * in time cost no timer event.
  */
 final class DeadlineQueue {
 
-  /** A timer that counts in another unit of the clock's rate may be early by less than this. */
+  /** The rounding error by which a timer on a drifting clock may fire early. */
   private static final long ROUNDING_NANOS = 1_000;
 
   private final StoreContext context;
@@ -23,13 +23,13 @@ final class DeadlineQueue {
   private boolean armed;
   private long armedNanos;
 
-  /** Timers that fire although an earlier one has taken their place. */
-  private int stale;
+  /** The number of superseded timers that are still pending. */
+  private int staleTimers;
 
   private double factor = 1;
 
   /**
-   * @param isOpen whether the operation still waits
+   * @param isOpen whether an operation is still pending
    */
   DeadlineQueue(StoreContext context, long token, long delayNanos, LongPredicate isOpen) {
     this.context = context;
@@ -40,28 +40,28 @@ final class DeadlineQueue {
 
   void add(long id) {
     if (size == ids.length) {
-      widen();
+      grow();
     }
-    int place = head + size++ & ids.length - 1;
-    ids[place] = id;
-    dueNanos[place] = nextDueNanos();
+    int index = head + size++ & ids.length - 1;
+    ids[index] = id;
+    dueNanos[index] = nextDueNanos();
     arm();
   }
 
   /**
-   * Lets deadlines lie so many times further ahead from now on. Where that is nearer than before,
-   * none that waits is later than one that is set now, so that the first set stays the first due.
+   * Sets the timeout multiplier. If the timeout shrinks, pending deadlines are capped to the new
+   * one, which keeps the queue ordered.
    */
-  void stretch(double by) {
-    factor = by;
+  void setFactor(double newFactor) {
+    factor = newFactor;
     long latest = nextDueNanos();
     for (int i = 0; i < size; i++) {
-      int place = head + i & ids.length - 1;
-      dueNanos[place] = Math.min(dueNanos[place], latest);
+      int index = head + i & ids.length - 1;
+      dueNanos[index] = Math.min(dueNanos[index], latest);
     }
     if (armed && size > 0 && dueNanos[head] < armedNanos) {
       armed = false;
-      stale++;
+      staleTimers++;
       arm();
     }
   }
@@ -74,11 +74,11 @@ final class DeadlineQueue {
     return context.localNanos() + timeoutNanos();
   }
 
-  /** The timer has fired: tells which open operations are due, and sets it for the next. */
+  /** Handles the timer: reports the pending operations that are due, and rearms it. */
   void fire(LongConsumer onDue) {
     long now = context.localNanos();
-    if (stale > 0 && (!armed || now + ROUNDING_NANOS < armedNanos)) {
-      stale--;
+    if (staleTimers > 0 && (!armed || now + ROUNDING_NANOS < armedNanos)) {
+      staleTimers--;
       return;
     }
     armed = false;
@@ -105,16 +105,16 @@ final class DeadlineQueue {
     }
   }
 
-  private void widen() {
-    long[] moreIds = new long[2 * ids.length];
-    long[] moreDue = new long[2 * ids.length];
+  private void grow() {
+    long[] newIds = new long[2 * ids.length];
+    long[] newDueNanos = new long[2 * ids.length];
     for (int i = 0; i < size; i++) {
-      int place = head + i & ids.length - 1;
-      moreIds[i] = ids[place];
-      moreDue[i] = dueNanos[place];
+      int index = head + i & ids.length - 1;
+      newIds[i] = ids[index];
+      newDueNanos[i] = dueNanos[index];
     }
-    ids = moreIds;
-    dueNanos = moreDue;
+    ids = newIds;
+    dueNanos = newDueNanos;
     head = 0;
   }
 }

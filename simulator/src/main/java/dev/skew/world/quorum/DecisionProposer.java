@@ -6,10 +6,10 @@ import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.quorum.DecisionStep.Accept;
 import dev.skew.world.quorum.DecisionStep.Accepted;
-import dev.skew.world.quorum.DecisionStep.Charge;
 import dev.skew.world.quorum.DecisionStep.Decided;
 import dev.skew.world.quorum.DecisionStep.Prepare;
 import dev.skew.world.quorum.DecisionStep.Promise;
+import dev.skew.world.quorum.DecisionStep.Proposal;
 import dev.skew.world.quorum.DecisionStep.Refused;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -21,53 +21,53 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a node that brings charges before the other members, one at a time (Paxos). */
+/** The Paxos proposer for quarantine decisions, which handles one proposal at a time. */
 final class DecisionProposer {
 
   private static final int PLACE_BITS = 16;
   private static final long RETRY_NANOS = SimTime.SECOND;
 
-  /** An operator is told after so many ballots that nothing comes of it. */
-  private static final int MOST_BALLOTS_OF_AN_ORDER = 3;
+  /** An operator's request fails after this many ballots. */
+  private static final int MAX_BALLOTS_PER_REQUEST = 3;
 
   private final StoreContext context;
   private final QuarantineLimits limits;
   private final Port port;
-  private final TreeMap<Integer, Charge> accused = new TreeMap<>();
+  private final TreeMap<Integer, Proposal> accused = new TreeMap<>();
   private final Set<Integer> dismissed = new HashSet<>(); // never iterated; of this epoch
-  private final ArrayDeque<StoreInput.QuarantineOrdered> orders = new ArrayDeque<>();
+  private final ArrayDeque<StoreInput.QuarantineOrdered> requests = new ArrayDeque<>();
   private @Nullable Ballot current;
   private long round;
-  private int ballotsOfOrder;
+  private int ballotsOfRequest;
   private boolean isTimerSet;
 
-  /** Where charges are brought. */
+  /** Connects the proposer to the members. */
   interface Port {
 
-    /** Says something to a member, which may be this one. */
-    void tell(int place, DecisionStep step);
+    /** Sends a message to a member, which may be this one. */
+    void send(int place, DecisionStep step);
 
-    /** A majority has accepted this. */
-    void decided(Decree decree);
+    /** A majority has accepted this decision. */
+    void onChosen(QuarantineDecision decision);
   }
 
-  /** One ballot, from its first message to its end. */
+  /** The state of one ballot. */
   private static final class Ballot {
-    final Charge charge;
-    final Decree base;
+    final Proposal proposal;
+    final QuarantineDecision base;
     final long number;
     final Set<Integer> promised = new TreeSet<>();
     final Set<Integer> accepted = new TreeSet<>();
-    final Set<Integer> refused = new TreeSet<>();
-    long acceptedBefore;
-    Decree value;
+    final Set<Integer> rejected = new TreeSet<>();
+    long highestAcceptedBallot;
+    QuarantineDecision value;
     boolean isAccepting;
 
-    Ballot(Charge charge, Decree base, long number) {
-      this.charge = charge;
+    Ballot(Proposal proposal, QuarantineDecision base, long number) {
+      this.proposal = proposal;
       this.base = base;
       this.number = number;
-      this.value = charge.decreeAfter(base);
+      this.value = proposal.decisionAfter(base);
     }
   }
 
@@ -78,67 +78,69 @@ final class DecisionProposer {
   }
 
   void accuse(Accusation accusation) {
-    int about = accusation.accused();
+    int subject = accusation.accused();
     context.record(
-        new StoreEvent.Accused(context.self, context.ring.at(about), accusation.subject()));
-    if (!context.decree.isOut(about) && !dismissed.contains(about)) {
-      accused.putIfAbsent(about, new Charge(about, false, false, accusation));
-      proceed();
+        new StoreEvent.Accused(context.self, context.ring.at(subject), accusation.subject()));
+    if (!context.quarantineState.isQuarantined(subject) && !dismissed.contains(subject)) {
+      accused.putIfAbsent(subject, new Proposal(subject, false, false, accusation));
+      proposeNext();
     }
   }
 
-  void onOrder(StoreInput.QuarantineOrdered order) {
-    orders.add(order);
-    proceed();
+  void onRequest(StoreInput.QuarantineOrdered request) {
+    requests.add(request);
+    proposeNext();
   }
 
-  /** Takes up the next charge when none is under way. */
-  private void proceed() {
-    while (current == null && !context.decree.isOut(context.place)) { // nobody would listen
-      Charge charge = next();
-      if (charge == null) {
+  /** Starts the next proposal unless one is in progress. */
+  private void proposeNext() {
+    while (current == null
+        && !context.quarantineState.isQuarantined(
+            context.place)) { // peers ignore a quarantined node
+      Proposal proposal = next();
+      if (proposal == null) {
         return;
       }
-      Optional<Reason> refusal = limits.refusal(context.decree, charge);
-      if (refusal.isPresent()) {
-        dismiss(charge, refusal.get());
+      Optional<Reason> rejection = limits.rejection(context.quarantineState, proposal);
+      if (rejection.isPresent()) {
+        reject(proposal, rejection.get());
       } else {
-        begin(charge);
+        startBallot(proposal);
       }
     }
   }
 
-  private @Nullable Charge next() {
-    StoreInput.QuarantineOrdered order = orders.peek();
-    if (order != null) {
-      int about = context.ring.placeOf(order.about());
-      return new Charge(about, order.isLift(), order.isForced(), null);
+  private @Nullable Proposal next() {
+    StoreInput.QuarantineOrdered request = requests.peek();
+    if (request != null) {
+      int subject = context.ring.placeOf(request.about());
+      return new Proposal(subject, request.isLift(), request.isForced(), null);
     }
     return accused.isEmpty() ? null : accused.firstEntry().getValue();
   }
 
-  private void begin(Charge charge) {
-    Decree base = context.decree;
-    Ballot ballot = new Ballot(charge, base, ++round << PLACE_BITS | context.place);
+  private void startBallot(Proposal proposal) {
+    QuarantineDecision base = context.quarantineState;
+    Ballot ballot = new Ballot(proposal, base, ++round << PLACE_BITS | context.place);
     current = ballot;
     setTimer();
-    tellVoters(ballot, new Prepare(base, ballot.number, charge));
+    sendToVoters(ballot, new Prepare(base, ballot.number, proposal));
   }
 
-  private void tellVoters(Ballot ballot, DecisionStep step) {
+  private void sendToVoters(Ballot ballot, DecisionStep step) {
     for (int place = 0; place < context.ring.size(); place++) {
       if (isVoter(ballot, place)) {
-        port.tell(place, step);
+        port.send(place, step);
       }
     }
   }
 
-  /** Who is out has no vote, nor has who is accused. */
+  /** Quarantined members and the subject of the proposal do not vote. */
   private static boolean isVoter(Ballot ballot, int place) {
-    return !ballot.base.isOut(place) && place != ballot.charge.about();
+    return !ballot.base.isQuarantined(place) && place != ballot.proposal.subject();
   }
 
-  /** A member has answered. */
+  /** Handles a member's response. */
   void onVote(int from, DecisionStep vote) {
     Ballot ballot = current;
     if (ballot == null || !isVoter(ballot, from)) {
@@ -151,102 +153,104 @@ final class DecisionProposer {
       if (ballot.accepted.size() >= limits.majority()) {
         decide(ballot);
       }
-    } else if (vote instanceof Refused refused && refused.ballot() == ballot.number) {
-      onRefused(ballot, from, refused);
+    } else if (vote instanceof Refused rejected && rejected.ballot() == ballot.number) {
+      onRejected(ballot, from, rejected);
     }
   }
 
-  /** What others have accepted already comes first: it may have been decided. */
+  /** A previously accepted value takes precedence, because it may have been chosen. */
   private void onPromise(Ballot ballot, int from, Promise promise) {
     ballot.promised.add(from);
-    if (promise.accepted() != null && promise.acceptedBallot() > ballot.acceptedBefore) {
-      ballot.acceptedBefore = promise.acceptedBallot();
+    if (promise.accepted() != null && promise.acceptedBallot() > ballot.highestAcceptedBallot) {
+      ballot.highestAcceptedBallot = promise.acceptedBallot();
       ballot.value = promise.accepted();
     }
     if (!ballot.isAccepting && ballot.promised.size() >= limits.majority()) {
       ballot.isAccepting = true;
-      tellVoters(ballot, new Accept(ballot.value, ballot.number));
+      sendToVoters(ballot, new Accept(ballot.value, ballot.number));
     }
   }
 
-  private void onRefused(Ballot ballot, int from, Refused refused) {
-    round = Math.max(round, refused.promised() >> PLACE_BITS);
-    if (refused.reason().isEmpty()) {
-      return; // another ballot is under way; the timer tries again
+  private void onRejected(Ballot ballot, int from, Refused rejected) {
+    round = Math.max(round, rejected.promised() >> PLACE_BITS);
+    if (rejected.reason().isEmpty()) {
+      return; // a higher ballot is in progress; the timer retries
     }
-    ballot.refused.add(from);
-    int voters = context.ring.size() - ballot.base.out().size() - (isAbout(ballot) ? 1 : 0);
-    if (voters - ballot.refused.size() < limits.majority()) {
+    ballot.rejected.add(from);
+    int voters =
+        context.ring.size() - ballot.base.quarantined().size() - (isSubjectActive(ballot) ? 1 : 0);
+    if (voters - ballot.rejected.size() < limits.majority()) {
       current = null;
-      dismiss(ballot.charge, refused.reason());
-      proceed();
+      reject(ballot.proposal, rejected.reason());
+      proposeNext();
     }
   }
 
-  private static boolean isAbout(Ballot ballot) {
-    return !ballot.base.isOut(ballot.charge.about());
+  private static boolean isSubjectActive(Ballot ballot) {
+    return !ballot.base.isQuarantined(ballot.proposal.subject());
   }
 
   private void decide(Ballot ballot) {
-    Decree decree = ballot.value;
+    QuarantineDecision decision = ballot.value;
     for (int place = 0; place < context.ring.size(); place++) {
-      noteChange(ballot, place);
+      recordChange(ballot, place);
     }
-    port.decided(decree);
+    port.onChosen(decision);
     for (int place = 0; place < context.ring.size(); place++) {
       if (place != context.place) {
-        port.tell(place, new Decided(decree));
+        port.send(place, new Decided(decision));
       }
     }
   }
 
-  private void noteChange(Ballot ballot, int place) {
-    boolean isOut = ballot.value.isOut(place);
-    if (isOut != ballot.base.isOut(place)) {
+  private void recordChange(Ballot ballot, int place) {
+    boolean isQuarantined = ballot.value.isQuarantined(place);
+    if (isQuarantined != ballot.base.isQuarantined(place)) {
       context.record(
           new StoreEvent.QuarantineDecided(
-              context.self, context.ring.at(place), !isOut, ballot.value.epoch()));
+              context.self, context.ring.at(place), !isQuarantined, ballot.value.epoch()));
     }
   }
 
-  /** There is a new decree, by whomever: what it does is done. */
+  /** Handles a new decision from any proposer, completing the requests that it satisfies. */
   void onDecided() {
     current = null;
     dismissed.clear();
-    accused.keySet().removeIf(context.decree::isOut);
-    StoreInput.QuarantineOrdered order = orders.peek();
-    if (order != null) {
-      int about = context.ring.placeOf(order.about());
-      if (context.decree.isOut(about) != order.isLift()) {
-        orders.remove();
-        answer(order, Outcome.OK, Reason.NONE);
+    accused.keySet().removeIf(context.quarantineState::isQuarantined);
+    StoreInput.QuarantineOrdered request = requests.peek();
+    if (request != null) {
+      int subject = context.ring.placeOf(request.about());
+      if (context.quarantineState.isQuarantined(subject) != request.isLift()) {
+        requests.remove();
+        respond(request, Outcome.OK, Reason.NONE);
       }
     }
-    proceed();
+    proposeNext();
   }
 
-  private void dismiss(Charge charge, Reason reason) {
-    if (charge.accusation() == null) {
-      answer(orders.remove(), Outcome.FAILED, reason);
+  private void reject(Proposal proposal, Reason reason) {
+    if (proposal.accusation() == null) {
+      respond(requests.remove(), Outcome.FAILED, reason);
       return;
     }
-    accused.remove(charge.about());
-    dismissed.add(charge.about());
+    accused.remove(proposal.subject());
+    dismissed.add(proposal.subject());
     context.record(
-        new StoreEvent.ChargeDismissed(context.self, context.ring.at(charge.about()), reason));
+        new StoreEvent.ChargeDismissed(context.self, context.ring.at(proposal.subject()), reason));
   }
 
-  private void answer(StoreInput.QuarantineOrdered order, Outcome outcome, Reason error) {
-    ballotsOfOrder = 0;
+  private void respond(StoreInput.QuarantineOrdered request, Outcome outcome, Reason error) {
+    ballotsOfRequest = 0;
     context.emit(
         new StoreEffect.Respond(
-            order.operator(), new ClientResponse(order.id(), outcome, List.of(), "", 0, error)));
+            request.operator(),
+            new ClientResponse(request.id(), outcome, List.of(), "", 0, error)));
   }
 
   private void setTimer() {
     if (!isTimerSet) {
       isTimerSet = true;
-      // Two who try again at once would be in each other's way for ever.
+      // A random delay prevents dueling proposers.
       context.setTimer(Timers.DECISION, RETRY_NANOS + context.random.nextLong(RETRY_NANOS));
     }
   }
@@ -258,10 +262,10 @@ final class DecisionProposer {
       return;
     }
     current = null;
-    if (ballot.charge.accusation() == null && ++ballotsOfOrder >= MOST_BALLOTS_OF_AN_ORDER) {
+    if (ballot.proposal.accusation() == null && ++ballotsOfRequest >= MAX_BALLOTS_PER_REQUEST) {
       Reason error = StoreError.TOO_FEW_VOTES.with(limits.majority());
-      answer(Objects.requireNonNull(orders.poll()), Outcome.UNKNOWN, error);
+      respond(Objects.requireNonNull(requests.poll()), Outcome.UNKNOWN, error);
     }
-    proceed();
+    proposeNext();
   }
 }

@@ -4,20 +4,20 @@ import dev.skew.kernel.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members say to each other to decide on a quarantine: a round of Paxos for each epoch
- * (Lamport 2001, section 2.2), as Cassandra's lightweight transactions have one for each key.
+ * The messages of a quarantine decision: one Paxos instance per epoch (Lamport 2001, section 2.2),
+ * as Cassandra's lightweight transactions have one per key.
  */
 sealed interface DecisionStep {
 
-  /** As traces name it. */
+  /** The name in traces. */
   String label();
 
   /**
-   * Will you vote on this?
+   * Phase 1a.
    *
-   * @param base the newest decree that the sender knows, on which the next one builds
+   * @param base the sender's newest decision, on which the next one builds
    */
-  record Prepare(Decree base, long ballot, Charge charge) implements DecisionStep {
+  record Prepare(QuarantineDecision base, long ballot, Proposal proposal) implements DecisionStep {
 
     @Override
     public String label() {
@@ -25,8 +25,9 @@ sealed interface DecisionStep {
     }
   }
 
-  /** I vote in no earlier ballot; this is what I have accepted so far, if anything. */
-  record Promise(long epoch, long ballot, long acceptedBallot, @Nullable Decree accepted)
+  /** Phase 1b: promises to reject earlier ballots, and returns the accepted value, if any. */
+  record Promise(
+      long epoch, long ballot, long acceptedBallot, @Nullable QuarantineDecision accepted)
       implements DecisionStep {
 
     @Override
@@ -35,8 +36,8 @@ sealed interface DecisionStep {
     }
   }
 
-  /** Accept this decree. */
-  record Accept(Decree decree, long ballot) implements DecisionStep {
+  /** Phase 2a: requests that the value be accepted. */
+  record Accept(QuarantineDecision decision, long ballot) implements DecisionStep {
 
     @Override
     public String label() {
@@ -44,7 +45,7 @@ sealed interface DecisionStep {
     }
   }
 
-  /** I have accepted it. */
+  /** Phase 2b: the value was accepted. */
   record Accepted(long epoch, long ballot) implements DecisionStep {
 
     @Override
@@ -54,10 +55,10 @@ sealed interface DecisionStep {
   }
 
   /**
-   * I do not.
+   * A rejection.
    *
-   * @param promised the ballot in which I vote instead; 0 where the charge is what is wrong
-   * @param reason what is wrong with the charge, empty where it is the ballot
+   * @param promised the higher ballot already promised; 0 if the proposal is invalid
+   * @param reason why the proposal is invalid; empty if the ballot is stale
    */
   record Refused(long epoch, long ballot, long promised, Reason reason) implements DecisionStep {
 
@@ -67,8 +68,8 @@ sealed interface DecisionStep {
     }
   }
 
-  /** So it has been decided. */
-  record Decided(Decree decree) implements DecisionStep {
+  /** Announces the chosen value. */
+  record Decided(QuarantineDecision decision) implements DecisionStep {
 
     @Override
     public String label() {
@@ -77,15 +78,15 @@ sealed interface DecisionStep {
   }
 
   /**
-   * Why a decree is proposed.
+   * A proposal to quarantine or release a node.
    *
-   * @param about whom, by place
-   * @param accusation null for an operator's order
+   * @param subject its ring position
+   * @param accusation null for an operator's request
    */
-  record Charge(int about, boolean isLift, boolean isForced, @Nullable Accusation accusation) {
+  record Proposal(int subject, boolean isLift, boolean isForced, @Nullable Accusation accusation) {
 
-    Decree decreeAfter(Decree base) {
-      return isLift ? base.without(about) : base.with(about);
+    QuarantineDecision decisionAfter(QuarantineDecision base) {
+      return isLift ? base.without(subject) : base.with(subject);
     }
   }
 }

@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which nodes keep a key: consistent hashing with virtual nodes (Dynamo section 4.2). Immutable and
- * shared by all nodes of a store.
+ * Assigns keys to nodes by consistent hashing with virtual nodes (Dynamo section 4.2). Immutable
+ * and shared by all nodes of a store.
  *
- * <p>A key belongs to the first token at or after its hash; the preference list is the distinct
- * nodes met from there on clockwise. The tokens come from the nodes' names, so that one more node
- * moves as little as it must.
+ * <p>A key belongs to the first token at or after its hash; its preference list is the distinct
+ * nodes clockwise from there. Tokens derive from node names, so adding a node moves as few keys as
+ * possible.
  */
 public final class HashRing {
 
@@ -23,7 +23,7 @@ public final class HashRing {
   private final int[][] preferences;
 
   /**
-   * @param members in any order; their places on the ring are by {@link NodeId#index}
+   * @param members in any order; their ring positions follow {@link NodeId#index}
    */
   public HashRing(List<NodeId> members, StoreSettings settings) {
     if (members.isEmpty()) {
@@ -60,7 +60,7 @@ public final class HashRing {
     return members;
   }
 
-  /** How many key ranges the tokens make. */
+  /** The number of token ranges. */
   public int rangeCount() {
     return tokens.length;
   }
@@ -70,26 +70,26 @@ public final class HashRing {
     return tokens[range];
   }
 
-  /** The nodes that keep a range, beginning with the owner of its token. */
-  public List<NodeId> replicasOfRange(int range, int copies) {
-    return Arrays.stream(walk(range, Math.min(copies, members.size())))
+  /** The replicas of a range, beginning with the owner of its token. */
+  public List<NodeId> replicasOfRange(int range, int replicationFactor) {
+    return Arrays.stream(walk(range, Math.min(replicationFactor, members.size())))
         .mapToObj(members::get)
         .toList();
   }
 
-  /** The share of all hashes for which a node is one of so many replicas. */
-  public double ownership(NodeId node, int copies) {
-    double share = 0;
+  /** The fraction of the ring that a node replicates at the given replication factor. */
+  public double ownership(NodeId node, int replicationFactor) {
+    double fraction = 0;
     for (int range = 0; range < tokens.length; range++) {
-      int[] places = walk(range, Math.min(copies, members.size()));
+      int[] places = walk(range, Math.min(replicationFactor, members.size()));
       if (Arrays.stream(places).anyMatch(place -> place == placeOf(node))) {
         double width =
             ((double) tokens[range] - (double) tokens[range == 0 ? tokens.length - 1 : range - 1])
                 / 0x1p64;
-        share += range == 0 ? 1 + width : width;
+        fraction += range == 0 ? 1 + width : width;
       }
     }
-    return share;
+    return fraction;
   }
 
   /** The range that a key falls into. */
@@ -99,40 +99,40 @@ public final class HashRing {
     return range == tokens.length ? 0 : range;
   }
 
-  /** The nodes that keep a key, first the one that comes first. */
-  public List<NodeId> replicasOf(String key, int copies) {
+  /** The replicas of a key, in preference order. */
+  public List<NodeId> replicasOf(String key, int replicationFactor) {
     List<NodeId> replicas = new ArrayList<>();
-    for (int place : walk(rangeOf(key), Math.min(copies, members.size()))) {
+    for (int place : walk(rangeOf(key), Math.min(replicationFactor, members.size()))) {
       replicas.add(members.get(place));
     }
     return replicas;
   }
 
   /**
-   * The places of the nodes that keep a range; longer than asked for when a keyspace keeps more.
+   * The ring positions of a range's replicas, for the largest replication factor of any keyspace.
    */
   int[] preference(int range) {
     return preferences[range];
   }
 
-  /** The places of the first distinct nodes met from a range's token on. */
+  /** The ring positions of the first distinct nodes clockwise from a range's token. */
   int[] walk(int range, int count) {
     int[] places = new int[count];
     int found = 0;
     for (int step = 0; found < count; step++) {
       int owner = owners[(range + step) % owners.length];
-      boolean met = false;
+      boolean isDuplicate = false;
       for (int i = 0; i < found; i++) {
-        met |= places[i] == owner;
+        isDuplicate |= places[i] == owner;
       }
-      if (!met) {
+      if (!isDuplicate) {
         places[found++] = owner;
       }
     }
     return places;
   }
 
-  /** The place of a node, or -1 for one that is no member. */
+  /** The ring position of a node, or -1 if it is not a member. */
   int placeOf(NodeId node) {
     return node.index() < placeByIndex.length ? placeByIndex[node.index()] : -1;
   }

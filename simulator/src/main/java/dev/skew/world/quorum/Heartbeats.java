@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest heartbeat known of every node, as gossip carries it. Immutable; dense by place on the
- * ring, since sooner or later every node is known.
+ * An immutable gossip snapshot of the newest heartbeat of every node. It is a dense array by ring
+ * position, because every node is eventually known.
  */
 final class Heartbeats {
 
@@ -13,41 +13,38 @@ final class Heartbeats {
   private final int known;
 
   /**
-   * Takes over heartbeats by place, 0 for a node never heard of.
-   *
-   * @param beats nobody may change it any more
+   * @param beats by ring position, 0 for an unknown node; must not be modified afterward
    */
   Heartbeats(int[] beats) {
     int count = 0;
     for (int beat : beats) {
-      count += -beat >>> (Integer.SIZE - 1); // one for every beat above 0
+      count += -beat >>> (Integer.SIZE - 1); // 1 for every heartbeat above 0
     }
     this.beats = beats;
     this.known = count;
   }
 
-  /** A node's beat, which grows through all its lives; 0 when it was never heard of. */
+  /** A node's heartbeat, which increases across restarts; 0 if unknown. */
   int of(int place) {
     return beats[place];
   }
 
-  /** How many nodes were ever heard of. */
+  /** The number of known nodes. */
   int known() {
     return known;
   }
 
   /**
-   * Takes over what is newer here. Of a thousand heartbeats about half are, in no order that a
-   * processor could foresee, so there are no branches; and with four bytes for each it takes
-   * sixteen of them at once.
+   * Merges newer heartbeats into {@code newest}. About half are newer, unpredictably, so the loop
+   * is branch-free and uses ints, which vectorize 16 at a time.
    *
-   * @param movedAt set to {@code now} where a heartbeat was newer
+   * @param updatedAt set to {@code now} where a heartbeat was newer
    */
-  void mergeInto(int[] newest, int[] movedAt, int now) {
+  void mergeInto(int[] newest, int[] updatedAt, int now) {
     for (int place = 0; place < newest.length; place++) {
-      int ahead = (newest[place] - beats[place]) >> (Integer.SIZE - 1); // all ones or none
+      int newerMask = (newest[place] - beats[place]) >> (Integer.SIZE - 1); // all ones or zero
       newest[place] = Math.max(newest[place], beats[place]);
-      movedAt[place] = (now & ahead) | (movedAt[place] & ~ahead);
+      updatedAt[place] = (now & newerMask) | (updatedAt[place] & ~newerMask);
     }
   }
 

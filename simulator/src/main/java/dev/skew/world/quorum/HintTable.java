@@ -9,26 +9,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows put aside for replicas that did not take them (hinted handoff, Dynamo section 4.6). Kept at
- * the coordinator as in Cassandra, or with a sloppy quorum at the node that stands in, as in Riak;
- * several for one key are merged into one.
+ * Rows stored for replicas that missed them (hinted handoff, Dynamo section 4.6). They are kept on
+ * the coordinator as in Cassandra or, with a sloppy quorum, on the fallback node as in Riak, and
+ * are merged per key.
  */
 final class HintTable {
 
   private final StoreContext context;
   private final StoreSettings.Hints settings;
   private final CommitLog log;
-  private final Liveness liveness;
+  private final FailureDetector liveness;
   private boolean isDisabled;
   private final Map<Integer, Target> targets = new TreeMap<>();
   private final Map<Long, Hint> sent = new HashMap<>(); // never iterated
 
-  /** What is kept for one node, oldest first, and how many of the first are on their way. */
+  /** The hints for one node, oldest first, and how many of the first ones are in flight. */
   private static final class Target {
     final Map<String, Hint> hints = new LinkedHashMap<>();
-    int underWay;
+    int inFlight;
 
-    /** The first write of this outage for which no hint was kept. */
+    /** The time of the first write of this outage whose hint was dropped. */
     long droppedNanos = Long.MAX_VALUE;
   }
 
@@ -36,10 +36,10 @@ final class HintTable {
     final int target;
     final String key;
     Row row;
-    @Nullable Row sentRow; // what the target was last sent
-    long sentId; // 0 while it is not on its way
+    @Nullable Row sentRow; // the row last sent to the target
+    long sentId; // 0 unless in flight
 
-    /** The oldest write in the row that the target has not acknowledged. */
+    /** The time of the oldest write in the row that the target has not acknowledged. */
     long sinceNanos;
 
     long sentNanos;
@@ -51,7 +51,7 @@ final class HintTable {
     }
   }
 
-  HintTable(StoreContext context, CommitLog log, Liveness liveness) {
+  HintTable(StoreContext context, CommitLog log, FailureDetector liveness) {
     this.context = context;
     this.settings = context.settings.repair().hints();
     this.log = log;
@@ -59,7 +59,7 @@ final class HintTable {
     for (CommitLog.SavedHint saved : log.savedHints()) {
       KeyedRow keyed = saved.keyed();
       target(saved.target()).hints.put(keyed.key(), new Hint(saved.target(), keyed));
-      context.follow(context.settings.keyspaceOf(keyed.key()), keyed.row());
+      context.advanceClockTo(context.settings.keyspaceOf(keyed.key()), keyed.row());
     }
   }
 
@@ -85,25 +85,25 @@ final class HintTable {
   }
 
   /**
-   * Puts a row aside, unless the target has been gone for too long.
+   * Stores a hint, unless the target has been down for longer than the hint window.
    *
-   * @param isAwaited whether somebody is told when it is safe
-   * @return whether it is kept
+   * @param isAwaited whether an acknowledgment waits for the sync
+   * @return whether the hint was stored
    */
   boolean store(int target, KeyedRow keyed, boolean isAwaited) {
     return store(target, keyed, isAwaited, context.localNanos());
   }
 
-  /** The same for a write that the target has been missing since an earlier monotonic time. */
+  /** Stores a hint for a write that the target has been missing since the given monotonic time. */
   boolean store(int target, KeyedRow keyed, boolean isAwaited, long sinceNanos) {
-    Target kept = target(target);
-    boolean isTooLate = liveness.goneForNanos(target) > settings.windowNanos();
-    if (!isEnabled() || isTooLate) {
+    Target state = target(target);
+    boolean isPastWindow = liveness.downtimeNanos(target) > settings.windowNanos();
+    if (!isEnabled() || isPastWindow) {
       context.counters.increment(Counter.HINTS_DROPPED);
-      kept.droppedNanos = Math.min(kept.droppedNanos, sinceNanos);
+      state.droppedNanos = Math.min(state.droppedNanos, sinceNanos);
       return false;
     }
-    Map<String, Hint> hints = kept.hints;
+    Map<String, Hint> hints = state.hints;
     Hint hint = hints.get(keyed.key());
     if (hint == null) {
       hint = new Hint(target, keyed);
@@ -119,7 +119,7 @@ final class HintTable {
     return true;
   }
 
-  /** What is known of a key by rows kept for others. */
+  /** Merges all hints for a key. */
   @Nullable Row find(String key) {
     Row found = null;
     for (Target target : targets.values()) {
@@ -135,29 +135,29 @@ final class HintTable {
     setTimer();
     for (Map.Entry<Integer, Target> entry : targets.entrySet()) {
       if (!liveness.isSuspect(entry.getKey())) {
-        forgetUnanswered(entry.getValue());
+        clearInFlight(entry.getValue());
         replay(entry.getKey());
       }
     }
   }
 
-  private void forgetUnanswered(Target target) {
+  private void clearInFlight(Target target) {
     for (Hint hint : target.hints.values()) {
-      if (target.underWay == 0) {
+      if (target.inFlight == 0) {
         return;
       }
       if (hint.sentId != 0) {
         sent.remove(hint.sentId);
         hint.sentId = 0;
-        target.underWay--;
+        target.inFlight--;
       }
     }
   }
 
-  /** Sends a batch to a target, unless one is on its way. */
+  /** Sends a batch to a target, unless one is in flight. */
   void replay(int place) {
     Target target = targets.get(place);
-    if (target == null || target.underWay > 0) {
+    if (target == null || target.inFlight > 0) {
       return;
     }
     target.droppedNanos = Long.MAX_VALUE; // left to repair, whose progress is unknown here
@@ -165,10 +165,10 @@ final class HintTable {
       dropExpired(target);
     }
     for (Hint hint : target.hints.values()) {
-      if (target.underWay == settings.batch()) {
+      if (target.inFlight == settings.batch()) {
         return;
       }
-      target.underWay++;
+      target.inFlight++;
       hint.sentId = context.nextId();
       hint.sentRow = hint.row;
       hint.sentNanos = context.localNanos();
@@ -197,7 +197,7 @@ final class HintTable {
     }
   }
 
-  /** The target has answered; drops the hint if nothing was added to it since it was sent. */
+  /** Handles an acknowledgment, and drops the hint unless it has changed since it was sent. */
   void onMutated(long id, boolean isStored) {
     Hint hint = sent.remove(id);
     if (hint == null) {
@@ -205,8 +205,8 @@ final class HintTable {
     }
     hint.sentId = 0;
     Target target = target(hint.target);
-    target.underWay--;
-    if (isStored && isWhatWasSent(hint)) {
+    target.inFlight--;
+    if (isStored && isUnchangedSinceSent(hint)) {
       target.hints.remove(hint.key);
       log.appendHintDropped(hint.target, hint.key);
       context.counters.increment(Counter.HINTS_REPLAYED);
@@ -215,12 +215,12 @@ final class HintTable {
     } else if (isStored) {
       hint.sinceNanos = hint.sentNanos;
     }
-    if (isStored && target.underWay == 0) {
+    if (isStored && target.inFlight == 0) {
       replay(hint.target);
     }
   }
 
-  private static boolean isWhatWasSent(Hint hint) {
+  private static boolean isUnchangedSinceSent(Hint hint) {
     return hint.sentRow != null && hint.sentRow.hash() == hint.row.hash();
   }
 
@@ -231,7 +231,7 @@ final class HintTable {
   long oldestMissedNanos() {
     long oldest = Long.MAX_VALUE;
     for (Map.Entry<Integer, Target> entry : targets.entrySet()) {
-      if (!context.decree.isOut(entry.getKey())) {
+      if (!context.quarantineState.isQuarantined(entry.getKey())) {
         oldest = Math.min(oldest, entry.getValue().droppedNanos);
         for (Hint hint : entry.getValue().hints.values()) {
           oldest = Math.min(oldest, hint.sinceNanos);
@@ -241,7 +241,7 @@ final class HintTable {
     return oldest;
   }
 
-  /** How many hints are kept, for all targets. */
+  /** The number of hints for all targets. */
   int size() {
     int size = 0;
     for (Target target : targets.values()) {

@@ -1,6 +1,6 @@
 package dev.skew.world.quorum;
 
-/** A row and the key it belongs to: what is stored, sent and logged. */
+/** A row and its key: the unit of storage, replication and logging. */
 public record KeyedRow(String key, Row row) {
 
   int sizeBytes() {

@@ -1,15 +1,15 @@
 package dev.skew.world.quorum;
 
 /**
- * How the keys with one prefix are kept.
+ * The replication and versioning of the keys with one prefix.
  *
  * @param name the prefix before the first {@code :} of a key
- * @param replication how many copies, and how many of them a request waits for
- * @param isCommitWaiting whether a write waits until its timestamp has passed for certain
- *     (Spanner); only with versioning by timestamp
- * @param isSloppy whether other nodes stand in for replicas that seem down, so that a quorum is of
- *     any N live nodes (Dynamo section 4.6)
- * @param merging what becomes of versions side by side; only with versioning by vector clock
+ * @param replication the replica count and quorum sizes
+ * @param isCommitWaiting whether a write waits until its timestamp is certainly in the past
+ *     (Spanner); requires timestamp versioning
+ * @param isSloppy whether fallback nodes replace suspect replicas, so that any N live nodes form a
+ *     quorum (Dynamo section 4.6)
+ * @param merging how siblings are merged; requires vector clock versioning
  */
 public record KeyspaceSettings(
     String name,
@@ -29,20 +29,20 @@ public record KeyspaceSettings(
           "keyspace %s: commit-wait requires timestamp versioning, got %s"
               .formatted(name, versioning.label()));
     }
-    if (merging.isByPolicy() && versioning != Versioning.VECTOR_CLOCK) {
+    if (merging.isAutomatic() && versioning != Versioning.VECTOR_CLOCK) {
       throw new IllegalArgumentException(
           "keyspace %s: merging siblings requires vector-clock versioning, got %s"
               .formatted(name, versioning.label()));
     }
   }
 
-  /** Three copies, majorities, nothing optional. */
+  /** Three replicas, majority quorums and no optional features. */
   public static KeyspaceSettings of(String name, Versioning versioning) {
     return new KeyspaceSettings(
         name, versioning, Replication.majorityOf(3), false, false, Merging.BY_HAND);
   }
 
-  boolean isUnderHybridTime() {
+  boolean usesHybridTime() {
     return versioning == Versioning.HLC;
   }
 
@@ -63,9 +63,9 @@ public record KeyspaceSettings(
   }
 
   /**
-   * How versions that stand side by side become one.
+   * How siblings are merged.
    *
-   * @param limit how many clients' values a merged one may be made of
+   * @param limit the maximum number of client values in a merged value
    */
   public record Merging(MergePolicy policy, int limit) {
 
@@ -77,21 +77,21 @@ public record KeyspaceSettings(
       }
     }
 
-    boolean isByPolicy() {
+    boolean isAutomatic() {
       return policy != MergePolicy.MANUAL;
     }
   }
 
   /**
-   * Dynamo's three numbers.
+   * Dynamo's N, W and R.
    *
    * @param copies N
    * @param writeAcks W
-   * @param readReplies R; a read sees every acknowledged write when W + R is more than N
+   * @param readReplies R; a read sees every acknowledged write if W + R exceeds N
    */
   public record Replication(int copies, int writeAcks, int readReplies) {
 
-    /** Acknowledgements are kept as bits of an {@code int}. */
+    /** Acknowledgments are stored as bits of an {@code int}. */
     static final int MAX_COPIES = 30;
 
     public Replication {

@@ -7,14 +7,14 @@ import dev.skew.world.version.Revision;
 import dev.skew.world.version.Version;
 
 /**
- * What a node's process is started with.
+ * The startup parameters of a node's process.
  *
- * @param chance for beacons only, the same stream in all lives of the node
+ * @param chance the random stream for beacons, shared by all incarnations of the node
  */
 public record Launch(Revision revision, RandomSource chance) {
 
-  /** Where nobody speaks of versions. */
-  static Launch plain(NodeId node) {
+  /** The default for runs without software versions. */
+  static Launch unversioned(NodeId node) {
     return new Launch(
         Revision.initial(new Version(1, 0, 0)), new Seed(0).fork("beacons", node.name()).random());
   }

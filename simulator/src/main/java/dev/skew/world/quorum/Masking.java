@@ -4,19 +4,17 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Which answers to a read are taken while f of a key's replicas may lie: those that say nothing but
- * what f + 1 replicas have first hand, one of whom then is honest. That is how a read of a masking
- * quorum chooses its value (Malkhi and Reiter 1998); liars may agree on what they make up.
+ * Selects the responses to a read that are safe to use when f replicas may be Byzantine and may
+ * collude: those whose values f + 1 replicas hold first hand (masking quorums, Malkhi and Reiter
+ * 1998).
  *
- * <p>What too few vouch for is a lie, a write under way, or one that failed half-way; it is
- * withheld. If so many answers are left as a read quorum has, at least N - W + 1, that no write
- * acknowledged by W honest replicas is unknown to all of them, then they are what is read. If not,
- * the read fails, for silence may hide who else has the write, and to try again is cheaper than to
- * have read the past. A write whose acknowledgements came from f liars among others can still be
- * hidden by them; for that not to be, W + R must be at least N + 2f + 1, which leaves no room for a
- * replica that is down unless N is at least 4f + 1.
+ * <p>An unconfirmed value is forged, in flight or partly written, and is withheld. The read
+ * succeeds only if at least N - W + 1 responses remain, so that one of them has every write that W
+ * correct replicas acknowledged. Otherwise it fails, because a retry is cheaper than a stale read.
+ * Byzantine replicas can still hide a write that they acknowledged unless W + R is at least N + 2f
+ * + 1, which tolerates a failed replica only if N is at least 4f + 1.
  *
- * <p>Who is in quarantine lies no more: each convict among the replicas is one liar less to mask.
+ * <p>Each quarantined replica reduces f by one.
  */
 final class Masking {
 
@@ -27,44 +25,44 @@ final class Masking {
   }
 
   /**
-   * How many of a key's replicas may lie and are not in quarantine. It holds for all of a read that
-   * begins now, and asks none of those who are: who is convicted meanwhile may have answered it.
+   * The number of a key's replicas that may be Byzantine and are not quarantined. It is fixed when
+   * a read starts, because a replica that is quarantined later may already have responded.
    */
-  int liars(int keyspace, int range) {
-    int liars = context.settings.byzantine().masking();
-    for (int place : context.decree.out()) {
-      liars -= Placement.isReplica(context, keyspace, range, place) ? 1 : 0;
+  int maxFaulty(int keyspace, int range) {
+    int faulty = context.settings.byzantine().masking();
+    for (int place : context.quarantineState.quarantined()) {
+      faulty -= Placement.isReplica(context, keyspace, range, place) ? 1 : 0;
     }
-    return Math.max(0, liars);
+    return Math.max(0, faulty);
   }
 
-  /** Whether all that the answers together say has enough who vouch for it. */
-  static boolean isVouched(ReadOperation read) {
-    return read.maskedLiars == 0 || unvouched(read, read.standing(), read.maskedLiars + 1) == 0;
+  /** Whether enough replicas confirm every value in the merged responses. */
+  static boolean isConfirmed(ReadOperation read) {
+    return read.maxFaulty == 0 || unconfirmed(read, read.unrefutedMask(), read.maxFaulty + 1) == 0;
   }
 
   /**
-   * Withholds the answers that too few vouch for.
+   * Withholds unconfirmed responses.
    *
-   * @return whether what is left can be read; never where nobody is masked
+   * @return whether the rest can answer the read; false if masking is off
    */
   boolean withhold(ReadOperation read) {
-    int liars = read.maskedLiars;
-    if (liars == 0) {
+    int faulty = read.maxFaulty;
+    if (faulty == 0) {
       return false;
     }
-    int left = read.standing();
-    int unvouched = unvouched(read, left, liars + 1);
-    while (unvouched != 0) {
-      left &= ~unvouched;
-      unvouched = unvouched(read, left, liars + 1);
+    int remaining = read.unrefutedMask();
+    int unconfirmed = unconfirmed(read, remaining, faulty + 1);
+    while (unconfirmed != 0) {
+      remaining &= ~unconfirmed;
+      unconfirmed = unconfirmed(read, remaining, faulty + 1);
     }
-    read.withhold(read.standing() & ~left);
+    read.withhold(read.unrefutedMask() & ~remaining);
     return read.replies() >= read.needed
-        && Integer.bitCount(left) >= Math.max(liars + 1, quorum(read));
+        && Integer.bitCount(remaining) >= Math.max(faulty + 1, quorum(read));
   }
 
-  /** So many that at least one of them has any write that W honest replicas have. */
+  /** The number of responses that must include any write held by W correct replicas. */
   private int quorum(ReadOperation read) {
     int keyspace = context.settings.keyspaceOf(read.key);
     return Placement.copies(context, keyspace)
@@ -72,34 +70,34 @@ final class Masking {
         + 1;
   }
 
-  /** Bits of those of these answers that hold a claim of their merge without enough vouchers. */
-  private static int unvouched(ReadOperation read, int answers, int needed) {
-    Row merged = read.merged(answers);
+  /** The mask of the given responses that hold an unconfirmed claim of their merged row. */
+  private static int unconfirmed(ReadOperation read, int responses, int needed) {
+    Row merged = read.merged(responses);
     if (merged == null) {
       return 0;
     }
-    int unvouched = 0;
+    int unconfirmed = 0;
     for (Claim claim : merged.claims()) {
-      if (Integer.bitCount(tellers(read, read.standing(), claim, false)) < needed) {
-        unvouched |= tellers(read, answers, claim, true);
+      if (Integer.bitCount(holders(read, read.unrefutedMask(), claim, false)) < needed) {
+        unconfirmed |= holders(read, responses, claim, true);
       }
     }
-    return unvouched;
+    return unconfirmed;
   }
 
-  /** Bits of those of these answers that have the claim, by hearsay too or not. */
-  private static int tellers(ReadOperation read, int answers, Claim claim, boolean withHearsay) {
-    int tellers = 0;
-    for (int i = 0; i < read.asked; i++) {
-      Row row = (answers & 1 << i) == 0 ? null : read.rows[i];
-      tellers |= row != null && tells(row, claim, withHearsay) ? 1 << i : 0;
+  /** The mask of the given responses that hold the claim, optionally including hearsay. */
+  private static int holders(ReadOperation read, int responses, Claim claim, boolean withHearsay) {
+    int holders = 0;
+    for (int i = 0; i < read.queried; i++) {
+      Row row = (responses & 1 << i) == 0 ? null : read.rows[i];
+      holders |= row != null && hasClaim(row, claim, withHearsay) ? 1 << i : 0;
     }
-    return tellers;
+    return holders;
   }
 
-  private static boolean tells(Row row, Claim claim, boolean withHearsay) {
+  private static boolean hasClaim(Row row, Claim claim, boolean withHearsay) {
     for (Claim own : row.claims()) {
-      if (own.isOf(claim) && (withHearsay || !own.isHearsay())) {
+      if (own.matches(claim) && (withHearsay || !own.isHearsay())) {
         return true;
       }
     }
@@ -107,18 +105,18 @@ final class Masking {
   }
 
   /**
-   * A row whose hearsay has been confirmed, where masking needs vouchers: anti-entropy came before
-   * the write itself, or before a read that found enough who have it.
+   * Marks hearsay in a row as first hand once it is confirmed. This is needed when anti-entropy
+   * arrives before the write itself or before a read repair.
    *
-   * @param told what has come from who coordinated the write, or from such a read
+   * @param confirmation the row from the write's coordinator or from a read with enough witnesses
    */
-  static Row confirmed(Row row, Row told) {
-    Set<Claim.WriteId> open = new HashSet<>();
+  static Row confirmed(Row row, Row confirmation) {
+    Set<Claim.WriteId> stillHearsay = new HashSet<>();
     for (Claim claim : row.claims()) {
-      if (claim.isHearsay() && !tells(told, claim, false)) {
-        open.add(claim.write());
+      if (claim.isHearsay() && !hasClaim(confirmation, claim, false)) {
+        stillHearsay.add(claim.write());
       }
     }
-    return row.vouched(open::contains);
+    return row.vouched(stillHearsay::contains);
   }
 }

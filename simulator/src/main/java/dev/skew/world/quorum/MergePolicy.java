@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a store makes of versions that stand side by side, as the merge functions of Couchbase's
- * custom conflict resolution do; what a policy cannot decide is for somebody to decide.
+ * How the store merges siblings, like the merge functions of Couchbase's custom conflict
+ * resolution. Conflicts that a policy cannot resolve are left to a client or an operator.
  */
 public enum MergePolicy implements Keyword {
-  /** Nothing: clients that read them merge, or an operator. */
+  /** No automatic merge: a client or an operator merges. */
   MANUAL,
-  /** All that is in any of them, as Dynamo's carts (2007, section 4.4): nothing is lost. */
+  /** The union of all siblings, as in Dynamo's carts (2007, section 4.4); nothing is lost. */
   UNION,
-  /** The longest of them; two of the same length are undecided. */
+  /** The longest value; a tie stays unresolved. */
   LONGEST,
-  /** The one whose coordinator stands last in the ring's list; two of one node are undecided. */
+  /** The value whose coordinator is last in the member list; a tie stays unresolved. */
   HIGHEST_WRITER,
-  /** The one with the latest wall clock of its coordinator: last write wins, after all. */
+  /** The value with the latest coordinator wall time, which amounts to last write wins. */
   NEWEST;
 
   /**
-   * What versions become.
+   * The result of a merge.
    *
    * @param bytes size of the value
    */
@@ -37,15 +37,11 @@ public enum MergePolicy implements Keyword {
     }
   }
 
-  /**
-   * Whether the policy can decide: whether {@link #merge} would make one of these versions.
-   *
-   * @param limit as there
-   */
-  boolean decides(Collection<Version> versions, int limit) {
+  /** Whether {@link #merge} would succeed with the same arguments. */
+  boolean canMerge(Collection<Version> versions, int limit) {
     return switch (this) {
       case MANUAL -> false;
-      case UNION -> parts(versions) <= limit;
+      case UNION -> countParts(versions) <= limit;
       case LONGEST, HIGHEST_WRITER, NEWEST -> winners(versions).size() == 1;
     };
   }
@@ -53,19 +49,19 @@ public enum MergePolicy implements Keyword {
   /**
    * Merges versions.
    *
-   * @param limit how many clients' values a merged one may be made of: a union that only grows is a
-   *     sibling explosion in disguise
-   * @return empty when the policy cannot decide
+   * @param limit the maximum number of client values in the result, since an unbounded union is
+   *     equivalent to a sibling explosion
+   * @return empty if the policy cannot resolve the conflict
    */
   Optional<Merged> merge(Collection<Version> versions, int limit) {
-    if (!decides(versions, limit)) {
+    if (!canMerge(versions, limit)) {
       return Optional.empty();
     }
     return Optional.of(this == UNION ? union(versions) : winners(versions).iterator().next());
   }
 
-  /** Of how many clients' values all of these are made. */
-  private static int parts(Collection<Version> versions) {
+  /** Counts the distinct client values in the versions. */
+  private static int countParts(Collection<Version> versions) {
     Set<String> parts = new HashSet<>();
     versions.forEach(version -> parts.addAll(MergedValue.parts(version.value())));
     return parts.size();
@@ -80,12 +76,12 @@ public enum MergePolicy implements Keyword {
     return new Merged(MergedValue.union(distinct), bytes);
   }
 
-  /** The value that is greatest by the policy's rank, and any other that is as great. */
+  /** The values with the highest rank. */
   private Set<Merged> winners(Collection<Version> versions) {
-    long most = versions.stream().mapToLong(this::rank).max().orElseThrow();
+    long maxRank = versions.stream().mapToLong(this::rank).max().orElseThrow();
     Set<Merged> winners = new LinkedHashSet<>();
     for (Version version : versions) {
-      if (rank(version) == most) {
+      if (rank(version) == maxRank) {
         winners.add(Merged.of(version));
       }
     }
@@ -95,7 +91,7 @@ public enum MergePolicy implements Keyword {
   private long rank(Version version) {
     return switch (this) {
       case LONGEST -> version.value().length();
-      case HIGHEST_WRITER -> Actors.nodeIndexOf(version.actor());
+      case HIGHEST_WRITER -> ActorIds.nodeIndexOf(version.actor());
       case NEWEST -> version.atNanos();
       case MANUAL, UNION -> throw new AssertionError(this + " ranks nothing");
     };

@@ -6,13 +6,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A hash tree over the rows of one key range (Dynamo section 4.7). A leaf is the exclusive or of
- * its rows' hashes, so that a change of a row changes it in one step; the levels above are made
- * when the root is asked for.
+ * A hash tree over the rows of one key range (Dynamo section 4.7). A leaf is the XOR of its row
+ * hashes, so updates take constant time; inner nodes are computed lazily.
  */
 final class MerkleTree {
 
-  private final long[] nodes; // a heap: the root at 1, the leaves from leafCount on
+  private final long[] nodes; // heap layout: the root at 1, the leaves from leafCount on
   private final int leafCount;
   private final List<List<RowTable.Entry>> rows; // by leaf
   private boolean stale;
@@ -23,14 +22,14 @@ final class MerkleTree {
     this.rows = new ArrayList<>(Collections.nCopies(leafCount, List.of()));
   }
 
-  /** What a row adds to its leaf's hash. */
-  static long share(RowHash rowHash, long keyHash, Row row) {
+  /** A row's contribution to its leaf hash. */
+  static long contribution(RowHash rowHash, long keyHash, Row row) {
     return rowHash.of(Hashing.digest(keyHash, row.hash()));
   }
 
   void add(RowTable.Entry entry) {
     List<RowTable.Entry> present = rows.get(entry.leaf);
-    if (present.isEmpty()) { // most leaves of a small tree stay so
+    if (present.isEmpty()) { // most leaves of a small tree stay empty
       present = new ArrayList<>(2);
       rows.set(entry.leaf, present);
     }
@@ -41,7 +40,7 @@ final class MerkleTree {
     rows.get(entry.leaf).remove(entry);
   }
 
-  /** Takes a row's share out of its leaf, or puts it in. */
+  /** Adds or removes a row's contribution to its leaf. */
   void toggle(int leaf, long rowHash) {
     nodes[leafCount + leaf] ^= rowHash;
     stale = true;

@@ -8,7 +8,7 @@ import dev.skew.world.quorum.SiblingRow.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's write, and the row it makes of what stands.
+ * A client's write, which is applied to the current row to produce the new one.
  *
  * @param value null for a deletion
  */
@@ -17,7 +17,7 @@ record Mutation(String key, @Nullable String value, int valueBytes, String seen)
   private static final String ADD = "add ";
   private static final String REMOVE = "remove ";
 
-  /** The write that a request asks for, or null when this store cannot do it. */
+  /** Extracts the write from a request, or returns null if it is not a put or a delete. */
   static @Nullable Mutation of(ClientRequest request) {
     if (request.operation() instanceof Operation.Put put) {
       return new Mutation(put.key(), put.value(), request.valueBytes(), request.context());
@@ -32,48 +32,49 @@ record Mutation(String key, @Nullable String value, int valueBytes, String seen)
     return value == null ? 0 : Hashing.of(value);
   }
 
-  /** The row of a keyspace by timestamp. */
+  /** The new row under timestamp versioning. */
   StampedRow stamped(HybridTimestamp stamp, StampedRow.Origin origin) {
     return new StampedRow(stamp, origin, value, valueBytes);
   }
 
   /**
-   * The row with siblings: what the client had seen is overwritten, what it had not stays.
+   * The new row under vector clocks: versions that the client has seen are overwritten, and the
+   * others remain.
    *
-   * @param dot counts the actor's writes
+   * @param dot the actor's write counter
    */
-  SiblingRow siblings(SiblingRow standing, int actor, long dot, long atNanos) {
+  SiblingRow siblings(SiblingRow current, int actor, long dot, long atNanos) {
     VectorClock overwritten = CausalContext.clockOf(seen, key);
     if (value == null) {
-      // A deletion without a context is of what stands here, as a read first would have found.
-      VectorClock deleted = overwritten.isEmpty() ? standing.context() : overwritten;
-      return standing.without(deleted, atNanos);
+      // A delete without a context removes all local versions, as if it followed a read.
+      VectorClock deleted = overwritten.isEmpty() ? current.context() : overwritten;
+      return current.without(deleted, atNanos);
     }
-    return standing.with(overwritten, new Version(actor, dot, value, valueBytes, atNanos), atNanos);
+    return current.with(overwritten, new Version(actor, dot, value, valueBytes, atNanos), atNanos);
   }
 
   /**
-   * The row of a mergeable value: {@code +n} and {@code -n} count, {@code add x} and {@code remove
-   * x} are of a set, anything else is added to it.
+   * The new CRDT row: {@code +n} and {@code -n} update a counter, {@code add x} and {@code remove
+   * x} update a set, and any other value is added to the set.
    */
-  CrdtRow merged(CrdtRow standing, int actor, long dot, long atNanos) {
-    SiblingRow set = standing.set();
+  CrdtRow merged(CrdtRow current, int actor, long dot, long atNanos) {
+    SiblingRow set = current.set();
     if (value == null) {
-      return standing.withSet(set.without(set.context(), atNanos));
+      return current.withSet(set.without(set.context(), atNanos));
     }
-    if (isCount(value)) {
-      return standing.plus(actor, Long.parseLong(value));
+    if (isCounterUpdate(value)) {
+      return current.plus(actor, Long.parseLong(value));
     }
     if (value.startsWith(REMOVE)) {
-      return standing.withSet(set.withoutElement(value.substring(REMOVE.length()), atNanos));
+      return current.withSet(set.withoutElement(value.substring(REMOVE.length()), atNanos));
     }
     String element = value.startsWith(ADD) ? value.substring(ADD.length()) : value;
-    return standing.withSet(
+    return current.withSet(
         set.withElement(new Version(actor, dot, element, valueBytes, atNanos), atNanos));
   }
 
-  /** Whether a value means to count: a sign and up to fifteen digits. */
-  static boolean isCount(String value) {
+  /** Whether a value is a counter update: a sign and up to fifteen digits. */
+  static boolean isCounterUpdate(String value) {
     int length = value.length();
     if (length < 2 || length > 16 || (value.charAt(0) != '+' && value.charAt(0) != '-')) {
       return false;

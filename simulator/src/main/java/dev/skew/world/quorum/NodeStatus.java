@@ -16,6 +16,6 @@ public record NodeStatus(
     Optional<Progress> compaction,
     boolean isRepairing) {
 
-  /** How much of its input a compaction has merged. */
+  /** The progress of a compaction through its input. */
   public record Progress(String keyspace, long mergedBytes, long inputBytes) {}
 }

@@ -3,13 +3,13 @@ package dev.skew.world.quorum;
 import java.util.List;
 
 /**
- * A row whose versions wait to be merged.
+ * A row with unmerged siblings.
  *
  * @param entity the key
- * @param versions the values that stand side by side, in the order of their dots
- * @param writers indexes of the nodes that coordinated them
- * @param valueHashes of the versions, in their order
- * @param sinceWallNanos when the newest of them was written, by its coordinator's clock
+ * @param versions the sibling values, in dot order
+ * @param writers indexes of their coordinators
+ * @param valueHashes the hashes of the versions, in the same order
+ * @param sinceWallNanos when the newest was written, by its coordinator's clock
  * @param isManual whether no policy can merge them
  */
 public record OpenConflict(

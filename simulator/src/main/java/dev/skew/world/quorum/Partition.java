@@ -8,7 +8,7 @@ final class Partition {
   final String key;
   final int keyspace;
 
-  /** Counts the writes of the key, so that the newest fragment is known. */
+  /** Counts the writes of the key, to identify the newest fragment. */
   long sequence;
 
   int bytes;

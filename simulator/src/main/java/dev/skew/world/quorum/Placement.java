@@ -1,11 +1,11 @@
 package dev.skew.world.quorum;
 
-/** Which nodes a range of a keyspace concerns. */
+/** Maps the ranges of a keyspace to their replicas. */
 final class Placement {
 
   private Placement() {}
 
-  /** How many of the range's preference list keep a copy. */
+  /** The replication factor, capped at the cluster size. */
   static int copies(StoreContext context, int keyspace) {
     return Math.min(context.keyspace(keyspace).replication().copies(), context.ring.size());
   }

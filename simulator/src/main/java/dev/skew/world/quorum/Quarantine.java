@@ -3,10 +3,10 @@ package dev.skew.world.quorum;
 import dev.skew.kernel.Reason;
 import dev.skew.world.quorum.DecisionStep.Accept;
 import dev.skew.world.quorum.DecisionStep.Accepted;
-import dev.skew.world.quorum.DecisionStep.Charge;
 import dev.skew.world.quorum.DecisionStep.Decided;
 import dev.skew.world.quorum.DecisionStep.Prepare;
 import dev.skew.world.quorum.DecisionStep.Promise;
+import dev.skew.world.quorum.DecisionStep.Proposal;
 import dev.skew.world.quorum.DecisionStep.Refused;
 import dev.skew.world.topology.NodeId;
 import java.util.Collections;
@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /**
- * The part of a node that votes on who is in quarantine, remembers what was decided, and obeys: of
- * who is out nothing is heard and nothing asked, and what it should have is kept for it.
+ * Votes on, persists and enforces quarantines: a quarantined node is ignored and gets no requests,
+ * and its writes are stored as hints.
  *
- * <p>An acceptor and learner of Paxos, one instance for each epoch. A member votes on a charge only
- * when its evidence holds, and when enough members and replicas are left.
+ * <p>This is a Paxos acceptor and learner with one instance per epoch. A member votes for a
+ * proposal only if its evidence is valid and enough members and replicas would remain.
  */
 final class Quarantine {
 
@@ -31,10 +31,10 @@ final class Quarantine {
   private final IntConsumer onLifted;
   private final DecisionProposer proposer;
   private final Map<NodeId, Long> accusations = new TreeMap<>();
-  private Minutes minutes;
+  private AcceptorState state;
 
   /**
-   * @param onLifted told the place of a member that is in quarantine no more
+   * @param onLifted called with the ring position of a member whose quarantine is lifted
    */
   Quarantine(StoreContext context, Replica replica, CommitLog log, IntConsumer onLifted) {
     this.context = context;
@@ -42,22 +42,22 @@ final class Quarantine {
     this.log = log;
     this.limits = new QuarantineLimits(context.ring, context.settings);
     this.onLifted = onLifted;
-    this.minutes = log.savedMinutes();
-    context.decree = minutes.decided();
+    this.state = log.savedAcceptorState();
+    context.quarantineState = state.decided();
     this.proposer = new DecisionProposer(context, limits, new Members());
   }
 
-  /** How a proposer reaches the members, this one among them, and what it has decided. */
+  /** Connects the proposer to all members, including this one. */
   private final class Members implements DecisionProposer.Port {
 
     @Override
-    public void tell(int place, DecisionStep step) {
-      send(place, step);
+    public void send(int place, DecisionStep step) {
+      Quarantine.this.send(place, step);
     }
 
     @Override
-    public void decided(Decree decree) {
-      learn(decree);
+    public void onChosen(QuarantineDecision decision) {
+      learn(decision);
     }
   }
 
@@ -71,109 +71,112 @@ final class Quarantine {
   }
 
   void onOrder(StoreInput.QuarantineOrdered order) {
-    proposer.onOrder(order);
+    proposer.onRequest(order);
   }
 
   void onTimer() {
     proposer.onTimer();
   }
 
-  /** Somebody who is in quarantine says something; all it gets is the decree, if it is behind. */
-  void onOutsider(int from, StoreMessage message) {
+  /** Ignores a message from a quarantined node, except to send it a decision that it missed. */
+  void onQuarantinedSender(int from, StoreMessage message) {
     if (message instanceof StoreMessage.Gossip gossip) {
       onGossip(from, gossip.epoch());
     }
   }
 
-  /** A peer that missed a decision is told of it. */
+  /** Sends the current decision to a peer that missed it. */
   void onGossip(int from, long epoch) {
-    if (epoch < context.decree.epoch()) {
-      send(from, new Decided(context.decree));
+    if (epoch < context.quarantineState.epoch()) {
+      send(from, new Decided(context.quarantineState));
     }
   }
 
   void onStep(int from, DecisionStep step) {
-    boolean isOut = context.decree.isOut(from);
-    if (step instanceof Decided decided && !isOut) {
-      learn(decided.decree());
+    boolean isQuarantined = context.quarantineState.isQuarantined(from);
+    if (step instanceof Decided decided && !isQuarantined) {
+      learn(decided.decision());
     } else if (step instanceof Prepare prepare) {
       onPrepare(from, prepare);
     } else if (step instanceof Accept accept) {
       onAccept(from, accept);
-    } else if (!isOut) {
+    } else if (!isQuarantined) {
       proposer.onVote(from, step);
     }
   }
 
   private void onPrepare(int from, Prepare prepare) {
-    if (!context.decree.isOut(from)) {
+    if (!context.quarantineState.isQuarantined(from)) {
       learn(prepare.base());
     }
-    long epoch = context.decree.epoch() + 1;
+    long epoch = context.quarantineState.epoch() + 1;
     long ballot = prepare.ballot();
-    if (isLate(from, prepare.base().epoch() + 1)) {
+    if (replyIfStale(from, prepare.base().epoch() + 1)) {
       return;
     }
-    Optional<Reason> objection = objection(prepare.charge());
+    Optional<Reason> objection = objection(prepare.proposal());
     if (objection.isPresent()) {
       send(from, new Refused(epoch, ballot, 0, objection.get()));
-    } else if (ballot <= minutes.promised()) {
-      send(from, new Refused(epoch, ballot, minutes.promised(), Reason.NONE));
+    } else if (ballot <= state.promised()) {
+      send(from, new Refused(epoch, ballot, state.promised(), Reason.NONE));
     } else {
-      minutes = minutes.promise(ballot);
-      Promise promise = new Promise(epoch, ballot, minutes.acceptedBallot(), minutes.accepted());
+      state = state.promise(ballot);
+      Promise promise = new Promise(epoch, ballot, state.acceptedBallot(), state.accepted());
       saveThenSend(from, promise);
     }
   }
 
   private void onAccept(int from, Accept accept) {
-    long epoch = accept.decree().epoch();
-    if (isLate(from, epoch) || epoch != context.decree.epoch() + 1) {
+    long epoch = accept.decision().epoch();
+    if (replyIfStale(from, epoch) || epoch != context.quarantineState.epoch() + 1) {
       return;
     }
-    if (accept.ballot() < minutes.promised()) {
-      send(from, new Refused(epoch, accept.ballot(), minutes.promised(), Reason.NONE));
+    if (accept.ballot() < state.promised()) {
+      send(from, new Refused(epoch, accept.ballot(), state.promised(), Reason.NONE));
     } else {
-      minutes = minutes.accept(accept.ballot(), accept.decree());
+      state = state.accept(accept.ballot(), accept.decision());
       saveThenSend(from, new Accepted(epoch, accept.ballot()));
     }
   }
 
-  /** Whether the epoch is over, or the sender is out; then it is told how things stand. */
-  private boolean isLate(int from, long epoch) {
-    boolean isLate = epoch <= context.decree.epoch() || context.decree.isOut(from);
-    if (isLate) {
-      send(from, new Decided(context.decree));
+  /** Replies with the current decision if the epoch has ended or the sender is quarantined. */
+  private boolean replyIfStale(int from, long epoch) {
+    boolean isStale =
+        epoch <= context.quarantineState.epoch() || context.quarantineState.isQuarantined(from);
+    if (isStale) {
+      send(from, new Decided(context.quarantineState));
     }
-    return isLate;
+    return isStale;
   }
 
-  /** Why this member does not vote for it. */
-  private Optional<Reason> objection(Charge charge) {
-    Optional<Reason> refusal = limits.refusal(context.decree, charge);
-    Accusation accusation = charge.accusation();
-    return refusal.isPresent() || accusation == null ? refusal : accusation.objection(judge());
+  /** This member's reason for rejecting the proposal, if any. */
+  private Optional<Reason> objection(Proposal proposal) {
+    Optional<Reason> refusal = limits.rejection(context.quarantineState, proposal);
+    Accusation accusation = proposal.accusation();
+    return refusal.isPresent() || accusation == null ? refusal : accusation.verify(verifier());
   }
 
-  private Accusation.Judge judge() {
+  private Accusation.Verifier verifier() {
     int witnessesNeeded = context.settings.byzantine().witnessesNeeded();
-    return new Accusation.Judge(context.decree, witnessesNeeded, replica.table()::get);
+    return new Accusation.Verifier(context.quarantineState, witnessesNeeded, replica.table()::get);
   }
 
-  private void learn(Decree decree) {
-    if (decree.epoch() <= context.decree.epoch()) {
+  private void learn(QuarantineDecision decision) {
+    if (decision.epoch() <= context.quarantineState.epoch()) {
       return;
     }
-    Decree before = context.decree;
-    minutes = minutes.decide(decree);
-    log.appendMinutes(minutes, null);
-    context.decree = decree;
-    before.out().stream().filter(place -> !decree.isOut(place)).forEach(onLifted::accept);
+    QuarantineDecision before = context.quarantineState;
+    state = state.decide(decision);
+    log.appendAcceptorState(state, null);
+    context.quarantineState = decision;
+    before.quarantined().stream()
+        .filter(place -> !decision.isQuarantined(place))
+        .forEach(onLifted::accept);
     proposer.onDecided();
   }
 
   private void saveThenSend(int to, DecisionStep step) {
-    log.appendMinutes(minutes, () -> send(to, step));
+    log.appendAcceptorState(state, () -> send(to, step));
   }
 
   private void send(int to, DecisionStep step) {

@@ -1,10 +1,10 @@
 package dev.skew.world.quorum;
 
 import dev.skew.kernel.Reason;
-import dev.skew.world.quorum.DecisionStep.Charge;
+import dev.skew.world.quorum.DecisionStep.Proposal;
 import java.util.Optional;
 
-/** What a quarantine must leave: who can decide on the next one, and who can serve. */
+/** Checks that a quarantine leaves enough members to vote and enough replicas to serve requests. */
 final class QuarantineLimits {
 
   private final HashRing ring;
@@ -15,60 +15,64 @@ final class QuarantineLimits {
     this.settings = settings;
   }
 
-  /** How many votes a decision needs: more than half of all members, whoever is out. */
+  /** The votes that a decision needs: a majority of all members, including quarantined ones. */
   int majority() {
     return ring.size() / 2 + 1;
   }
 
-  /** Why a decree cannot be changed so, empty when it can. */
-  Optional<Reason> refusal(Decree base, Charge charge) {
-    String name = ring.at(charge.about()).name();
-    boolean isOut = base.isOut(charge.about());
-    if (charge.isLift()) {
-      return isOut ? Optional.empty() : Optional.of(StoreError.NOT_QUARANTINED.with(name));
+  /** The reason for rejecting a proposal, or empty if it is allowed. */
+  Optional<Reason> rejection(QuarantineDecision base, Proposal proposal) {
+    String name = ring.at(proposal.subject()).name();
+    boolean isQuarantined = base.isQuarantined(proposal.subject());
+    if (proposal.isLift()) {
+      return isQuarantined ? Optional.empty() : Optional.of(StoreError.NOT_QUARANTINED.with(name));
     }
-    if (isOut) {
+    if (isQuarantined) {
       return Optional.of(StoreError.ALREADY_QUARANTINED.with(name));
     }
-    int left = ring.size() - base.out().size() - 1;
-    if (left < majority()) {
+    int remaining = ring.size() - base.quarantined().size() - 1;
+    if (remaining < majority()) {
       Reason reason =
-          left == 0
+          remaining == 0
               ? StoreError.LAST_VOTER.with(name)
-              : StoreError.TOO_FEW_VOTERS_LEFT.with(left, ring.size(), majority());
-      return Optional.of(charge.isForced() ? StoreError.FORCE_CASTS_NO_VOTES.with(reason) : reason);
+              : StoreError.TOO_FEW_VOTERS_LEFT.with(remaining, ring.size(), majority());
+      return Optional.of(
+          proposal.isForced() ? StoreError.FORCE_CASTS_NO_VOTES.with(reason) : reason);
     }
-    return charge.isForced() ? Optional.empty() : starved(base.with(charge.about()), charge);
+    return proposal.isForced()
+        ? Optional.empty()
+        : unavailability(base.with(proposal.subject()), proposal);
   }
 
-  /** Who could not be served any more. */
-  private Optional<Reason> starved(Decree after, Charge charge) {
+  /** The reason why some keys would become unavailable, if any. */
+  private Optional<Reason> unavailability(QuarantineDecision after, Proposal proposal) {
     for (KeyspaceSettings keyspace : settings.keyspaces()) {
       boolean isAuthority =
-          charge.about() == Math.min(settings.stamps().authority(), ring.size() - 1);
+          proposal.subject() == Math.min(settings.stamps().authority(), ring.size() - 1);
       if (keyspace.versioning() == Versioning.DB_TIMESTAMP && isAuthority) {
         return Optional.of(
-            StoreError.IS_TIMESTAMP_AUTHORITY.with(ring.at(charge.about()), keyspace.name()));
+            StoreError.IS_TIMESTAMP_AUTHORITY.with(ring.at(proposal.subject()), keyspace.name()));
       }
-      Optional<Reason> refusal = starved(after, keyspace);
-      if (refusal.isPresent()) {
-        return refusal;
+      Optional<Reason> reason = unavailability(after, keyspace);
+      if (reason.isPresent()) {
+        return reason;
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Reason> starved(Decree after, KeyspaceSettings keyspace) {
+  private Optional<Reason> unavailability(QuarantineDecision after, KeyspaceSettings keyspace) {
     KeyspaceSettings.Replication replication = keyspace.replication();
     int needed = Math.max(replication.writeAcks(), replication.readReplies());
     int copies = keyspace.isSloppy() ? ring.size() : Math.min(replication.copies(), ring.size());
     for (int range = 0; range < ring.rangeCount(); range++) {
-      int left = 0;
+      int remaining = 0;
       for (int place : ring.walk(range, copies)) {
-        left += after.isOut(place) ? 0 : 1;
+        remaining += after.isQuarantined(place) ? 0 : 1;
       }
-      if (left < needed) {
-        return Optional.of(StoreError.TOO_FEW_REPLICAS_LEFT.with(keyspace.name(), left, needed));
+      if (remaining < needed) {
+        return Optional.of(
+            StoreError.TOO_FEW_REPLICAS_LEFT.with(keyspace.name(), remaining, needed));
       }
     }
     return Optional.empty();

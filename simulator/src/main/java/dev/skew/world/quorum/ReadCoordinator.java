@@ -15,18 +15,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a node that answers clients' reads from R replicas and mends those it finds behind
- * (Dynamo section 4.5; Cassandra 4's read path, with whole rows in place of digests).
+ * Serves client reads from R replicas and repairs stale ones (Dynamo section 4.5; Cassandra 4's
+ * read path, with whole rows instead of digests).
  *
- * <p>A linearizable read is asked of so many replicas that it must meet every acknowledged write,
- * and mends before it answers. That is as far as a store without consensus goes: a write that timed
- * out may still come up later.
+ * <p>A linearizable read queries enough replicas to overlap every acknowledged write, and repairs
+ * before it responds. Without consensus, a write that timed out can still appear later.
  */
 final class ReadCoordinator {
 
   private final StoreContext context;
   private final Replica replica;
-  private final Liveness liveness;
+  private final FailureDetector liveness;
   private final CommitLog log;
   private final Consumer<Accusation> accuser;
   private final Masking masking;
@@ -36,12 +35,12 @@ final class ReadCoordinator {
   private final DeadlineQueue speculations;
 
   /**
-   * @param accuser told of what proves that a replica lied
+   * @param accuser receives evidence that a replica sent false data
    */
   ReadCoordinator(
       StoreContext context,
       Replica replica,
-      Liveness liveness,
+      FailureDetector liveness,
       CommitLog log,
       Consumer<Accusation> accuser) {
     this.context = context;
@@ -64,8 +63,8 @@ final class ReadCoordinator {
     return deadlines.timeoutNanos();
   }
 
-  void stretchTimeout(double factor) {
-    deadlines.stretch(factor);
+  void scaleTimeout(double factor) {
+    deadlines.setFactor(factor);
   }
 
   void onRequest(Requester requester, Operation.Get get) {
@@ -83,11 +82,11 @@ final class ReadCoordinator {
     }
     ReadOperation read =
         new ReadOperation(context.nextId(), requester, get.key(), needed, replicas);
-    read.maskedLiars = masking.liars(keyspace, range);
-    double chance = context.settings.repair().backgroundReadChance();
-    boolean isOfAll = context.random.nextBoolean(chance);
+    read.maxFaulty = masking.maxFaulty(keyspace, range);
+    double probability = context.settings.repair().backgroundReadChance();
+    boolean readsAll = context.random.nextBoolean(probability);
     reads.put(read.id, read);
-    ask(read, isOfAll ? read.replicas.length : read.needed);
+    query(read, readsAll ? read.replicas.length : read.needed);
     if (reads.get(read.id) != null) {
       deadlines.add(read.id);
       if (couldSpeculate(read.id) && context.settings.requests().speculativeRetryNanos() > 0) {
@@ -100,7 +99,7 @@ final class ReadCoordinator {
     int copies = Placement.copies(context, keyspace);
     int[] live =
         context.keyspace(keyspace).isSloppy()
-            ? Substitutes.firstLive(range, copies, context.ring, liveness)
+            ? SloppyQuorum.firstLive(range, copies, context.ring, liveness)
             : liveReplicas(range, copies);
     putSelfFirst(live);
     return live;
@@ -138,22 +137,22 @@ final class ReadCoordinator {
     }
   }
 
-  /** Asks replicas until so many have been asked; this node itself, if it is one, last. */
-  private void ask(ReadOperation read, int count) {
-    int from = read.asked;
-    read.asked = count;
+  /** Queries replicas until {@code count} have been queried, the local one last. */
+  private void query(ReadOperation read, int count) {
+    int from = read.queried;
+    read.queried = count;
     StoreMessage.Read message = null;
-    boolean isOwnAsked = false;
+    boolean includesSelf = false;
     for (int i = from; i < count; i++) {
       if (read.replicas[i] == context.place) {
-        isOwnAsked = true;
+        includesSelf = true;
         continue;
       }
       message =
           message == null ? new StoreMessage.Read(context.stamp(), read.id, read.key) : message;
       context.send(read.replicas[i], message);
     }
-    if (isOwnAsked) {
+    if (includesSelf) {
       stage.submit(context.place, read.id, read.key);
     }
   }
@@ -170,38 +169,39 @@ final class ReadCoordinator {
     if (from == context.place) {
       onFound(from, id, replica.read(key));
     } else {
-      Row row = context.liar.answer(from, key, replica.read(key));
+      Row row = context.byzantine.responseFor(from, key, replica.read(key));
       context.send(from, new StoreMessage.Found(context.stamp(), id, row));
     }
   }
 
-  /** A replica has answered. */
+  /** Handles a replica's response. */
   void onFound(int from, long id, @Nullable Row row) {
     ReadOperation read = reads.get(id);
     int index = read == null ? -1 : read.indexOf(from);
     if (read == null || index < 0 || read.hasReplied(index)) {
-      return; // only the first word counts: a liar who is asked twice may say two things
+      return; // only the first response counts, since a Byzantine replica may send two different
+              // ones
     }
-    read.take(index, row);
-    boolean isEnough = !read.isAnswered && !read.isRepairing && read.replies() >= read.needed;
-    if (isEnough && isBelieved(read)) {
-      onEnough(read);
+    read.addResponse(index, row);
+    boolean hasQuorum = !read.isAnswered && !read.isRepairing && read.replies() >= read.needed;
+    if (hasQuorum && verifyQuorum(read)) {
+      onQuorum(read);
     }
-    finishIfSettled(read);
+    finishIfComplete(read);
   }
 
   /**
-   * Whether a quorum of answers stands and enough replicas vouch for what they say; otherwise more
-   * are asked, as long as any are.
+   * Whether a quorum of unrefuted, confirmed responses has arrived. Otherwise queries another
+   * replica, or fails the read if none is left.
    */
-  private boolean isBelieved(ReadOperation read) {
-    boolean isOpen = weigh(read);
-    if (!isOpen && read.believed() >= read.needed && Masking.isVouched(read)) {
+  private boolean verifyQuorum(ReadOperation read) {
+    boolean isUnresolved = checkContradictions(read);
+    if (!isUnresolved && read.unrefutedCount() >= read.needed && Masking.isConfirmed(read)) {
       return true;
     }
     if (!read.isExhausted()) {
-      if (read.replies() == read.asked) {
-        ask(read, read.asked + 1);
+      if (read.replies() == read.queried) {
+        query(read, read.queried + 1);
       }
       return false;
     }
@@ -212,38 +212,40 @@ final class ReadCoordinator {
     context.counters.increment(Counter.UNAVAILABLE);
     context.counters.increment(Counter.READS_FAILED);
     Reason error =
-        (isOpen ? StoreError.READ_CONTRADICTED : StoreError.READ_UNCONFIRMED).with(read.key);
+        (isUnresolved ? StoreError.READ_CONTRADICTED : StoreError.READ_UNCONFIRMED).with(read.key);
     read.requester.fail(context, Outcome.FAILED, error);
     return false;
   }
 
   /**
-   * Looks for two values of one write among the answers, and accuses whom they convict.
+   * Looks for contradictory values of one write in the responses, and accuses the replicas that are
+   * proven wrong.
    *
-   * @return whether it is still open which of two values is right
+   * @return whether a contradiction is unresolved
    */
-  private boolean weigh(ReadOperation read) {
-    if (!context.settings.detectsLies() || read.isConsistent()) {
+  private boolean checkContradictions(ReadOperation read) {
+    if (!context.settings.detectsByzantine() || read.isConsistent()) {
       return false;
     }
-    Testimony testimony = Testimony.of(read, context.settings.byzantine().witnessesNeeded());
-    if (!read.isContested) {
-      read.isContested = true;
-      context.record(new StoreEvent.ContradictionFound(context.self, read.key, answered(read)));
+    ResponseComparison comparison =
+        ResponseComparison.of(read, context.settings.byzantine().witnessesNeeded());
+    if (!read.hasContradiction) {
+      read.hasContradiction = true;
+      context.record(new StoreEvent.ContradictionFound(context.self, read.key, responders(read)));
     }
-    int known = read.accusedMask;
-    read.refute(testimony.disbelieved(), testimony.accused());
-    for (Accusation accusation : testimony.accusations()) {
-      if ((known & 1 << read.indexOf(accusation.accused())) == 0) {
+    int alreadyAccused = read.accusedMask;
+    read.refute(comparison.refuted(), comparison.accused());
+    for (Accusation accusation : comparison.accusations()) {
+      if ((alreadyAccused & 1 << read.indexOf(accusation.accused())) == 0) {
         accuser.accept(accusation);
       }
     }
-    return testimony.isOpen();
+    return comparison.isUnresolved();
   }
 
-  private List<NodeId> answered(ReadOperation read) {
+  private List<NodeId> responders(ReadOperation read) {
     List<NodeId> peers = new ArrayList<>();
-    for (int i = 0; i < read.asked; i++) {
+    for (int i = 0; i < read.queried; i++) {
       if ((read.repliedMask & 1 << i) != 0) {
         peers.add(context.ring.at(read.replicas[i]));
       }
@@ -251,51 +253,51 @@ final class ReadCoordinator {
     return peers;
   }
 
-  private void onEnough(ReadOperation read) {
-    read.found = read.merged;
+  private void onQuorum(ReadOperation read) {
+    read.result = read.merged;
     if (read.needed > 1 && context.settings.repair().isReadRepairBlocking()) {
       read.isRepairing = true;
-      mend(read, true);
+      repair(read, true);
     }
     if (read.repairMask == 0) {
-      answer(read);
+      respond(read);
     }
   }
 
-  /** Sends what all answers together say to those whose answer said less. */
-  private void mend(ReadOperation read, boolean isBlocking) {
+  /** Sends the merged row to the replicas whose responses were stale. */
+  private void repair(ReadOperation read, boolean isBlocking) {
     Row merged = read.merged;
     if (merged == null) {
       return;
     }
-    int behind = 0;
-    for (int i = 0; i < read.asked; i++) {
-      behind |= read.isBehind(i) ? 1 << i : 0;
+    int staleMask = 0;
+    for (int i = 0; i < read.queried; i++) {
+      staleMask |= read.isStale(i) ? 1 << i : 0;
     }
-    read.repairMask = isBlocking ? behind : read.repairMask;
-    if (behind == 0) {
+    read.repairMask = isBlocking ? staleMask : read.repairMask;
+    if (staleMask == 0) {
       return;
     }
-    KeyedRow keyed = new KeyedRow(read.key, vouched(read, merged));
-    for (int i = 0; i < read.asked; i++) {
-      if ((behind & 1 << i) != 0) {
-        mend(read, i, keyed, isBlocking);
+    KeyedRow keyed = new KeyedRow(read.key, markHearsay(read, merged));
+    for (int i = 0; i < read.queried; i++) {
+      if ((staleMask & 1 << i) != 0) {
+        repair(read, i, keyed, isBlocking);
       }
     }
   }
 
-  /** What only one replica has first hand is passed on as that one's word. */
-  private Row vouched(ReadOperation read, Row merged) {
-    return context.settings.detectsLies()
+  /** Marks writes with too few witnesses as hearsay. */
+  private Row markHearsay(ReadOperation read, Row merged) {
+    return context.settings.detectsByzantine()
         ? merged.vouched(
             write -> read.witnesses(write) < context.settings.byzantine().witnessesNeeded())
         : merged;
   }
 
-  private void mend(ReadOperation read, int index, KeyedRow keyed, boolean isBlocking) {
+  private void repair(ReadOperation read, int index, KeyedRow keyed, boolean isBlocking) {
     int place = read.replicas[index];
     read.rows[index] = keyed.row();
-    read.disbelievedMask &= ~(1 << index);
+    read.refutedMask &= ~(1 << index);
     context.counters.increment(
         isBlocking ? Counter.READ_REPAIRS_BLOCKING : Counter.READ_REPAIRS_BACKGROUND);
     context.record(
@@ -303,14 +305,14 @@ final class ReadCoordinator {
     Cause cause = Cause.READ_REPAIR;
     if (place == context.place) {
       replica.apply(keyed, cause);
-      log.acknowledgeWhenSafe(new CommitLog.Ack(place, read.id, cause));
+      log.acknowledgeWhenDurable(new CommitLog.Ack(place, read.id, cause));
     } else {
       context.send(place, new StoreMessage.Mutate(context.stamp(), read.id, keyed, cause, -1));
     }
   }
 
-  /** A replica has been mended. */
-  void onMended(int from, long id) {
+  /** Handles the acknowledgment of a read repair. */
+  void onRepaired(int from, long id) {
     ReadOperation read = reads.get(id);
     int index = read == null ? -1 : read.indexOf(from);
     if (read == null || index < 0 || read.repairMask == 0) {
@@ -318,15 +320,15 @@ final class ReadCoordinator {
     }
     read.repairMask &= ~(1 << index);
     if (read.repairMask == 0 && !read.isAnswered) {
-      answer(read);
-      finishIfSettled(read);
+      respond(read);
+      finishIfComplete(read);
     }
   }
 
-  private void answer(ReadOperation read) {
+  private void respond(ReadOperation read) {
     read.isAnswered = true;
     context.counters.increment(Counter.READS_OK);
-    Row row = read.found;
+    Row row = read.result;
     String seen = read.requester.request().context();
     if (row == null) {
       read.requester.succeed(context, List.of(), seen);
@@ -342,21 +344,21 @@ final class ReadCoordinator {
 
   private boolean isHybrid(ReadOperation read) {
     int keyspace = context.settings.keyspaceOf(read.key);
-    return context.keyspace(keyspace).isUnderHybridTime();
+    return context.keyspace(keyspace).usesHybridTime();
   }
 
-  /** Once all that were asked have answered, the late ones are mended in the background. */
-  private void finishIfSettled(ReadOperation read) {
-    if (read.isAnswered && read.replies() == read.asked) {
+  /** Repairs stale replicas in the background once all queried replicas have responded. */
+  private void finishIfComplete(ReadOperation read) {
+    if (read.isAnswered && read.replies() == read.queried) {
       reads.remove(read.id);
-      mendUnlessOpen(read);
+      repairIfResolved(read);
     }
   }
 
-  private void mendUnlessOpen(ReadOperation read) {
-    boolean isOpen = weigh(read);
-    if (read.maskedLiars > 0 ? masking.withhold(read) : !isOpen) {
-      mend(read, false);
+  private void repairIfResolved(ReadOperation read) {
+    boolean isUnresolved = checkContradictions(read);
+    if (read.maxFaulty > 0 ? masking.withhold(read) : !isUnresolved) {
+      repair(read, false);
     }
   }
 
@@ -365,7 +367,7 @@ final class ReadCoordinator {
     return read != null
         && !read.isAnswered
         && read.replies() < read.needed
-        && read.asked < read.replicas.length;
+        && read.queried < read.replicas.length;
   }
 
   void onSpeculationTimer() {
@@ -374,7 +376,7 @@ final class ReadCoordinator {
           ReadOperation read = reads.get(id);
           if (read != null) {
             context.counters.increment(Counter.SPECULATIVE_RETRIES);
-            ask(read, read.asked + 1);
+            query(read, read.queried + 1);
           }
         });
   }
@@ -389,15 +391,15 @@ final class ReadCoordinator {
       return;
     }
     reads.remove(id);
-    for (int i = 0; i < read.asked; i++) {
+    for (int i = 0; i < read.queried; i++) {
       boolean isMissing = ((~read.repliedMask | read.repairMask) & 1 << i) != 0;
       if (isMissing && read.replicas[i] != context.place) {
-        liveness.missed(read.replicas[i]);
+        liveness.onTimeout(read.replicas[i]);
       }
     }
     if (!read.isAnswered && !read.isRepairing && masking.withhold(read)) {
-      read.found = read.merged;
-      answer(read);
+      read.result = read.merged;
+      respond(read);
     }
     if (!read.isAnswered) {
       context.counters.increment(Counter.READS_TIMED_OUT);
@@ -405,7 +407,7 @@ final class ReadCoordinator {
       Reason error = StoreError.READ_TIMEOUT.with(read.replies(), read.needed);
       read.requester.fail(context, Outcome.UNKNOWN, error);
     }
-    mendUnlessOpen(read);
+    repairIfResolved(read);
   }
 
   /** Estimated heap of the reads in progress. */

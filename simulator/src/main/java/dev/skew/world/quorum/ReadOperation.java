@@ -3,7 +3,7 @@ package dev.skew.world.quorum;
 import dev.skew.world.quorum.Claim.WriteId;
 import org.jspecify.annotations.Nullable;
 
-/** A read under way at its coordinator. */
+/** The coordinator's state of a read in flight. */
 final class ReadOperation {
 
   final long id;
@@ -11,38 +11,38 @@ final class ReadOperation {
   final String key;
   final int needed;
 
-  /** Places of the live replicas, in the order in which they are asked. */
+  /** Ring positions of the live replicas, in query order. */
   final int[] replicas;
 
   final @Nullable Row[] rows;
 
-  /** How many of them were asked. */
-  int asked;
+  /** The number of replicas queried so far. */
+  int queried;
 
-  /** Bits by replica: those that answered, those that a blocking repair waits for. */
+  /** Masks by replica: those that responded, and those that a blocking repair waits for. */
   int repliedMask;
 
   int repairMask;
 
-  /** Those whose answer is refuted, and of them those that knew better. */
-  int disbelievedMask;
+  /** Replicas whose responses are refuted, and those of them that claimed to be witnesses. */
+  int refutedMask;
 
   int accusedMask;
 
-  /** Those whose answer too few vouch for, and how many liars the answer is to be masked from. */
+  /** Replicas whose responses are unconfirmed, and the number of Byzantine replicas to mask. */
   int withheldMask;
 
-  int maskedLiars;
+  int maxFaulty;
 
-  boolean isContested;
+  boolean hasContradiction;
   boolean isRepairing;
   boolean isAnswered;
 
-  /** What all answers together say, null for an absent key. */
+  /** The merge of all responses, or null for an absent key. */
   @Nullable Row merged;
 
-  /** What they said when they were enough: what is mended before the answer, and answered. */
-  @Nullable Row found;
+  /** The merged row when the quorum was reached, which is repaired and returned. */
+  @Nullable Row result;
 
   ReadOperation(long id, Requester requester, String key, int needed, int[] replicas) {
     this.id = id;
@@ -54,7 +54,7 @@ final class ReadOperation {
   }
 
   int indexOf(int place) {
-    for (int i = 0; i < asked; i++) {
+    for (int i = 0; i < queried; i++) {
       if (replicas[i] == place) {
         return i;
       }
@@ -66,7 +66,7 @@ final class ReadOperation {
     return (repliedMask & 1 << index) != 0;
   }
 
-  void take(int index, @Nullable Row row) {
+  void addResponse(int index, @Nullable Row row) {
     repliedMask |= 1 << index;
     rows[index] = row;
     if (row != null) {
@@ -74,9 +74,9 @@ final class ReadOperation {
     }
   }
 
-  /** Whether no two answers give a write two values. */
+  /** Whether no two responses have different values for the same write. */
   boolean isConsistent() {
-    for (int i = 1; i < asked; i++) {
+    for (int i = 1; i < queried; i++) {
       Row row = rows[i];
       for (int j = 0; j < i && row != null; j++) {
         Row other = rows[j];
@@ -88,12 +88,12 @@ final class ReadOperation {
     return true;
   }
 
-  /** How many of the answers that stand have this write first hand. */
+  /** The number of unrefuted responses that have this write first hand. */
   int witnesses(WriteId write) {
     int count = 0;
-    for (int i = 0; i < asked; i++) {
+    for (int i = 0; i < queried; i++) {
       Row row = rows[i];
-      if (row != null && (disbelievedMask & 1 << i) == 0) {
+      if (row != null && (refutedMask & 1 << i) == 0) {
         for (Claim claim : row.claims()) {
           count += claim.write().equals(write) && !claim.isHearsay() ? 1 : 0;
         }
@@ -102,60 +102,59 @@ final class ReadOperation {
     return count;
   }
 
-  /** Whether nobody is left who could be asked, and all have answered. */
+  /** Whether all replicas have been queried and have responded. */
   boolean isExhausted() {
-    return asked == replicas.length && replies() == asked;
+    return queried == replicas.length && replies() == queried;
   }
 
-  /** Leaves these answers out of what is read. */
-  void refute(int disbelieved, int accused) {
+  /** Excludes refuted responses from the result. */
+  void refute(int refuted, int accused) {
     accusedMask |= accused;
-    if (disbelieved == disbelievedMask) {
+    if (refuted == refutedMask) {
       return;
     }
-    disbelievedMask = disbelieved;
-    merged = merged(standing());
+    refutedMask = refuted;
+    merged = merged(unrefutedMask());
   }
 
-  /** Leaves these answers, and only these of those that stand, out of what is read. */
+  /** Excludes exactly these unrefuted responses from the result. */
   void withhold(int withheld) {
     withheldMask = withheld;
-    merged = merged(standing() & ~withheld);
+    merged = merged(unrefutedMask() & ~withheld);
   }
 
-  /** Bits of the answers that are not refuted. */
-  int standing() {
-    return repliedMask & ~disbelievedMask;
+  /** The mask of the unrefuted responses. */
+  int unrefutedMask() {
+    return repliedMask & ~refutedMask;
   }
 
-  /** What these answers together say, null for an absent key. */
-  @Nullable Row merged(int answers) {
+  /** Merges the given responses; null for an absent key. */
+  @Nullable Row merged(int responses) {
     Row all = null;
-    for (int i = 0; i < asked; i++) {
+    for (int i = 0; i < queried; i++) {
       Row row = rows[i];
-      if (row != null && (answers & 1 << i) != 0) {
+      if (row != null && (responses & 1 << i) != 0) {
         all = all == null ? row : all.merge(row);
       }
     }
     return all;
   }
 
-  /** How many of the answers stand. */
-  int believed() {
-    return Integer.bitCount(standing());
+  int unrefutedCount() {
+    return Integer.bitCount(unrefutedMask());
   }
 
   int replies() {
     return Integer.bitCount(repliedMask);
   }
 
-  /** Whether a replica answered with less than all answers together say. */
-  boolean isBehind(int index) {
+  /** Whether a replica's response is older than the merged row. */
+  boolean isStale(int index) {
     Row row = rows[index];
     int bit = 1 << index;
     if ((repliedMask & bit) == 0 || ((accusedMask | withheldMask) & bit) != 0 || merged == null) {
       return false;
     }
-    return (disbelievedMask & bit) != 0 || row == null || row.hash() != merged.hash();
+    return (refutedMask & bit) != 0 || row == null || row.hash() != merged.hash();
   }
 }

@@ -12,7 +12,7 @@ final class ReadStage {
   /** Cassandra's {@code concurrent_reads}. */
   private static final int THREADS = 32;
 
-  /** A shorter read is answered at once, which spares healthy nodes an event per read. */
+  /** Shorter reads complete immediately, which saves healthy nodes an event per read. */
   private static final long MIN_WAIT_NANOS = SimTime.MILLISECOND;
 
   private final StoreContext context;
@@ -22,7 +22,7 @@ final class ReadStage {
   private final ArrayDeque<Task> pending = new ArrayDeque<>();
   private long lastToken;
 
-  /** Told when the local read for the coordinator at {@code from} is complete. */
+  /** Called when the local read for the coordinator at {@code from} is complete. */
   interface Sink {
     void onRead(int from, long id, String key);
   }
@@ -53,7 +53,7 @@ final class ReadStage {
     }
   }
 
-  /** A read is complete. Queued reads whose coordinator has timed out are dropped. */
+  /** Completes a read, and drops queued reads whose coordinator has timed out. */
   void onTimer(long token) {
     Task done = active.remove(token);
     long oldest = context.nowNanos() - context.settings.requests().readTimeoutNanos();

@@ -3,39 +3,38 @@ package dev.skew.world.quorum;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a message that comes twice, as a datagram may, while its ids ascend by and large. Grows
- * with the ids that it has seen: most pairs of nodes exchange only a few, and of a thousand nodes
- * nearly all a single one.
+ * Detects duplicate messages, assuming roughly ascending ids. The table grows on demand, because
+ * most pairs of nodes exchange only a few ids, and in a 1,000-node cluster usually one.
  */
 final class RecentIds {
 
-  private static final int REMEMBERED = 256;
+  private static final int MAX_IDS = 256;
 
   private long first; // 0 for none yet
-  private long @Nullable [] ids; // there from the second on
+  private long @Nullable [] ids; // allocated for the second id
   private int seen;
 
-  /** Whether the id, which is not 0, has not been seen among the last ones. */
+  /** Records a nonzero id and returns whether it is not among the recent ones. */
   boolean isNew(long id) {
-    long[] many = ids;
-    if (many == null) {
+    long[] table = ids;
+    if (table == null) {
       if (first == 0 || first == id) {
         boolean isNew = first == 0;
         first = id;
         return isNew;
       }
-      many = tableOfFirst();
-    } else if (seen == many.length && many.length < REMEMBERED) {
-      many = grow(many);
+      table = createTable();
+    } else if (seen == table.length && table.length < MAX_IDS) {
+      table = grow(table);
     }
-    int place = (int) id & (many.length - 1);
-    boolean isNew = many[place] != id;
-    seen += isNew && seen < many.length ? 1 : 0;
-    many[place] = id;
+    int slot = (int) id & (table.length - 1);
+    boolean isNew = table[slot] != id;
+    seen += isNew && seen < table.length ? 1 : 0;
+    table[slot] = id;
     return isNew;
   }
 
-  private long[] tableOfFirst() {
+  private long[] createTable() {
     long[] table = new long[16];
     table[(int) first & (table.length - 1)] = first;
     seen = 1;
@@ -43,12 +42,12 @@ final class RecentIds {
     return table;
   }
 
-  private long[] grow(long[] fewer) {
-    long[] more = new long[2 * fewer.length];
-    for (long id : fewer) {
-      more[(int) id & (more.length - 1)] = id;
+  private long[] grow(long[] smaller) {
+    long[] larger = new long[2 * smaller.length];
+    for (long id : smaller) {
+      larger[(int) id & (larger.length - 1)] = id;
     }
-    ids = more;
-    return more;
+    ids = larger;
+    return larger;
   }
 }

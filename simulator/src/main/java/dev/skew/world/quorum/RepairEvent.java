@@ -4,7 +4,7 @@ import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
-/** What the coordinator of a repair records. */
+/** Events of a repair coordinator. */
 public sealed interface RepairEvent extends StoreEvent.OfMaintenance {
 
   /** The repair of some token ranges of a keyspace has started. */
@@ -37,7 +37,7 @@ public sealed interface RepairEvent extends StoreEvent.OfMaintenance {
     }
   }
 
-  /** A repair was given up. The ranges before the failure stay repaired. */
+  /** A repair has failed. The ranges before the failure stay repaired. */
   record Failed(NodeId node, String keyspace, Reason cause) implements RepairEvent {
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 /** The messages with which a repair synchronizes one token range with one peer. */
 sealed interface RepairMessage extends StoreMessage.OfRepair {
 
-  /** The coordinator's step. */
+  /** The id of the coordinator's step. */
   long id();
 
   List<KeyedRow> rows();

@@ -25,7 +25,7 @@ final class Repairs {
 
   private final StoreContext context;
   private final Replica replica;
-  private final Liveness liveness;
+  private final FailureDetector liveness;
   private final CommitLog log;
   private final AntiEntropy antiEntropy;
   private final Compactor compactor;
@@ -44,7 +44,7 @@ final class Repairs {
     int visits;
     int peer;
 
-    /** The id of the awaited answer, 0 for none. */
+    /** The id of the awaited response, or 0 for none. */
     long step;
 
     long unvalidatedBytes;
@@ -64,7 +64,7 @@ final class Repairs {
   Repairs(
       StoreContext context,
       Replica replica,
-      Liveness liveness,
+      FailureDetector liveness,
       CommitLog log,
       AntiEntropy antiEntropy,
       Compactor compactor) {
@@ -216,9 +216,9 @@ final class Repairs {
     } else if (message instanceof Difference difference) {
       onDifference(difference);
     } else {
-      antiEntropy.absorb(from, message.rows());
+      antiEntropy.applyRows(from, message.rows());
       if (message.id() != Stream.UNAWAITED) {
-        log.acknowledgeWhenSafe(new CommitLog.Ack(from, message.id(), Cause.ANTI_ENTROPY));
+        log.acknowledgeWhenDurable(new CommitLog.Ack(from, message.id(), Cause.ANTI_ENTROPY));
       }
     }
   }
@@ -239,7 +239,7 @@ final class Repairs {
     if (running == null) {
       return;
     }
-    int received = antiEntropy.absorb(running.peer, message.rows());
+    int received = antiEntropy.applyRows(running.peer, message.rows());
     running.receivedRows += received;
     // Only the first round adds visits, so that concurrent writes cannot prolong a range.
     if (running.visits < Placement.copies(context, running.keyspace)) {
@@ -250,7 +250,7 @@ final class Repairs {
       running.visited.add(running.peer);
     }
     List<KeyedRow> lacking =
-        AntiEntropy.lacking(
+        AntiEntropy.missingRows(
             message.rows(), rows(running.keyspace, running.range(), message.leaves()));
     if (lacking.isEmpty()) {
       nextPeer(running);

@@ -8,22 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a node that keeps rows: takes them in, logs them, notices when versions clash. */
+/** Stores and logs a node's rows, and detects conflicts. */
 final class Replica {
 
   private final StoreContext context;
   private final CommitLog log;
   private final HintTable hints;
-  private final Liveness liveness;
+  private final FailureDetector liveness;
   private final StorageEngine engine;
   private final RowTable table;
-  private By mergesBy = By.WRITER;
+  private By mergeSource = By.WRITER;
 
   Replica(
       StoreContext context,
       CommitLog log,
       HintTable hints,
-      Liveness liveness,
+      FailureDetector liveness,
       StorageEngine engine) {
     this.context = context;
     this.log = log;
@@ -31,7 +31,8 @@ final class Replica {
     this.liveness = liveness;
     this.engine = engine;
     this.table = new RowTable(context);
-    log.savedRows().forEach((key, row) -> context.follow(table.put(key, row).keyspace, row));
+    log.savedRows()
+        .forEach((key, row) -> context.advanceClockTo(table.put(key, row).keyspace, row));
   }
 
   void start() {
@@ -61,17 +62,17 @@ final class Replica {
     return table;
   }
 
-  /** What this node knows of a key, rows kept for others included. */
+  /** Reads a key locally, including hints if the keyspace has a sloppy quorum. */
   @Nullable Row read(String key) {
     Row own = table.get(key);
     if (!context.keyspace(context.settings.keyspaceOf(key)).isSloppy()) {
       return own;
     }
-    Row kept = hints.find(key);
-    if (own == null || kept == null) {
-      return own == null ? kept : own;
+    Row hinted = hints.find(key);
+    if (own == null || hinted == null) {
+      return own == null ? hinted : own;
     }
-    return own.merge(kept);
+    return own.merge(hinted);
   }
 
   void onMutate(int from, StoreMessage.Mutate message) {
@@ -80,9 +81,9 @@ final class Replica {
     var ack = new CommitLog.Ack(from, message.id(), message.cause());
     if (isOwn) {
       apply(keyed, message.cause());
-      log.acknowledgeWhenSafe(ack);
+      log.acknowledgeWhenDurable(ack);
     } else if (hints.store(message.standsInFor(), keyed, true)) {
-      log.acknowledgeWhenSafe(ack);
+      log.acknowledgeWhenDurable(ack);
     } else {
       context.send(
           from, new StoreMessage.Mutated(context.stamp(), message.id(), message.cause(), false));
@@ -90,42 +91,42 @@ final class Replica {
   }
 
   /**
-   * Takes a row in.
+   * Merges a row into local storage.
    *
-   * @return whether it told anything new
+   * @return whether the stored row changed
    */
   boolean apply(KeyedRow keyed, Cause cause) {
-    boolean isHearsay = cause == Cause.ANTI_ENTROPY && context.settings.detectsLies();
+    boolean isHearsay = cause == Cause.ANTI_ENTROPY && context.settings.detectsByzantine();
     Row incoming = isHearsay ? keyed.row().vouched(write -> true) : keyed.row();
-    Row known = table.get(keyed.key());
-    if (known == null) {
+    Row current = table.get(keyed.key());
+    if (current == null) {
       return applyToAbsent(keyed.key(), incoming);
     }
     Row merged =
-        context.settings.detectsLies() && known.contradicts(incoming)
-            ? reconcile(known, incoming, cause)
-            : known.merge(incoming);
-    noteConflict(keyed.key(), known, incoming, merged, cause);
+        context.settings.detectsByzantine() && current.contradicts(incoming)
+            ? reconcile(current, incoming, cause)
+            : current.merge(incoming);
+    checkConflict(keyed.key(), current, incoming, merged, cause);
     if (context.settings.byzantine().masking() > 0 && !isHearsay) {
       merged = Masking.confirmed(merged, incoming);
     }
-    if (merged == known) {
+    if (merged == current) {
       if (log.isUnsaved(keyed.key())) {
-        log.appendRow(new KeyedRow(keyed.key(), known));
+        log.appendRow(new KeyedRow(keyed.key(), current));
       }
       return false;
     }
-    context.liar.replaced(keyed.key(), known);
-    keep(new KeyedRow(keyed.key(), merged));
+    context.byzantine.onReplaced(keyed.key(), current);
+    store(new KeyedRow(keyed.key(), merged));
     return true;
   }
 
   /**
-   * Two values for one write: what this node has from who coordinated it stands, what it has from
-   * hearsay gives way to who has compared more answers.
+   * Resolves two values for one write: a first-hand value is kept, and hearsay is replaced unless
+   * the new value comes from anti-entropy.
    */
-  private static Row reconcile(Row known, Row incoming, Cause cause) {
-    Row basis = cause == Cause.ANTI_ENTROPY ? known : known.amendedBy(incoming, true);
+  private static Row reconcile(Row current, Row incoming, Cause cause) {
+    Row basis = cause == Cause.ANTI_ENTROPY ? current : current.amendedBy(incoming, true);
     return basis.merge(incoming.amendedBy(basis, false));
   }
 
@@ -139,63 +140,63 @@ final class Replica {
     if (row.isTombstone() && context.isPastGrace(row)) {
       return false;
     }
-    keep(new KeyedRow(key, row));
-    noteSiblings(key, 1, row);
+    store(new KeyedRow(key, row));
+    checkSiblings(key, 1, row);
     return true;
   }
 
-  private void keep(KeyedRow keyed) {
-    context.follow(table.put(keyed.key(), keyed.row()).keyspace, keyed.row());
+  private void store(KeyedRow keyed) {
+    context.advanceClockTo(table.put(keyed.key(), keyed.row()).keyspace, keyed.row());
     log.appendRow(keyed);
     engine.write(keyed);
   }
 
-  private void noteConflict(String key, Row known, Row incoming, Row merged, Cause cause) {
+  private void checkConflict(String key, Row current, Row incoming, Row merged, Cause cause) {
     if (merged instanceof SiblingRow) {
-      noteSiblings(key, known.versionCount(), merged);
+      checkSiblings(key, current.versionCount(), merged);
       return;
     }
-    boolean isClash =
+    boolean isConflict =
         merged instanceof StampedRow stamped
-            ? merged == known && isLost(key, stamped, incoming, cause)
-            : merged != known && merged != incoming; // both knew what the other did not
-    if (isClash && isCountedHere(key)) {
-      detected(key, known, incoming);
+            ? merged == current && isLost(key, stamped, incoming, cause)
+            : merged != current && merged != incoming; // each row had updates that the other lacked
+    if (isConflict && ownsConflicts(key)) {
+      recordConflict(key, current, incoming);
       context.counters.increment(Counter.CONFLICTS_MERGED_BY_POLICY);
       context.record(new StoreEvent.ConflictMerged(context.self, key, By.POLICY));
     }
   }
 
   /**
-   * Whether a fresh write arrives only to find a later timestamp in place: last write wins has
-   * dropped it, though it was acknowledged or will be. Under hybrid time, and under commit-wait, an
-   * earlier timestamp that comes later was concurrent or overtaken, so either order is right; only
-   * a version from the future of this node's clock shows that some clock broke commit-wait's bound.
+   * Whether last write wins has dropped a new write, which is or will be acknowledged, for a later
+   * timestamp. Under hybrid time or commit-wait, such a write was concurrent or superseded, so
+   * either order is valid. Only a version from this node's future shows that a clock violated the
+   * commit-wait bound.
    */
-  private boolean isLost(String key, StampedRow known, Row incoming, Cause cause) {
+  private boolean isLost(String key, StampedRow current, Row incoming, Cause cause) {
     boolean isWrite = cause == Cause.WRITE || cause == Cause.HINT;
     if (!isWrite
-        || incoming.hash() == known.hash()
-        || context.keyspace(context.settings.keyspaceOf(key)).isUnderHybridTime()) {
+        || incoming.hash() == current.hash()
+        || context.keyspace(context.settings.keyspaceOf(key)).usesHybridTime()) {
       return false;
     }
     return !(incoming instanceof StampedRow lost && lost.isCommitWaited())
-        || known.stamp().wallNanos() > context.trueTime.now(context.nowNanos()).latestNanos();
+        || current.stamp().wallNanos() > context.trueTime.now(context.nowNanos()).latestNanos();
   }
 
-  private void noteSiblings(String key, int before, Row after) {
+  private void checkSiblings(String key, int before, Row after) {
     int versions = after.versionCount();
-    if (versions > Math.max(1, before) && isCountedHere(key)) {
-      detected(key, after, after);
-    } else if (before > 1 && versions < 2 && isCountedHere(key)) {
-      context.counters.increment(counterOf(mergesBy));
-      context.record(new StoreEvent.ConflictMerged(context.self, key, mergesBy));
+    if (versions > Math.max(1, before) && ownsConflicts(key)) {
+      recordConflict(key, after, after);
+    } else if (before > 1 && versions < 2 && ownsConflicts(key)) {
+      context.counters.increment(counterOf(mergeSource));
+      context.record(new StoreEvent.ConflictMerged(context.self, key, mergeSource));
     }
   }
 
-  /** Who is to be named for merges from now on. */
-  void mergesBy(By by) {
-    mergesBy = by;
+  /** Sets the source to which subsequent merges are attributed. */
+  void setMergeSource(By by) {
+    mergeSource = by;
   }
 
   private static Counter counterOf(By by) {
@@ -206,7 +207,7 @@ final class Replica {
     };
   }
 
-  private void detected(String key, Row one, Row other) {
+  private void recordConflict(String key, Row one, Row other) {
     List<Integer> writers = new ArrayList<>(one.writers());
     List<Long> hashes = new ArrayList<>();
     one.values().forEach(value -> hashes.add(Hashing.of(value)));
@@ -219,8 +220,8 @@ final class Replica {
     context.record(new StoreEvent.ConflictDetected(context.self, key, versioning, writers, hashes));
   }
 
-  /** Whether this is the first replica of the key that does not seem down. */
-  private boolean isCountedHere(String key) {
+  /** Whether this is the key's first replica that is not suspect. */
+  private boolean ownsConflicts(String key) {
     int[] preference = context.ring.preference(context.ring.rangeOf(key));
     int copies = Placement.copies(context, context.settings.keyspaceOf(key));
     for (int i = 0; i < copies; i++) {
@@ -231,20 +232,20 @@ final class Replica {
     return false;
   }
 
-  /** The rows with several versions that this node answers for. */
-  List<RowTable.Entry> openHere() {
+  /** The rows with siblings that this node owns. */
+  List<RowTable.Entry> ownedConflicts() {
     List<RowTable.Entry> open = new ArrayList<>();
     for (RowTable.Entry entry : table.conflicted()) {
-      if (isCountedHere(entry.key)) {
+      if (ownsConflicts(entry.key)) {
         open.add(entry);
       }
     }
     return open;
   }
 
-  /** The conflicts that this node answers for. */
+  /** The conflicts that this node owns. */
   List<OpenConflict> openConflicts() {
-    return openHere().stream().map(this::openConflict).toList();
+    return ownedConflicts().stream().map(this::openConflict).toList();
   }
 
   private OpenConflict openConflict(RowTable.Entry entry) {
@@ -252,7 +253,7 @@ final class Replica {
     KeyspaceSettings.Merging merging = context.keyspace(entry.keyspace).merging();
     boolean isManual =
         !(row instanceof SiblingRow siblings)
-            || !merging.policy().decides(siblings.versions(), merging.limit());
+            || !merging.policy().canMerge(siblings.versions(), merging.limit());
     List<Long> hashes = row.values().stream().map(Hashing::of).toList();
     return new OpenConflict(
         entry.key, row.values(), row.writers(), hashes, row.changedAtNanos(), isManual);

@@ -8,45 +8,45 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /**
- * Who waits for an answer: a client, or the node that a client asked and that handed the write on.
+ * The recipient of a response: a client, or the node that forwarded a client's write.
  *
  * @param node the client or the node
- * @param forwardId the node's operation, 0 for a client, negative for the node itself
+ * @param forwardId the forwarding node's operation; 0 for a client, negative for an internal write
  * @param sinceNanos when the request arrived, in virtual time
  */
 record Requester(NodeId node, long forwardId, ClientRequest request, long sinceNanos) {
 
-  private static final long ITSELF = -1;
+  private static final long INTERNAL = -1;
 
-  /** A node that writes without anybody having asked it to. */
-  static Requester ofItself(NodeId node, ClientRequest request) {
-    return new Requester(node, ITSELF, request, 0);
+  /** The requester of a write that the node itself initiates. */
+  static Requester internal(NodeId node, ClientRequest request) {
+    return new Requester(node, INTERNAL, request, 0);
   }
 
   boolean isForwarded() {
     return forwardId != 0;
   }
 
-  void answer(StoreContext context, ClientResponse response) {
-    if (forwardId == ITSELF) {
-      return; // whether it worked shows on the row
+  void respond(StoreContext context, ClientResponse response) {
+    if (forwardId == INTERNAL) {
+      return; // the row itself shows the outcome
     }
     if (isForwarded()) {
       int place = context.ring.placeOf(node);
       context.send(place, new StoreMessage.Forwarded(context.stamp(), forwardId, response));
     } else {
       long now = context.nowNanos();
-      context.activity.onAnswer(now, request.operation().isWrite(), now - sinceNanos);
+      context.activity.onResponse(now, request.operation().isWrite(), now - sinceNanos);
       context.emit(new StoreEffect.Respond(node, response));
     }
   }
 
   void succeed(StoreContext context, List<String> values, String seen) {
-    answer(context, new ClientResponse(request.id(), Outcome.OK, values, seen, 0, ""));
+    respond(context, new ClientResponse(request.id(), Outcome.OK, values, seen, 0, ""));
   }
 
   void fail(StoreContext context, Outcome outcome, Reason error) {
     String seen = request.context();
-    answer(context, new ClientResponse(request.id(), outcome, List.of(), seen, 0, error));
+    respond(context, new ClientResponse(request.id(), outcome, List.of(), seen, 0, error));
   }
 }

@@ -6,61 +6,63 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** The versions of one key that a replica knows. Immutable; rows of a key form a semilattice. */
+/** A replica's versions of one key. Rows are immutable, and those of one key form a semilattice. */
 public sealed interface Row permits StampedRow, SiblingRow, CrdtRow {
 
   /**
-   * The least row that knows what both know: associative, commutative, idempotent. When one of the
-   * two knows everything already, it is that very object.
+   * The least upper bound of both rows: associative, commutative and idempotent. If one row
+   * subsumes the other, that instance is returned.
    */
   Row merge(Row other);
 
-  /** What a client reads: none for an absent key, several for siblings. */
+  /** The values that a client reads: none for an absent key, several for siblings. */
   List<String> values();
 
-  /** How many versions with differing values stand side by side. */
+  /** The number of siblings with distinct values. */
   int versionCount();
 
-  /** The nodes, by index, whose writes are the versions that stand, without duplicates. */
+  /** The distinct indexes of the nodes that wrote the current versions. */
   List<Integer> writers();
 
-  /** Whether nothing is left but the memory of a deletion. */
+  /** Whether the row only records a deletion. */
   boolean isTombstone();
 
-  /** When it was last changed, by the wall clock of who changed it. */
+  /** The time of the last change, by the writer's wall clock. */
   long changedAtNanos();
 
-  /** What it says of single writes. */
+  /** The value that this row has for each write. */
   List<Claim> claims();
 
   /**
-   * Whether the two give one write different values. No coordinator does that: one of those whom
-   * they come from has lied, or was lied to.
+   * Whether the rows have different values for the same write, which proves that one was forged.
    */
   boolean contradicts(Row other);
 
   /**
-   * This row with the other's values for the writes that both know.
+   * This row with the other's values for the writes that both have.
    *
-   * @param isHearsayOnly whether what it has first hand stays
+   * @param isHearsayOnly whether first-hand values are kept
    */
   Row amendedBy(Row other, boolean isHearsayOnly);
 
-  /** This row, whose claims are hearsay where the test says so; that very object if they were. */
+  /**
+   * This row with exactly the matching claims marked as hearsay; the same instance if nothing
+   * changes.
+   */
   Row vouched(Predicate<WriteId> isHearsay);
 
   /**
-   * This row with another value for its newest write, as only a liar makes it; the row itself when
-   * there is no value to change.
+   * This row with a false value for its newest write, as a Byzantine node sends it; the same
+   * instance if it has no value.
    */
   Row forged(UnaryOperator<String> change);
 
-  /** What is known of the nodes' writes of the key; nothing where versions are timestamps. */
+  /** The causal context of the key; empty under timestamp versioning. */
   default VectorClock clock() {
     return VectorClock.EMPTY;
   }
 
-  /** Equal for equal rows, and hardly otherwise. */
+  /** Equal for equal rows, and almost certainly different otherwise. */
   long hash();
 
   /** Bytes on the wire and on disk. */

@@ -10,7 +10,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The rows that a node holds in memory, with a hash tree over every range it is a replica of. */
+/** A node's rows in memory, with a Merkle tree for each range that it replicates. */
 final class RowTable {
 
   private final StoreContext context;
@@ -27,14 +27,14 @@ final class RowTable {
   /** A tombstone as it was queued for expiry. */
   private record Deletion(Entry entry, Row tombstone) {}
 
-  /** A key, where it belongs, and its row. */
+  /** A key with its placement and its row. */
   static final class Entry {
     final String key;
     final int keyspace;
     final int range;
     final int leaf;
     private final long keyHash;
-    private final @Nullable MerkleTree tree; // null when this node is no replica
+    private final @Nullable MerkleTree tree; // null if this node is not a replica
     Row row;
 
     private Entry(StoreContext context, RowTable table, String key, Row row) {
@@ -48,8 +48,8 @@ final class RowTable {
       this.row = row;
     }
 
-    long share(RowHash rowHash) {
-      return MerkleTree.share(rowHash, keyHash, row);
+    long contribution(RowHash rowHash) {
+      return MerkleTree.contribution(rowHash, keyHash, row);
     }
 
     KeyedRow keyed() {
@@ -66,11 +66,7 @@ final class RowTable {
     return entries.get(key);
   }
 
-  /**
-   * Puts a row in the place of the key's former one, if any.
-   *
-   * @return where it is now
-   */
+  /** Inserts or replaces the row of a key, and returns its entry. */
   Entry put(String key, Row row) {
     Entry entry = entries.get(key);
     int versionsBefore = entry == null ? 0 : entry.row.versionCount();
@@ -100,17 +96,17 @@ final class RowTable {
     return entry;
   }
 
-  /** Forgets the deletions whose grace has passed, and returns them. */
+  /** Removes and returns the tombstones whose grace period has passed. */
   List<KeyedRow> purgeTombstones(long nowWallNanos, long graceNanos) {
     List<KeyedRow> purged = new ArrayList<>();
     while (!tombstones.isEmpty()) {
       Entry entry = tombstones.peek().entry;
-      boolean stands = stands(tombstones.peek());
-      if (stands && entry.row.changedAtNanos() + graceNanos > nowWallNanos) {
+      boolean isCurrent = isCurrent(tombstones.peek());
+      if (isCurrent && entry.row.changedAtNanos() + graceNanos > nowWallNanos) {
         break;
       }
       tombstones.remove();
-      if (stands) {
+      if (isCurrent) {
         toggle(entry);
         if (entry.tree != null) {
           entry.tree.remove(entry);
@@ -122,8 +118,8 @@ final class RowTable {
     return purged;
   }
 
-  /** With a storage engine, a key that was deleted again does not hold up the keys behind it. */
-  private boolean stands(Deletion deletion) {
+  /** With a storage engine, a key that was deleted again does not block the queue. */
+  private boolean isCurrent(Deletion deletion) {
     Entry entry = deletion.entry;
     return entries.get(entry.key) == entry
         && entry.row.isTombstone()
@@ -140,24 +136,22 @@ final class RowTable {
     return rows;
   }
 
-  /** The tree of a range, or null while there is no row in it. */
+  /** The tree of a range, or null until it has a row. */
   @Nullable MerkleTree tree(int keyspace, int range) {
     return trees.get(keyspace * context.ring.rangeCount() + range);
   }
 
-  /**
-   * All trees, in the order of keyspaces and ranges: the key is keyspace times ranges plus range.
-   */
+  /** All trees, keyed by {@code keyspace * rangeCount + range}. */
   NavigableMap<Integer, MerkleTree> trees() {
     return trees;
   }
 
-  /** Rows with several versions, in the order in which they came about. */
+  /** Rows with siblings, in the order in which the conflicts arose. */
   Iterable<Entry> conflicted() {
     return conflicted.values();
   }
 
-  /** All rows, in the order in which their keys came. */
+  /** All rows, in key insertion order. */
   List<KeyedRow> rows() {
     List<KeyedRow> rows = new ArrayList<>(entries.size());
     entries.values().forEach(entry -> rows.add(entry.keyed()));
@@ -170,7 +164,7 @@ final class RowTable {
 
   private void toggle(Entry entry) {
     if (entry.tree != null) {
-      entry.tree.toggle(entry.leaf, entry.share(context.release.rowHash()));
+      entry.tree.toggle(entry.leaf, entry.contribution(context.release.rowHash()));
     }
   }
 

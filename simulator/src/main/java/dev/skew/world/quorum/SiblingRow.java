@@ -14,13 +14,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Versions that stand side by side, each named by its dot, over one causal context: the compact
- * form of dotted version vectors (Preguiça et al. 2010; Almeida et al. 2014).
+ * Siblings, each identified by its dot, with one causal context: the compact form of dotted version
+ * vectors (Preguiça et al. 2010; Almeida et al. 2014).
  *
- * <p>The context covers every dot that ever stood here: a version that the other row lacks but
- * whose dot the other's context covers has been overwritten. That is sound because whoever makes a
- * dot keeps the row and passes the whole row on, never the new version alone. The same shape is an
- * add-wins set when the versions are its elements.
+ * <p>The context covers every dot that the row has ever held, so a version that the other row lacks
+ * but covers has been overwritten. This is sound because the node that creates a dot stores and
+ * sends the whole row, never the new version alone. With elements as versions, the same structure
+ * is an add-wins set.
  */
 final class SiblingRow implements Row {
 
@@ -35,7 +35,7 @@ final class SiblingRow implements Row {
   private final long hash;
   private final int sizeBytes;
 
-  /** Found when first asked for: replicas share a row, and each asks. */
+  /** Cached, because replicas share a row and each reads its values. */
   private @Nullable List<String> values;
 
   private SiblingRow(VectorClock context, List<Version> versions, long changedAtNanos) {
@@ -59,11 +59,11 @@ final class SiblingRow implements Row {
   }
 
   /**
-   * One version.
+   * One sibling.
    *
-   * @param actor who wrote it, see {@link Actors}
-   * @param counter which of that actor's writes it is
-   * @param atNanos when it was written, by the coordinator's wall clock; decides nothing by itself
+   * @param actor the writer; see {@link ActorIds}
+   * @param counter the actor's write counter
+   * @param atNanos the coordinator's wall time, which does not affect causality
    * @param isHearsay see {@link Claim#isHearsay}
    */
   record Version(
@@ -73,11 +73,11 @@ final class SiblingRow implements Row {
       this(actor, counter, value, bytes, atNanos, false);
     }
 
-    Version telling(String other) {
+    Version withValue(String other) {
       return new Version(actor, counter, other, bytes, atNanos);
     }
 
-    Version vouched(boolean isNowHearsay) {
+    Version withHearsay(boolean isNowHearsay) {
       return new Version(actor, counter, value, bytes, atNanos, isNowHearsay);
     }
 
@@ -107,48 +107,46 @@ final class SiblingRow implements Row {
     return versions;
   }
 
-  /**
-   * Adds a version that overwrites those which {@code seen} covers; its dot is in no context yet.
-   */
+  /** Adds a version with a new dot, overwriting those that {@code seen} covers. */
   SiblingRow with(VectorClock seen, Version version, long atNanos) {
-    check(!version.isCoveredBy(context), "version %s has been here", version);
-    List<Version> standing = new ArrayList<>(versions.size() + 1);
-    keepUnseen(seen, standing);
-    insert(standing, version);
+    check(!version.isCoveredBy(context), "version %s is already in the context", version);
+    List<Version> survivors = new ArrayList<>(versions.size() + 1);
+    keepUnseen(seen, survivors);
+    insert(survivors, version);
     VectorClock after = context.merge(seen).with(version.actor, version.counter);
-    return new SiblingRow(after, standing, Math.max(changedAtNanos, atNanos));
+    return new SiblingRow(after, survivors, Math.max(changedAtNanos, atNanos));
   }
 
-  /** Removes the versions which {@code seen} covers. */
+  /** Removes the versions that {@code seen} covers. */
   SiblingRow without(VectorClock seen, long atNanos) {
-    List<Version> standing = new ArrayList<>(versions.size());
-    keepUnseen(seen, standing);
-    return new SiblingRow(context.merge(seen), standing, Math.max(changedAtNanos, atNanos));
+    List<Version> survivors = new ArrayList<>(versions.size());
+    keepUnseen(seen, survivors);
+    return new SiblingRow(context.merge(seen), survivors, Math.max(changedAtNanos, atNanos));
   }
 
-  /** The row of a set after its element was added again, or for the first time, by a new dot. */
+  /** Adds an element to a set, or adds it again under a new dot. */
   SiblingRow withElement(Version version, long atNanos) {
     SiblingRow rest = withoutElement(version.value, atNanos);
     return rest.with(VectorClock.EMPTY, version, atNanos);
   }
 
   SiblingRow withoutElement(String value, long atNanos) {
-    List<Version> standing = new ArrayList<>(versions);
-    standing.removeIf(version -> version.value.equals(value));
-    return new SiblingRow(context, standing, Math.max(changedAtNanos, atNanos));
+    List<Version> survivors = new ArrayList<>(versions);
+    survivors.removeIf(version -> version.value.equals(value));
+    return new SiblingRow(context, survivors, Math.max(changedAtNanos, atNanos));
   }
 
-  private void keepUnseen(VectorClock seen, List<Version> standing) {
+  private void keepUnseen(VectorClock seen, List<Version> survivors) {
     for (Version version : versions) {
       if (!version.isCoveredBy(seen)) {
-        standing.add(version);
+        survivors.add(version);
       }
     }
   }
 
   @Override
   public SiblingRow merge(Row other) {
-    check(other instanceof SiblingRow, "a row of siblings met a %s", other.getClass());
+    check(other instanceof SiblingRow, "cannot merge a sibling row with a %s", other.getClass());
     SiblingRow that = (SiblingRow) other;
     if (hash == that.hash || that == EMPTY) {
       return this;
@@ -156,42 +154,42 @@ final class SiblingRow implements Row {
     if (this == EMPTY) {
       return that;
     }
-    List<Version> standing = standing(that);
+    List<Version> survivors = survivors(that);
     VectorClock both = context.merge(that.context);
     long changed = Math.max(changedAtNanos, that.changedAtNanos);
-    SiblingRow merged = new SiblingRow(both, standing, changed);
+    SiblingRow merged = new SiblingRow(both, survivors, changed);
     if (merged.hash == hash) {
       return this;
     }
     return merged.hash == that.hash ? that : merged;
   }
 
-  /** Versions that both hold, and those of either that the other's context does not cover. */
-  private List<Version> standing(SiblingRow that) {
-    List<Version> standing = new ArrayList<>(versions.size() + that.versions.size());
+  /** The versions that both rows hold, and those that the other row's context does not cover. */
+  private List<Version> survivors(SiblingRow that) {
+    List<Version> survivors = new ArrayList<>(versions.size() + that.versions.size());
     int i = 0;
     int j = 0;
     while (i < versions.size() || j < that.versions.size()) {
       Version mine = i < versions.size() ? versions.get(i) : null;
       Version theirs = j < that.versions.size() ? that.versions.get(j) : null;
       if (theirs == null || (mine != null && isBefore(mine, theirs))) {
-        addUnlessCovered(standing, versions.get(i++), that.context);
+        addUnlessCovered(survivors, versions.get(i++), that.context);
       } else if (mine == null || isBefore(theirs, mine)) {
-        addUnlessCovered(standing, theirs, context);
+        addUnlessCovered(survivors, theirs, context);
         j++;
       } else {
-        standing.add(mine);
+        survivors.add(mine);
         i++;
         j++;
       }
     }
-    return standing;
+    return survivors;
   }
 
   private static void addUnlessCovered(
-      List<Version> standing, Version version, VectorClock context) {
+      List<Version> survivors, Version version, VectorClock context) {
     if (!version.isCoveredBy(context)) {
-      standing.add(version);
+      survivors.add(version);
     }
   }
 
@@ -247,8 +245,8 @@ final class SiblingRow implements Row {
         : this;
   }
 
-  private static Version amended(Version mine, boolean isOpen, SiblingRow other) {
-    Version theirs = isOpen ? other.version(mine) : null;
+  private static Version amended(Version mine, boolean isAmendable, SiblingRow other) {
+    Version theirs = isAmendable ? other.version(mine) : null;
     return theirs == null || theirs.value.equals(mine.value) ? mine : theirs;
   }
 
@@ -257,7 +255,7 @@ final class SiblingRow implements Row {
     return mapped(
         version -> {
           boolean now = isHearsay.test(version.write());
-          return now == version.isHearsay ? version : version.vouched(now);
+          return now == version.isHearsay ? version : version.withHearsay(now);
         });
   }
 
@@ -267,11 +265,11 @@ final class SiblingRow implements Row {
       return this;
     }
     Version last = versions.get(versions.size() - 1);
-    String lie = change.apply(last.value);
-    return mapped(one -> one.isSameWriteAs(last) ? one.telling(lie) : one);
+    String forgedValue = change.apply(last.value);
+    return mapped(one -> one.isSameWriteAs(last) ? one.withValue(forgedValue) : one);
   }
 
-  @SuppressWarnings("ReferenceEquality") // the same object means that nothing was changed
+  @SuppressWarnings("ReferenceEquality") // identity means that nothing changed
   private SiblingRow mapped(UnaryOperator<Version> change) {
     List<Version> after = versions;
     for (int i = 0; i < versions.size(); i++) {
@@ -286,12 +284,12 @@ final class SiblingRow implements Row {
 
   @Override
   public List<String> values() {
-    List<String> known = values;
-    if (known == null) {
-      known = distinctValues();
-      values = known;
+    List<String> cached = values;
+    if (cached == null) {
+      cached = distinctValues();
+      values = cached;
     }
-    return known;
+    return cached;
   }
 
   private List<String> distinctValues() {
@@ -320,7 +318,7 @@ final class SiblingRow implements Row {
   @Override
   public List<Integer> writers() {
     Set<Integer> nodes = new TreeSet<>();
-    versions.forEach(version -> nodes.add(Actors.nodeIndexOf(version.actor)));
+    versions.forEach(version -> nodes.add(ActorIds.nodeIndexOf(version.actor)));
     return List.copyOf(nodes);
   }
 

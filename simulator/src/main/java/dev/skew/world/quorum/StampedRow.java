@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row whose newest version is all there is: last write wins. Ties go to the deletion, then to the
- * greater value, as in Cassandra, so that all replicas choose alike.
+ * A last-write-wins row, which keeps only its newest version. As in Cassandra, ties go to the
+ * deletion, then to the greater value, so that all replicas agree.
  */
 final class StampedRow implements Row {
 
@@ -51,10 +51,10 @@ final class StampedRow implements Row {
   }
 
   /**
-   * Where a version comes from.
+   * The source of a version.
    *
    * @param writer index of the coordinator
-   * @param isCommitWaited whether its timestamp was waited for before it was sent
+   * @param isCommitWaited whether commit-wait preceded replication
    */
   record Origin(int writer, boolean isCommitWaited) {}
 
@@ -68,7 +68,7 @@ final class StampedRow implements Row {
 
   @Override
   public Row merge(Row other) {
-    check(other instanceof StampedRow, "a stamped row met a %s", other.getClass());
+    check(other instanceof StampedRow, "cannot merge a stamped row with a %s", other.getClass());
     return compareTo((StampedRow) other) >= 0 ? this : other;
   }
 

@@ -9,12 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log-structured storage engine, as far as it costs time and space: writes fill a memtable, a
+ * Models the time and space costs of a log-structured storage engine: writes fill a memtable, a
  * flush turns it into one SSTable per keyspace, and a read visits each SSTable that has the key.
  */
 final class StorageEngine {
 
-  /** The largest disk request, so that commit log syncs can pass between two. */
+  /** The largest disk request, so that commit log syncs can interleave. */
   static final int CHUNK_BYTES = 1 << 20;
 
   /** Cassandra's {@code concurrent_writes}: further writes wait before they are timed. */
@@ -41,16 +41,19 @@ final class StorageEngine {
   private record HeldAck(CommitLog.Ack ack, long sinceNanos) {}
 
   /**
-   * @param former the engine before a restart
-   * @param acks receives the acknowledgments that {@link #holds} kept back
+   * @param previous the engine before a restart
+   * @param acks receives the acknowledgments that {@link #deferIfBlocked} deferred
    */
   StorageEngine(
-      StoreContext context, CommitLog log, @Nullable StorageEngine former, CommitLog.AckSink acks) {
+      StoreContext context,
+      CommitLog log,
+      @Nullable StorageEngine previous,
+      CommitLog.AckSink acks) {
     this.context = context;
     this.settings = context.settings.engine();
     this.log = log;
     this.acks = acks;
-    this.data = former == null ? new DataDirectory(context.settings) : former.data;
+    this.data = previous == null ? new DataDirectory(context.settings) : previous.data;
     this.compactor = new Compactor(context, data);
     this.memtableBytes = new long[context.settings.keyspaces().size()];
     data.replay(log.savedRows());
@@ -95,8 +98,8 @@ final class StorageEngine {
     return activeBytes >= settings.memtableBytes() && data.isFlushing();
   }
 
-  /** Keeps an acknowledgment back while writes are blocked, for up to the write timeout. */
-  boolean holds(CommitLog.Ack ack) {
+  /** Defers an acknowledgment while writes are blocked, for up to the write timeout. */
+  boolean deferIfBlocked(CommitLog.Ack ack) {
     if (!isBlocked()) {
       return false;
     }
@@ -161,7 +164,7 @@ final class StorageEngine {
     flush();
   }
 
-  /** Flushes the memtable now, or after the flush that is under way. */
+  /** Flushes the memtable now, or after the running flush. */
   void flush() {
     isFlushRequested = data.isFlushing();
     if (isFlushRequested || data.isMemtableEmpty()) {

@@ -3,7 +3,7 @@ package dev.skew.world.quorum;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
-/** What the storage engine of a node records. */
+/** Events of a node's storage engine. */
 public sealed interface StorageEvent extends StoreEvent.OfMaintenance {
 
   /** A memtable has become an SSTable. */

@@ -3,7 +3,7 @@ package dev.skew.world.quorum;
 import java.util.List;
 
 /**
- * The storage of a node at one moment.
+ * A snapshot of a node's storage.
  *
  * @param tables in the order of the keyspaces; empty if the storage engine is disabled
  * @param hintBytes size of the hints on disk

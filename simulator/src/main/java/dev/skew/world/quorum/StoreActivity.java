@@ -47,7 +47,7 @@ public final class StoreActivity {
     return timeouts.getOrDefault(peer, 0L);
   }
 
-  void onAnswer(long nowNanos, boolean isWrite, long nanos) {
+  void onResponse(long nowNanos, boolean isWrite, long nanos) {
     (isWrite ? clientWrites : clientReads).record(nowNanos, nanos / SimTime.MICROSECOND);
   }
 

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What all parts of one store node share: who it is, what time it is, and where effects go. */
+/** The state that all parts of a store node share: identity, clocks and pending effects. */
 final class StoreContext {
 
   final NodeId self;
@@ -29,13 +29,13 @@ final class StoreContext {
   final StoreActivity activity;
   final Launch launch;
   final Release release;
-  final Liar liar;
+  final ByzantineBehavior byzantine;
 
-  /** Who is in quarantine. */
-  Decree decree = Decree.NONE;
+  /** The current set of quarantined nodes. */
+  QuarantineDecision quarantineState = QuarantineDecision.NONE;
 
-  /** Which of the node's lives this is; a restart begins another. */
-  final int life;
+  /** The number of restarts so far. */
+  final int incarnation;
 
   final int actor;
 
@@ -45,14 +45,18 @@ final class StoreContext {
 
   StoreContext(
       NodeId self, StoreSettings settings, HashRing ring, NodeClock clock, RandomSource random) {
-    this(new Installation(self, settings, ring, clock, random), Launch.plain(self), 0, null);
+    this(new Installation(self, settings, ring, clock, random), Launch.unversioned(self), 0, null);
   }
 
-  /** What is the same in all lives of a node. */
+  /** The state that survives restarts. */
   private record Installation(
       NodeId self, StoreSettings settings, HashRing ring, NodeClock clock, RandomSource random) {}
 
-  private StoreContext(Installation installation, Launch launch, int life, @Nullable Liar former) {
+  private StoreContext(
+      Installation installation,
+      Launch launch,
+      int incarnation,
+      @Nullable ByzantineBehavior previous) {
     this.self = installation.self;
     this.settings = installation.settings;
     this.ring = installation.ring;
@@ -62,24 +66,26 @@ final class StoreContext {
     this.activity = new StoreActivity(settings.keyspaces().size());
     this.launch = launch;
     this.release = settings.software().releases().of(launch.revision().version());
-    this.life = life;
-    this.liar = former == null ? new Liar(this) : new Liar(this, former);
-    this.actor = Actors.of(self.index(), life);
-    this.lastId = (long) life << 40; // answers to a former life find nothing here
+    this.incarnation = incarnation;
+    this.byzantine =
+        previous == null ? new ByzantineBehavior(this) : new ByzantineBehavior(this, previous);
+    this.actor = ActorIds.of(self.index(), incarnation);
+    this.lastId =
+        (long) incarnation << 40; // so that responses to an earlier incarnation match nothing
     StoreSettings.Stamps stamps = settings.stamps();
     this.hlc = new HybridLogicalClock();
     this.trueTime = new TrueTime(clock, stamps.errorNanos(), stamps.driftBoundPpb());
-    check(place >= 0, "%s is no member of the ring", self);
+    check(place >= 0, "%s is not a member of the ring", self);
   }
 
-  StoreContext nextLife(Revision revision) {
+  StoreContext nextIncarnation(Revision revision) {
     Launch next = new Launch(revision, launch.chance());
-    return new StoreContext(installation(), next, life + 1, liar);
+    return new StoreContext(installation(), next, incarnation + 1, byzantine);
   }
 
-  /** The same life with another start. */
+  /** The same incarnation with other startup parameters. */
   StoreContext with(Launch other) {
-    return new StoreContext(installation(), other, life, liar);
+    return new StoreContext(installation(), other, incarnation, byzantine);
   }
 
   private Installation installation() {
@@ -111,17 +117,17 @@ final class StoreContext {
     return clock.monotonicNanos(nowNanos);
   }
 
-  /** The hybrid time of a message about to be sent. */
+  /** The hybrid timestamp for an outgoing message. */
   HybridTimestamp stamp() {
     return hlc.tick(wallNanos());
   }
 
   /**
-   * Keeps the hybrid clock from being behind a row that is here. Who sent the row may be behind:
-   * after a restart a node still has hints from when its clock was ahead.
+   * Advances the hybrid clock to a stored row's timestamp. The sender's clock may be behind the
+   * row, because hints written while its clock was ahead survive a restart.
    */
-  void follow(int keyspace, Row row) {
-    if (keyspace(keyspace).isUnderHybridTime()
+  void advanceClockTo(int keyspace, Row row) {
+    if (keyspace(keyspace).usesHybridTime()
         && row instanceof StampedRow stamped
         && stamped.stamp().compareTo(hlc.last()) > 0) {
       hlc.receive(stamped.stamp().wallNanos(), stamped.stamp());
@@ -133,13 +139,13 @@ final class StoreContext {
     return row.changedAtNanos() + settings.repair().tombstoneGraceNanos() < wallNanos();
   }
 
-  /** An id no other operation of this node has had, in any life. */
+  /** An operation id that is unique across this node's incarnations. */
   long nextId() {
     return ++lastId;
   }
 
-  KeyspaceSettings keyspace(int place) {
-    return settings.keyspaces().get(place);
+  KeyspaceSettings keyspace(int index) {
+    return settings.keyspaces().get(index);
   }
 
   void send(int toPlace, StoreMessage message) {

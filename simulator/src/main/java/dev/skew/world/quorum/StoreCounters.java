@@ -1,6 +1,6 @@
 package dev.skew.world.quorum;
 
-/** What a store node has counted since its process started; an exporter's source. */
+/** The counters of a store process since its start, which the exporter reads. */
 @SuppressWarnings("EnumOrdinal") // the ordinal never leaves this object
 public final class StoreCounters {
 
@@ -18,55 +18,52 @@ public final class StoreCounters {
     values[counter.ordinal()]++;
   }
 
-  /** What is counted. */
+  /** The available counters. */
   public enum Counter {
-    /** Writes coordinated here, by what became of them. */
+    /** Writes coordinated here, by outcome. */
     WRITES_OK,
-    /** Refused because too few replicas seemed up, or none took it. */
+    /** Rejected because too few replicas were up or none accepted it. */
     WRITES_FAILED,
-    /** Not enough acknowledgements in time. */
+    /** Too few acknowledgments arrived in time. */
     WRITES_TIMED_OUT,
     READS_OK,
     READS_FAILED,
     READS_TIMED_OUT,
-    /** Requests refused or timed out for want of a quorum, of the two above. */
+    /** Failed or timed-out reads and writes that lacked a quorum. */
     UNAVAILABLE,
     HINTS_STORED,
     HINTS_REPLAYED,
-    /**
-     * Hints not kept because their target had been gone for longer than the window, or that
-     * expired.
-     */
+    /** Hints that expired or whose target was down for longer than the hint window. */
     HINTS_DROPPED,
     READ_REPAIRS_BLOCKING,
     READ_REPAIRS_BACKGROUND,
     SPECULATIVE_RETRIES,
     TREES_COMPARED,
     TREES_DIFFERED,
-    /** Rows that anti-entropy brought here. */
+    /** Rows that anti-entropy repaired here. */
     ROWS_MENDED,
     CONFLICTS_DETECTED,
     CONFLICTS_MERGED_BY_POLICY,
     CONFLICTS_MERGED_BY_WRITER,
     CONFLICTS_MERGED_BY_OPERATOR,
-    /** Left for an operator, because the keyspace's policy could not decide. */
+    /** Conflicts left to an operator because the keyspace's policy could not resolve them. */
     CONFLICTS_QUEUED,
     COMMIT_WAITS,
     /** Nanoseconds spent in commit-wait, by the node's own timer. */
     COMMIT_WAIT_NANOS,
     TOMBSTONES_PURGED,
     BEACONS_HEARD,
-    /** Of these, with a hash of the shared rows other than the own. */
+    /** Received beacons whose hash of the shared rows differed from the local one. */
     STATE_HASHES_DIFFERED,
-    /** Rows that anti-entropy brought here though they told nothing new. */
+    /** Rows that anti-entropy delivered although they were already up to date. */
     ROWS_NEEDLESS,
     /** Messages with rows in an encoding that this version cannot read. */
     DECODE_FAILURES,
-    /** Of the failed writes, those for which too few replicas seemed up. */
+    /** Failed writes for which too few replicas were up. */
     WRITES_UNAVAILABLE,
-    /** Of the writes that count as timed out, those that replicas could not store. */
+    /** Writes counted as timed out that replicas could not store. */
     WRITES_REJECTED,
-    /** Of the failed reads, those for which too few replicas seemed up. */
+    /** Failed reads for which too few replicas were up. */
     READS_UNAVAILABLE,
     /** Local reads that waited for a thread beyond the read timeout. */
     READS_DROPPED,

@@ -18,7 +18,7 @@ import java.util.Map;
  */
 record StoreDispatcher(
     StoreContext context,
-    Liveness liveness,
+    FailureDetector liveness,
     HintTable hints,
     Replica replica,
     WriteCoordinator writes,
@@ -33,19 +33,19 @@ record StoreDispatcher(
   void onReceived(StoreInput.Received received) {
     StoreMessage message = received.message();
     int from = context.ring.placeOf(received.from());
-    check(from >= 0, "%s is no member of the store", received.from());
-    if (context.decree.isOut(from) && !(message instanceof StoreMessage.Decide)) {
-      quarantine.onOutsider(from, message);
+    check(from >= 0, "%s is not a member of the store", received.from());
+    if (context.quarantineState.isQuarantined(from) && !(message instanceof StoreMessage.Decide)) {
+      quarantine.onQuarantinedSender(from, message);
       return;
     }
     context.hlc.receive(context.wallNanos(), message.sentAt());
-    liveness.heard(from);
+    liveness.onMessageFrom(from);
     message.accept(from, this);
   }
 
-  void onAsked(NodeId from, long forwardId, ClientRequest request) {
+  void onRequest(NodeId from, long forwardId, ClientRequest request) {
     Requester requester = new Requester(from, forwardId, request, context.nowNanos());
-    if (context.decree.isOut(context.place)) {
+    if (context.quarantineState.isQuarantined(context.place)) {
       requester.fail(
           context, Outcome.FAILED, StoreError.COORDINATOR_QUARANTINED.with(context.self));
       return;
@@ -64,7 +64,7 @@ record StoreDispatcher(
     }
   }
 
-  /** A row that this node asked itself or another asked it to keep is safe, or cannot be. */
+  /** Reports to the local or remote coordinator whether its row was stored. */
   void acknowledge(CommitLog.Ack ack, boolean isStored) {
     if (ack.place() == context.place) {
       onMutated(ack.place(), ack.id(), ack.cause(), isStored);
@@ -77,7 +77,7 @@ record StoreDispatcher(
   private void onMutated(int from, long id, StoreMessage.Cause cause, boolean isStored) {
     switch (cause) {
       case WRITE -> writes.onMutated(from, id, isStored);
-      case READ_REPAIR -> reads.onMended(from, id);
+      case READ_REPAIR -> reads.onRepaired(from, id);
       case HINT -> hints.onMutated(id, isStored);
       case ANTI_ENTROPY -> repairs.onStreamed(id, isStored);
     }
@@ -105,9 +105,9 @@ record StoreDispatcher(
 
   @Override
   public void onForward(int from, StoreMessage.Forward message) {
-    // Nothing else here minds coming twice, but a count would count twice.
+    // Other messages are idempotent, but a duplicate counter update would be applied twice.
     if (forwards.computeIfAbsent(from, unused -> new RecentIds()).isNew(message.id())) {
-      onAsked(context.ring.at(from), message.id(), message.request());
+      onRequest(context.ring.at(from), message.id(), message.request());
     }
   }
 
@@ -157,7 +157,7 @@ record StoreDispatcher(
     beacons.onBeacon(from, message);
   }
 
-  /** What cannot be read is dropped, and its sender finds out by its time-outs. */
+  /** Drops a message that cannot be decoded, so that its sender times out. */
   @Override
   public void onEncoded(int from, StoreMessage.Encoded encoded) {
     if (context.release.reads(encoded.encoding())) {

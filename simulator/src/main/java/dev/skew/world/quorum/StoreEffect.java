@@ -4,46 +4,46 @@ import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Revision;
 
-/** What a store node wants done; the order of the list is the order of duties. */
+/** An action that a store node requests. Effects must be executed in list order. */
 public sealed interface StoreEffect {
 
-  /** Say something to another node of the store. */
+  /** Send a message to another node of the store. */
   record Send(NodeId to, StoreMessage message) implements StoreEffect {}
 
   /**
-   * Give up the connection to a peer that is taken to be down, as Cassandra does when it convicts
-   * one ({@code MessagingService.convict}): once the peer is back a new dial finds out in a round
-   * trip, while TCP's next retransmission may be a minute away.
+   * Close the connection to a suspect peer, as Cassandra does ({@code MessagingService.convict}). A
+   * new connection finds a recovered peer in one round trip, while TCP's next retransmission may be
+   * a minute away.
    */
   record Disconnect(NodeId peer) implements StoreEffect {}
 
-  /** Answer a client. */
+  /** Respond to a client. */
   record Respond(NodeId client, ClientResponse response) implements StoreEffect {}
 
   /**
    * Append a record to the commit log.
    *
    * @param bytes its size
-   * @param token counts the node's records from 1, over all its lives; a crash that loses the last
-   *     ones makes their tokens free again
-   * @param isSyncWanted whether {@link StoreInput.Persisted} is awaited: sync as soon as may be.
-   *     Not wanted means that a later {@link Sync} will ask.
+   * @param token the record's sequence number, from 1 and across restarts; the numbers of records
+   *     lost in a crash are reused
+   * @param isSyncWanted whether to sync as soon as possible and report {@link
+   *     StoreInput.Persisted}; otherwise a {@link Sync} follows later
    */
   record Append(int bytes, long token, boolean isSyncWanted) implements StoreEffect {}
 
-  /** Bring every record up to this one to disk, then report it persisted. */
+  /** Sync all records up to this one, then report it as persisted. */
   record Sync(long token) implements StoreEffect {}
 
   /**
-   * Start a timer by the node's own clock ({@code NodeClock.virtualDelay}). A token is not started
-   * again before it has fired. Timers die with the process.
+   * Start a timer on the node's clock ({@code NodeClock.virtualDelay}). A token is not reused
+   * before it has fired, and timers end with the process.
    */
   record SetTimer(long token, long localNanos) implements StoreEffect {}
 
-  /** Install this, and start the process again with it. */
+  /** Install this revision and restart the process. */
   record Adopt(Revision revision) implements StoreEffect {}
 
-  /** Put an event on the trace. */
+  /** Add an event to the trace. */
   record Note(StoreEvent event) implements StoreEffect {}
 
   /** Read and write SSTables, then report {@link StoreInput.Transferred} with the token. */

@@ -7,18 +7,18 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.util.List;
 
-/** What a store node puts on record; tables and logs are fed from it. */
+/** An event that a store node records, from which tables and logs are derived. */
 public sealed interface StoreEvent extends TraceEvent {
 
   /** The node that recorded it. */
   NodeId node();
 
   /**
-   * A coordinator gave a write its version: a line of the write log.
+   * A coordinator assigned a version to a write: one entry of the write log.
    *
-   * @param valueHash of the value written, 0 for a deletion
+   * @param valueHash the hash of the written value, or 0 for a deletion
    * @param wallNanos by the coordinator's clock
-   * @param version as the keyspace's versioning writes it
+   * @param version in the format of the keyspace's versioning
    */
   record WriteVersioned(NodeId node, String key, long valueHash, long wallNanos, String version)
       implements StoreEvent {
@@ -27,7 +27,7 @@ public sealed interface StoreEvent extends TraceEvent {
       return valueHash == 0;
     }
 
-    /** Whether this is what was written. */
+    /** Whether the write had this value. */
     public boolean isOf(String value) {
       return valueHash == Hashing.of(value);
     }
@@ -45,11 +45,11 @@ public sealed interface StoreEvent extends TraceEvent {
   }
 
   /**
-   * Two versions of a row clash. Recorded by the first replica of the row that is not suspect, so
-   * that a conflict is counted once.
+   * Two versions of a row conflict. Only the first replica that is not suspect records it, so it is
+   * counted once.
    *
-   * @param writers indexes of the nodes whose writes clash
-   * @param valueHashes of the versions that stand, in their order
+   * @param writers indexes of the nodes whose writes conflict
+   * @param valueHashes the hashes of the current versions, in order
    */
   record ConflictDetected(
       NodeId node, String key, Versioning versioning, List<Integer> writers, List<Long> valueHashes)
@@ -69,17 +69,17 @@ public sealed interface StoreEvent extends TraceEvent {
   }
 
   /**
-   * A conflict is over.
+   * A conflict was resolved.
    *
-   * @param by who decided
+   * @param by the source of the resolution
    */
   record ConflictMerged(NodeId node, String key, By by) implements StoreEvent {
 
-    /** Who decides what becomes of versions that clash. */
+    /** The source of a conflict resolution. */
     public enum By {
       /** The versioning, or the keyspace's policy. */
       POLICY("policy"),
-      /** A client who had seen all versions. */
+      /** A client that had seen all versions. */
       WRITER("writer"),
       OPERATOR("operator");
 
@@ -89,7 +89,7 @@ public sealed interface StoreEvent extends TraceEvent {
         this.label = label;
       }
 
-      /** The name as traces write it. */
+      /** The name in traces. */
       public String label() {
         return label;
       }
@@ -107,9 +107,9 @@ public sealed interface StoreEvent extends TraceEvent {
   }
 
   /**
-   * A keyspace's policy cannot merge versions: somebody has to.
+   * A conflict needs a manual merge, because the keyspace's policy cannot resolve it.
    *
-   * @param ticket the conflict's name, the same on every node
+   * @param ticket the conflict's id, the same on every node
    */
   record ConflictQueued(NodeId node, String key, String ticket, int versions)
       implements StoreEvent {
@@ -126,7 +126,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A node did not merge what an operator told it to. */
+  /** A node rejected an operator's merge command. */
   record MergeRefused(NodeId node, String key, Reason cause) implements StoreEvent {
 
     public MergeRefused(NodeId node, String key, String reason) {
@@ -149,7 +149,7 @@ public sealed interface StoreEvent extends TraceEvent {
   }
 
   /**
-   * A write has waited until its timestamp was past on every clock.
+   * A write has waited until its timestamp was in the past on every clock.
    *
    * @param waitedNanos by the node's own timer
    */
@@ -166,7 +166,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A row was put aside for a replica that did not take it. */
+  /** A hint was stored for a replica that missed a write. */
   record HintStored(NodeId node, NodeId target, String key) implements StoreEvent {
 
     @Override
@@ -180,7 +180,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A replica has taken what was put aside for it. */
+  /** A replica acknowledged a hint. */
   record HintReplayed(NodeId node, NodeId target, String key) implements StoreEvent {
 
     @Override
@@ -194,7 +194,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A read found a replica behind and mends it. */
+  /** A read found a stale replica and is repairing it. */
   record ReadRepaired(NodeId node, NodeId replica, String key, boolean isBlocking)
       implements StoreEvent {
 
@@ -210,7 +210,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** Two trees were found to differ, in so many leaves. */
+  /** Two Merkle trees were found to differ. */
   record TreeExchanged(NodeId node, NodeId peer, int keyspace, int range, int differingLeaves)
       implements StoreEvent {
 
@@ -226,7 +226,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A peer's beacon had another hash of the rows that both keep. */
+  /** A peer's beacon had a different hash of the rows that both nodes replicate. */
   record StateHashDiffered(NodeId node, NodeId peer, Version own, Version theirs)
       implements StoreEvent {
 
@@ -242,7 +242,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A peer's beacon told of a deploy that this node had not heard of. */
+  /** A peer's beacon announced a deploy that was new to this node. */
   record RevisionHeard(NodeId node, NodeId peer, Version version) implements StoreEvent {
 
     @Override
@@ -257,7 +257,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** Rows came in an encoding that this node's version cannot read; it dropped the message. */
+  /** The node dropped a message whose row encoding its version cannot read. */
   record RowsUndecodable(NodeId node, NodeId peer, int encoding) implements StoreEvent {
 
     @Override
@@ -271,7 +271,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A node changed its mind about whether another is up. */
+  /** The failure detector marked a peer as suspect or as up. */
   record PeerJudged(NodeId node, NodeId peer, boolean isSuspect) implements StoreEvent {
 
     @Override
@@ -285,7 +285,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A node told another what is not so; the two do not know, but those who see everything do. */
+  /** A Byzantine node sent false data; the event is for external observers only. */
   record LieTold(NodeId node, NodeId peer, String key, String what) implements StoreEvent {
 
     @Override
@@ -300,7 +300,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** Answers of replicas give one write two values; whose lie it is may not be known yet. */
+  /** Replicas returned two values for one write; the faulty replica may still be unknown. */
   record ContradictionFound(NodeId node, String key, List<NodeId> peers) implements StoreEvent {
 
     @Override
@@ -315,7 +315,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A node has what proves that another lied. */
+  /** A node has proof that a peer sent false data. */
   record Accused(NodeId node, NodeId peer, String key) implements StoreEvent {
 
     @Override
@@ -329,7 +329,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** A majority of the members has put one of them into quarantine, or taken it out. */
+  /** A majority of the members has imposed or lifted a quarantine. */
   record QuarantineDecided(NodeId node, NodeId peer, boolean isLifted, long epoch)
       implements StoreEvent {
 
@@ -344,7 +344,7 @@ public sealed interface StoreEvent extends TraceEvent {
     }
   }
 
-  /** An accused node stays, for this reason. */
+  /** A proposal to quarantine a node was rejected. */
   record ChargeDismissed(NodeId node, NodeId peer, Reason cause) implements StoreEvent {
 
     public ChargeDismissed(NodeId node, NodeId peer, String reason) {

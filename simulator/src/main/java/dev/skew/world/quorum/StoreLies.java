@@ -1,12 +1,12 @@
 package dev.skew.world.quorum;
 
 /**
- * How a node lies in what it says of its own copies.
+ * How a Byzantine node falsifies its responses to peers.
  *
- * @param probability that an answer is a lie, where it can be one
- * @param values whether it gives versions other values
- * @param stale whether it gives the newest version the value of an older one
- * @param digests whether it gives leaves of its hash trees other hashes than their rows have
+ * @param probability the probability that an eligible response is false
+ * @param values whether it forges values
+ * @param stale whether it returns an older value under the newest version
+ * @param digests whether it falsifies the leaf hashes of its Merkle trees
  */
 public record StoreLies(double probability, boolean values, boolean stale, boolean digests) {
 

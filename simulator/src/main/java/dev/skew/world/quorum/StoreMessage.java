@@ -10,9 +10,7 @@ import dev.skew.world.version.RowHash;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the nodes of a store say to each other. Each message carries the hybrid time of its sender.
- */
+/** A message between store nodes, which carries the hybrid time of its sender. */
 public sealed interface StoreMessage extends WireMessage {
 
   /** Framing, the type, an id and the hybrid timestamp. */
@@ -21,10 +19,10 @@ public sealed interface StoreMessage extends WireMessage {
   /** The sender's hybrid time. */
   HybridTimestamp sentAt();
 
-  /** Hands this message to the method that is for its type. */
+  /** Dispatches this message to the handler method for its type. */
   void accept(int from, StoreMessageHandler handler);
 
-  /** Whether there are rows in it, which versions may encode differently. */
+  /** Whether it contains rows, whose encoding depends on the software version. */
   default boolean carriesRows() {
     return false;
   }
@@ -50,17 +48,18 @@ public sealed interface StoreMessage extends WireMessage {
       this.label = label;
     }
 
-    /** The name as traces write it. */
+    /** The name in traces. */
     public String label() {
       return label;
     }
   }
 
   /**
-   * Take this row in, keep it safe, and say so.
+   * A request to store a row durably and acknowledge it.
    *
    * @param id the sender's operation
-   * @param standsInFor the place of the replica that the receiver keeps it for, -1 for itself
+   * @param standsInFor the ring position of the replica for which the receiver stores a hint, or -1
+   *     for a normal write
    */
   record Mutate(HybridTimestamp sentAt, long id, KeyedRow keyed, Cause cause, int standsInFor)
       implements StoreMessage {
@@ -92,7 +91,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** The answer to {@link Mutate}. */
+  /** The response to {@link Mutate}. */
   record Mutated(HybridTimestamp sentAt, long id, Cause cause, boolean isStored)
       implements StoreMessage {
 
@@ -112,7 +111,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** Tell me what you have under this key. */
+  /** A request for the row of a key. */
   record Read(HybridTimestamp sentAt, long id, String key) implements StoreMessage {
 
     @Override
@@ -136,7 +135,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** The answer to {@link Read}. */
+  /** The response to {@link Read}. */
   record Found(HybridTimestamp sentAt, long id, @Nullable Row row) implements StoreMessage {
 
     @Override
@@ -165,7 +164,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** Coordinate this write: only a replica of its key may, and the sender is none. */
+  /** A write that a replica of its key must coordinate, forwarded by a node that is not one. */
   record Forward(HybridTimestamp sentAt, long id, ClientRequest request) implements StoreMessage {
 
     @Override
@@ -190,7 +189,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** The answer to {@link Forward}. */
+  /** The response to {@link Forward}. */
   record Forwarded(HybridTimestamp sentAt, long id, ClientResponse response)
       implements StoreMessage {
 
@@ -216,7 +215,9 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** What time is it, authority; or, under hybrid time, how late is it with you? */
+  /**
+   * A request for a timestamp from the timestamp authority or, under hybrid time, from a replica.
+   */
   record AskStamp(HybridTimestamp sentAt, long id, int keyspace) implements StoreMessage {
 
     @Override
@@ -235,7 +236,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** The answer to {@link AskStamp}. */
+  /** The response to {@link AskStamp}. */
   record Stamped(HybridTimestamp sentAt, long id, long wallNanos) implements StoreMessage {
 
     @Override
@@ -254,7 +255,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** A step of a decision on who is in quarantine; an accusation is three signed answers long. */
+  /** A Paxos message about a quarantine, sized for an accusation with three signed responses. */
   record Decide(HybridTimestamp sentAt, DecisionStep step) implements StoreMessage {
 
     private static final int BODY_BYTES = 512;
@@ -278,9 +279,9 @@ public sealed interface StoreMessage extends WireMessage {
   /**
    * The newest heartbeat that the sender knows of each node.
    *
-   * @param heartbeats by place on the ring
-   * @param epoch of the newest decree that the sender knows
-   * @param isReply whether this answers another
+   * @param heartbeats by ring position
+   * @param epoch the epoch of the sender's newest quarantine decision
+   * @param isReply whether this responds to another gossip message
    */
   record Gossip(HybridTimestamp sentAt, Heartbeats heartbeats, long epoch, boolean isReply)
       implements StoreMessage {
@@ -308,7 +309,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** My tree of this key range has this root; is yours the same? No answer means yes. */
+  /** The sender's Merkle root for a key range. The receiver responds only if its own differs. */
   record TreeRoot(HybridTimestamp sentAt, int keyspace, int range, long root)
       implements StoreMessage {
 
@@ -328,7 +329,7 @@ public sealed interface StoreMessage extends WireMessage {
     }
   }
 
-  /** Mine differs: these are its leaves. */
+  /** The sender's leaf hashes, sent when the roots differ. */
   record TreeLeaves(HybridTimestamp sentAt, int keyspace, int range, List<Long> leaves)
       implements StoreMessage {
 
@@ -354,12 +355,12 @@ public sealed interface StoreMessage extends WireMessage {
   }
 
   /**
-   * My rows under a leaf that differs.
+   * The sender's rows under a differing leaf.
    *
-   * @param leaf which leaf of which tree
-   * @param digest of the leaf, so that hash and rows vouch for each other; none in a reply, which
-   *     may hold some rows only, unless it is to justify a hash
-   * @param isReply whether the receiver's rows are known already, and these are what it lacks
+   * @param leaf the tree and the leaf
+   * @param digest the leaf hash, which can be verified against the rows; a reply may hold only some
+   *     rows, and omits it unless it must justify a hash
+   * @param isReply whether these are only the rows that the receiver lacks
    */
   record TreeRows(
       HybridTimestamp sentAt, Leaf leaf, List<KeyedRow> rows, Digest digest, boolean isReply)
@@ -371,7 +372,7 @@ public sealed interface StoreMessage extends WireMessage {
     /**
      * A leaf's hash.
      *
-     * @param rowHash the function of the sender's version, without which it says nothing
+     * @param rowHash the hash function of the sender's version, which is needed to verify it
      */
     record Digest(RowHash rowHash, long hash) {
 
@@ -382,16 +383,16 @@ public sealed interface StoreMessage extends WireMessage {
       rows = List.copyOf(rows);
     }
 
-    /** Whether it says what all rows under the leaf hash to. */
-    boolean isDigested() {
+    /** Whether the message includes the hash of all rows under the leaf. */
+    boolean hasDigest() {
       return !isReply || !digest.equals(Digest.NONE);
     }
 
-    /** Whether the hash is that of the rows. */
-    boolean isHashed() {
+    /** Whether the digest matches the rows. */
+    boolean digestMatchesRows() {
       long sum = 0;
       for (KeyedRow row : rows) {
-        sum ^= MerkleTree.share(digest.rowHash, Hashing.of(row.key()), row.row());
+        sum ^= MerkleTree.contribution(digest.rowHash, Hashing.of(row.key()), row.row());
       }
       return sum == digest.hash;
     }
@@ -428,9 +429,9 @@ public sealed interface StoreMessage extends WireMessage {
   }
 
   /**
-   * What the sender runs, and what is to run.
+   * The sender's running version and the newest revision that it knows.
    *
-   * @param isReply whether this answers a beacon that knew less
+   * @param isReply whether this responds to an outdated beacon
    */
   record Beaconed(HybridTimestamp sentAt, Beacon beacon, boolean isReply) implements StoreMessage {
 
@@ -458,9 +459,9 @@ public sealed interface StoreMessage extends WireMessage {
   }
 
   /**
-   * A message with rows in another encoding than the first one, as which all else is taken.
+   * Wraps a message whose rows are not in the default encoding, 1.
    *
-   * @param encoding of the sender's version
+   * @param encoding the encoding of the sender's version
    */
   record Encoded(int encoding, StoreMessage message) implements StoreMessage {
 

@@ -1,6 +1,6 @@
 package dev.skew.world.quorum;
 
-/** One method per message; {@code from} is the sender's place on the ring. */
+/** One method per message type; {@code from} is the sender's ring position. */
 interface StoreMessageHandler {
 
   void onMutate(int from, StoreMessage.Mutate message);

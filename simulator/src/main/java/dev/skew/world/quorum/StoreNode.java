@@ -19,36 +19,37 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of the quorum store: coordinator, replica and keeper of hints. Inputs in, effects out.
+ * One node of the quorum store (coordinator, replica and hint store), as a state machine from
+ * inputs to effects.
  *
- * <p>The tables inside are mutable, for copying them at each step would cost more than the step;
- * but nothing gets in or out except through {@link #on}. Time, chance and the node's clock are
- * given to it. To drive it: feed {@link StoreInput.Started} first; carry out the effects in their
- * order; report messages, timers and the disk back. To crash it: drop its timers, ask the disk how
- * many records survived, and go on with {@link #afterCrash}.
+ * <p>Its tables are mutable, because copying them would cost more than a step, but all I/O goes
+ * through {@link #on}. Time, randomness and the clock are injected. Send {@link StoreInput.Started}
+ * first, execute the effects in order, and report messages, timers and disk results as inputs. To
+ * crash it, drop its timers and call {@link #afterCrash} with the last record that survived on
+ * disk.
  */
 public final class StoreNode {
 
   private final StoreContext context;
   private final CommitLog log;
-  private final Liveness liveness;
+  private final FailureDetector failureDetector;
   private final HintTable hints;
   private final Replica replica;
   private final WriteCoordinator writes;
   private final ReadCoordinator reads;
   private final AntiEntropy antiEntropy;
-  private final Merger merger;
+  private final SiblingMerger merger;
   private final Quarantine quarantine;
   private final Beacons beacons;
   private final StorageEngine engine;
   private final Repairs repairs;
   private final StoreDispatcher dispatcher;
   private boolean started;
-  private long toldEpoch;
+  private long cachedEpoch;
   private List<NodeId> quarantined = List.of();
 
   /**
-   * A node with nothing on its disk.
+   * Creates a node with an empty disk.
    *
    * @param ring shared by all nodes of the store
    * @param random this node's own stream
@@ -58,29 +59,34 @@ public final class StoreNode {
     this(new StoreContext(self, settings, ring, clock, random), null, 0);
   }
 
-  private StoreNode(StoreContext context, @Nullable StoreNode former, long survivingToken) {
+  private StoreNode(StoreContext context, @Nullable StoreNode previous, long survivingToken) {
     this.context = context;
     this.log =
-        former == null
+        previous == null
             ? new CommitLog(context, this::acknowledge)
-            : former.log.afterCrash(survivingToken, context, this::acknowledge);
-    this.liveness =
-        new Liveness(context, former == null ? 0 : former.liveness.beat(), this::onReturn);
-    this.hints = new HintTable(context, log, liveness);
+            : previous.log.afterCrash(survivingToken, context, this::acknowledge);
+    this.failureDetector =
+        new FailureDetector(
+            context,
+            previous == null ? 0 : previous.failureDetector.heartbeat(),
+            this::onPeerRecovered);
+    this.hints = new HintTable(context, log, failureDetector);
     this.engine =
-        new StorageEngine(context, log, former == null ? null : former.engine, this::acknowledge);
-    this.replica = new Replica(context, log, hints, liveness, engine);
-    this.writes = new WriteCoordinator(context, replica, hints, liveness, log);
-    this.quarantine = new Quarantine(context, replica, log, liveness::readmit);
-    this.reads = new ReadCoordinator(context, replica, liveness, log, quarantine::accuse);
-    this.antiEntropy = new AntiEntropy(context, replica, liveness, quarantine::accuse);
-    this.merger = new Merger(context, replica, writes);
-    this.beacons = new Beacons(context, replica, liveness);
-    this.repairs = new Repairs(context, replica, liveness, log, antiEntropy, engine.compactor());
+        new StorageEngine(
+            context, log, previous == null ? null : previous.engine, this::acknowledge);
+    this.replica = new Replica(context, log, hints, failureDetector, engine);
+    this.writes = new WriteCoordinator(context, replica, hints, failureDetector, log);
+    this.quarantine = new Quarantine(context, replica, log, failureDetector::readmit);
+    this.reads = new ReadCoordinator(context, replica, failureDetector, log, quarantine::accuse);
+    this.antiEntropy = new AntiEntropy(context, replica, failureDetector, quarantine::accuse);
+    this.merger = new SiblingMerger(context, replica, writes);
+    this.beacons = new Beacons(context, replica, failureDetector);
+    this.repairs =
+        new Repairs(context, replica, failureDetector, log, antiEntropy, engine.compactor());
     this.dispatcher =
         new StoreDispatcher(
             context,
-            liveness,
+            failureDetector,
             hints,
             replica,
             writes,
@@ -92,36 +98,34 @@ public final class StoreNode {
             new HashMap<>());
   }
 
-  /**
-   * The node, which has not lived yet, as it starts with this instead of a version of no deploy.
-   */
+  /** Replaces the default startup parameters of a node that has not started yet. */
   public StoreNode with(Launch launch) {
     check(!started, "%s has started already", context.self);
     return new StoreNode(context.with(launch), null, 0);
   }
 
-  /** {@link #afterCrash(long, Revision)} with the revision of before. */
+  /** {@link #afterCrash(long, Revision)} with the current revision. */
   public StoreNode afterCrash(long survivingToken) {
     return afterCrash(survivingToken, revision());
   }
 
   /**
-   * The node as it comes back from a crash, to be given {@link StoreInput.Started}. What it held
-   * only in memory is gone, and it counts as another life, whose messages and dots are its own.
+   * Returns the node's next incarnation, which expects {@link StoreInput.Started}. It has lost all
+   * volatile state and uses new message ids and dots.
    *
-   * @param survivingToken the last {@link StoreEffect.Append} whose record is on disk; not less
-   *     than what was reported persisted
-   * @param installed what it comes back with
+   * @param survivingToken the last {@link StoreEffect.Append} whose record is on disk; at least the
+   *     last one reported as persisted
+   * @param installed the revision to start with
    */
   public StoreNode afterCrash(long survivingToken, Revision installed) {
-    return new StoreNode(context.nextLife(installed), this, survivingToken);
+    return new StoreNode(context.nextIncarnation(installed), this, survivingToken);
   }
 
   /**
-   * Takes one input in.
+   * Processes one input.
    *
    * @param nowNanos virtual time
-   * @return what is to be done now, in this order
+   * @return the effects to execute, in order
    */
   public List<StoreEffect> on(long nowNanos, StoreInput input) {
     context.begin(nowNanos);
@@ -130,7 +134,7 @@ public final class StoreNode {
     } else if (input instanceof StoreInput.Persisted persisted) {
       log.onPersisted(persisted.token());
     } else if (input instanceof StoreInput.Asked asked) {
-      dispatcher.onAsked(asked.client(), 0, asked.request());
+      dispatcher.onRequest(asked.client(), 0, asked.request());
     } else if (input instanceof StoreInput.TimerFired fired) {
       onTimer(fired.token());
     } else if (input instanceof StoreInput.AppendFailed failed) {
@@ -142,8 +146,8 @@ public final class StoreNode {
     } else if (input instanceof StoreInput.Started) {
       onStarted();
     } else if (input instanceof StoreInput.Stretched stretched) {
-      writes.stretchTimeout(stretched.factor());
-      reads.stretchTimeout(stretched.factor());
+      writes.scaleTimeout(stretched.factor());
+      reads.scaleTimeout(stretched.factor());
     } else if (input instanceof StoreInput.Transferred transfer) {
       engine.onTransferred(transfer);
     } else if (input instanceof StoreInput.CompactionConfigured order) {
@@ -155,19 +159,19 @@ public final class StoreNode {
   }
 
   /**
-   * Sets how this node lies from now on, in this life and the next ones.
+   * Sets this node's Byzantine behavior, which survives restarts.
    *
-   * @param stream of the lies alone
+   * @param stream a random stream used only for this behavior
    */
   public void lie(StoreLies lies, RandomSource stream) {
-    context.liar.lie(lies, stream);
+    context.byzantine.configure(lies, stream);
   }
 
   private void onStarted() {
-    check(!started, "%s was started twice in one life", context.self);
+    check(!started, "%s was started twice in one incarnation", context.self);
     started = true;
     log.start();
-    liveness.start();
+    failureDetector.start();
     hints.start();
     replica.start();
     antiEntropy.start();
@@ -183,9 +187,9 @@ public final class StoreNode {
     } else if (order instanceof StoreOrder.Handoff handoff) {
       hints.setEnabled(handoff.isEnabled());
     } else if (order instanceof StoreOrder.SetTimeout set && set.isWrite()) {
-      writes.stretchTimeout((double) set.nanos() / context.settings.requests().writeTimeoutNanos());
+      writes.scaleTimeout((double) set.nanos() / context.settings.requests().writeTimeoutNanos());
     } else if (order instanceof StoreOrder.SetTimeout set) {
-      reads.stretchTimeout((double) set.nanos() / context.settings.requests().readTimeoutNanos());
+      reads.scaleTimeout((double) set.nanos() / context.settings.requests().readTimeoutNanos());
     } else if (order instanceof StoreOrder.Flush
         || (order instanceof StoreOrder.Drain && context.settings.engine().isEnabled())) {
       engine.flush();
@@ -205,7 +209,7 @@ public final class StoreNode {
 
   private void onTimer(long token) {
     if (token > Timers.COMMIT_WAIT) {
-      writes.onCommitWaitOver(token - Timers.COMMIT_WAIT);
+      writes.onCommitWaitTimer(token - Timers.COMMIT_WAIT);
       return;
     }
     if (token < 0) {
@@ -216,7 +220,7 @@ public final class StoreNode {
       case Timers.WRITE_DEADLINE -> writes.onDeadlineTimer();
       case Timers.READ_DEADLINE -> reads.onDeadlineTimer();
       case Timers.SPECULATION -> reads.onSpeculationTimer();
-      case Timers.GOSSIP -> liveness.onTimer();
+      case Timers.GOSSIP -> failureDetector.onTimer();
       case Timers.HINT_REPLAY -> hints.onTimer();
       case Timers.TREE_EXCHANGE -> antiEntropy.onTimer();
       case Timers.LOG_SYNC -> log.onTimer();
@@ -236,31 +240,31 @@ public final class StoreNode {
   }
 
   private void acknowledge(CommitLog.Ack ack, boolean isStored) {
-    if (!isStored || !engine.holds(ack)) {
+    if (!isStored || !engine.deferIfBlocked(ack)) {
       dispatcher.acknowledge(ack, isStored);
     }
   }
 
-  private void onReturn(int place) {
+  private void onPeerRecovered(int place) {
     hints.replay(place);
   }
 
-  /** The clock that commit-wait goes by; the node's time daemon reports to it. */
+  /** The clock that commit-wait uses; the node's NTP daemon updates it. */
   public TrueTime trueTime() {
     return context.trueTime;
   }
 
-  /** The newest hybrid timestamp this node has given out or heard. */
+  /** The newest hybrid timestamp that this node has issued or received. */
   public HybridTimestamp hybridTime() {
     return context.hlc.last();
   }
 
-  /** What this node's process was started with. */
+  /** The revision that this process was started with. */
   public Revision revision() {
     return context.launch.revision();
   }
 
-  /** The newest revision that it has heard of. */
+  /** The newest revision that this node knows of. */
   public Revision newestRevision() {
     return beacons.newest();
   }
@@ -277,9 +281,9 @@ public final class StoreNode {
         repairs.isRunning());
   }
 
-  /** The newest heartbeat that gossip has brought of a member; 0 for none. */
+  /** A member's newest gossiped heartbeat, or 0 for none. */
   public int heartbeatOf(NodeId member) {
-    return liveness.beatOf(context.ring.placeOf(member));
+    return failureDetector.heartbeatOf(context.ring.placeOf(member));
   }
 
   public StoreCounters counters() {
@@ -309,12 +313,15 @@ public final class StoreNode {
     engine.wipe();
   }
 
-  /** Conflicts that wait to be merged and that this node answers for. */
+  /** The unmerged conflicts that this node owns. */
   public List<OpenConflict> openConflicts() {
     return replica.openConflicts();
   }
 
-  /** How many events of each member the rows of this node know of, over all lives of the member. */
+  /**
+   * The number of each member's writes that this node's rows cover, across the member's
+   * incarnations.
+   */
   public Map<NodeId, Long> knownEvents() {
     VectorClock known = VectorClock.EMPTY;
     for (KeyedRow keyed : rows()) {
@@ -322,7 +329,7 @@ public final class StoreNode {
     }
     Map<NodeId, Long> events = new TreeMap<>();
     for (int i = 0; i < known.size(); i++) {
-      int index = Actors.nodeIndexOf(known.actorAt(i));
+      int index = ActorIds.nodeIndexOf(known.actorAt(i));
       long counter = known.counterAt(i);
       context.ring.members().stream()
           .filter(member -> member.index() == index)
@@ -331,18 +338,18 @@ public final class StoreNode {
     return events;
   }
 
-  /** The peers this node takes to be down. */
+  /** The peers that this node suspects to be down. */
   public List<NodeId> suspects() {
     return context.ring.members().stream()
-        .filter(node -> liveness.isSuspect(context.ring.placeOf(node)))
+        .filter(node -> failureDetector.isSuspect(context.ring.placeOf(node)))
         .toList();
   }
 
-  /** The members that are in quarantine, as far as this node knows. */
+  /** The quarantined members, as far as this node knows. */
   public List<NodeId> quarantined() {
-    if (toldEpoch != context.decree.epoch()) {
-      toldEpoch = context.decree.epoch();
-      quarantined = context.decree.out().stream().map(context.ring::at).toList();
+    if (cachedEpoch != context.quarantineState.epoch()) {
+      cachedEpoch = context.quarantineState.epoch();
+      quarantined = context.quarantineState.quarantined().stream().map(context.ring::at).toList();
     }
     return quarantined;
   }
@@ -352,12 +359,12 @@ public final class StoreNode {
     return quarantine.accusations();
   }
 
-  /** Counts the decisions on quarantines that this node knows of. */
+  /** The number of quarantine decisions that this node knows of. */
   public long quarantineEpoch() {
-    return context.decree.epoch();
+    return context.quarantineState.epoch();
   }
 
-  /** How many rows wait here for replicas that did not take them. */
+  /** The number of stored hints. */
   public int hintCount() {
     return hints.size();
   }
@@ -370,7 +377,7 @@ public final class StoreNode {
    * @param nowNanos virtual time
    */
   public long replicationLagNanos(long nowNanos) {
-    if (!started || context.decree.isOut(context.place)) {
+    if (!started || context.quarantineState.isQuarantined(context.place)) {
       return 0;
     }
     long now = context.clock.monotonicNanos(nowNanos);
@@ -378,22 +385,22 @@ public final class StoreNode {
     return now - Math.min(now, oldest);
   }
 
-  /** How many keys this node holds. */
+  /** The number of keys on this node. */
   public int rowCount() {
     return replica.table().size();
   }
 
-  /** What this node holds under a key. */
+  /** The local row of a key. */
   public Optional<Row> row(String key) {
     return Optional.ofNullable(replica.table().get(key));
   }
 
-  /** Everything this node holds, in the order in which the keys came. */
+  /** All local rows, in key insertion order. */
   public List<KeyedRow> rows() {
     return replica.table().rows();
   }
 
-  /** The roots of this node's hash trees: equal at all replicas of a range that agree. */
+  /** The roots of this node's Merkle trees, which are equal on replicas that are in sync. */
   public List<RangeHash> rangeHashes() {
     List<RangeHash> hashes = new ArrayList<>();
     int ranges = context.ring.rangeCount();
@@ -402,7 +409,7 @@ public final class StoreNode {
         .trees()
         .forEach(
             (key, tree) -> {
-              if (tree.root() != 0) { // 0: nothing in it any more
+              if (tree.root() != 0) { // 0 means empty
                 String keyspace = context.keyspace(key / ranges).name();
                 hashes.add(new RangeHash(keyspace, key % ranges, tree.root()));
               }
@@ -411,8 +418,8 @@ public final class StoreNode {
   }
 
   /**
-   * All of {@link #rangeHashes} in one number: what the truth audit compares where every node keeps
-   * every key.
+   * A single hash of {@link #rangeHashes}, which the truth audit compares if all nodes replicate
+   * all keys.
    */
   public long hashRollup() {
     long rollup = 0;

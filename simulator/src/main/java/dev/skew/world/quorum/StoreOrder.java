@@ -5,7 +5,7 @@ import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator tells a node of the store on the node itself, as nodetool does. */
+/** An operator command that runs on one store node, as with nodetool. */
 public sealed interface StoreOrder extends WireMessage {
 
   @Override
@@ -14,7 +14,7 @@ public sealed interface StoreOrder extends WireMessage {
   }
 
   /**
-   * Merge the versions of keys that stand side by side and that the node answers for.
+   * Merge the siblings of the keys whose conflicts the node owns.
    *
    * @param keyspace empty for all
    * @param key empty for all
@@ -33,9 +33,9 @@ public sealed interface StoreOrder extends WireMessage {
   }
 
   /**
-   * What is kept of the versions.
+   * Selects the result of a merge.
    *
-   * @param policy by which it is decided where {@code writer} is null
+   * @param policy applies if {@code writer} is null
    * @param writer the node whose version is kept
    */
   record Keep(MergePolicy policy, @Nullable NodeId writer) {

@@ -7,12 +7,12 @@ import dev.skew.world.version.Releases;
 import java.util.List;
 
 /**
- * How a store is set up: the same for all its nodes.
+ * The configuration that all nodes of a store share.
  *
- * @param keyspaces at least one; the first takes the keys of no other
+ * @param keyspaces at least one; the first is the default for keys without a known prefix
  * @param vnodes tokens per node on the ring (Cassandra 4: 16)
- * @param software which releases there are, and how one comes to run everywhere
- * @param byzantine what is done about nodes that lie
+ * @param software the releases and how they are rolled out
+ * @param byzantine the handling of Byzantine nodes
  */
 public record StoreSettings(
     List<KeyspaceSettings> keyspaces,
@@ -130,18 +130,18 @@ public record StoreSettings(
         other);
   }
 
-  /** Whether answers are compared for lies. */
-  boolean detectsLies() {
+  /** Whether responses are compared to detect Byzantine nodes. */
+  boolean detectsByzantine() {
     return byzantine.detects();
   }
 
-  /** The most copies that any keyspace keeps. */
+  /** The highest replication factor of any keyspace. */
   int maxCopies() {
-    int most = 1;
+    int max = 1;
     for (KeyspaceSettings keyspace : keyspaces) {
-      most = Math.max(most, keyspace.replication().copies());
+      max = Math.max(max, keyspace.replication().copies());
     }
-    return most;
+    return max;
   }
 
   /** The keyspace that a key belongs to. */
@@ -149,7 +149,7 @@ public record StoreSettings(
     return keyspaces.get(keyspaceOf(key));
   }
 
-  /** The place of a key's keyspace in the list. */
+  /** The index of a key's keyspace. */
   int keyspaceOf(String key) {
     int colon = key.indexOf(':');
     if (colon > 0) {
@@ -164,11 +164,11 @@ public record StoreSettings(
   }
 
   /**
-   * What a coordinator puts up with (Cassandra: write 2 s, read 5 s, a second replica asked after
+   * The coordinator's timeouts and limits (Cassandra: write 2 s, read 5 s, speculative retry after
    * the 99th percentile).
    *
-   * @param speculativeRetryNanos when a read asks one more replica, 0 for never
-   * @param maxSiblings a blind write to a row with so many versions is refused (Riak: 100)
+   * @param speculativeRetryNanos the delay before a read queries one more replica; 0 for never
+   * @param maxSiblings a blind write to a row with this many versions is rejected (Riak: 100)
    */
   public record Requests(
       long writeTimeoutNanos, long readTimeoutNanos, long speculativeRetryNanos, int maxSiblings) {
@@ -177,22 +177,22 @@ public record StoreSettings(
         new Requests(2 * SimTime.SECOND, 5 * SimTime.SECOND, 50 * SimTime.MILLISECOND, 100);
 
     public Requests {
-      positive("write timeout", writeTimeoutNanos);
-      positive("read timeout", readTimeoutNanos);
-      notNegative("speculative retry", speculativeRetryNanos);
-      positive("sibling limit", maxSiblings);
+      requirePositive("write timeout", writeTimeoutNanos);
+      requirePositive("read timeout", readTimeoutNanos);
+      requireNonNegative("speculative retry", speculativeRetryNanos);
+      requirePositive("sibling limit", maxSiblings);
     }
   }
 
   /**
-   * How copies that fell behind are brought up to date.
+   * How stale replicas are repaired.
    *
-   * @param isReadRepairBlocking a read that found differing copies mends those it asked before it
-   *     answers, so that quorum reads never go back (Cassandra 4's BLOCKING)
-   * @param backgroundReadChance how often a read asks every replica and mends the late ones after
-   *     its answer (Cassandra 3's read_repair_chance)
-   * @param tombstoneGraceNanos how long a deletion is remembered by the node's wall clock
-   * @param scheduleNanos between two repairs of a node's primary ranges, 0 for none
+   * @param isReadRepairBlocking whether a read repairs the queried replicas before it responds, so
+   *     that quorum reads are monotonic (Cassandra 4's BLOCKING)
+   * @param backgroundReadChance the probability that a read queries all replicas and repairs stale
+   *     ones after responding (Cassandra 3's read_repair_chance)
+   * @param tombstoneGraceNanos how long a tombstone is kept, by the node's wall clock
+   * @param scheduleNanos the interval between repairs of a node's primary ranges; 0 for none
    */
   public record Repair(
       boolean isReadRepairBlocking,
@@ -221,18 +221,18 @@ public record StoreSettings(
             "background read repair probability must be between 0 and 1, got "
                 + backgroundReadChance);
       }
-      notNegative("tombstone grace", tombstoneGraceNanos);
-      notNegative("repair schedule", scheduleNanos);
+      requireNonNegative("tombstone grace", tombstoneGraceNanos);
+      requireNonNegative("repair schedule", scheduleNanos);
     }
   }
 
   /**
    * Hinted handoff.
    *
-   * @param windowNanos hints are kept for a peer that has been gone no longer than this (Cassandra:
-   *     3 h); 0 keeps none
-   * @param replayIntervalNanos how often hints are sent to peers that are back
-   * @param batch how many at a time to one peer
+   * @param windowNanos the longest peer downtime during which hints are stored (Cassandra: 3 h); 0
+   *     disables hints
+   * @param replayIntervalNanos how often hints are sent to recovered peers
+   * @param batch the number of hints sent to one peer at a time
    */
   public record Hints(long windowNanos, long replayIntervalNanos, int batch) {
 
@@ -241,18 +241,18 @@ public record StoreSettings(
     public static final Hints OFF = new Hints(0, 10 * SimTime.SECOND, 128);
 
     public Hints {
-      notNegative("hint window", windowNanos);
-      positive("hint replay interval", replayIntervalNanos);
-      positive("hint batch", batch);
+      requireNonNegative("hint window", windowNanos);
+      requirePositive("hint replay interval", replayIntervalNanos);
+      requirePositive("hint batch", batch);
     }
   }
 
   /**
    * Anti-entropy.
    *
-   * @param leaves of each tree, a power of two
-   * @param exchangeIntervalNanos between two comparisons that a node begins, each of one key range
-   *     with one peer; 0 turns it off
+   * @param leaves the leaves per tree, a power of two
+   * @param exchangeIntervalNanos the interval at which a node compares one key range with one peer;
+   *     0 disables it
    */
   public record Trees(int leaves, long exchangeIntervalNanos) {
 
@@ -265,18 +265,17 @@ public record StoreSettings(
         throw new IllegalArgumentException(
             "leaves must be a power of two from 2 to 1024, got " + leaves);
       }
-      notNegative("exchange interval", exchangeIntervalNanos);
+      requireNonNegative("exchange interval", exchangeIntervalNanos);
     }
   }
 
   /**
-   * How a node comes to think that another is down: gossiped heartbeats that stop (Cassandra
-   * convicts after some 18 intervals at its default phi of 8), or requests that go unanswered
-   * (Dynamo section 4.8.3), whichever is first.
+   * Failure detection, by stalled gossip heartbeats (Cassandra convicts after about 18 intervals at
+   * its default phi of 8) or unanswered requests (Dynamo section 4.8.3), whichever comes first.
    *
-   * @param fanout how many live peers each round of gossip reaches
-   * @param suspectAfterNanos silence of its heartbeat that makes a peer suspect
-   * @param missedLimit unanswered requests in a row that do, 0 for never
+   * @param fanout the number of live peers per gossip round
+   * @param suspectAfterNanos the time without a new heartbeat that makes a peer suspect
+   * @param missedLimit the consecutive unanswered requests that make a peer suspect; 0 for never
    */
   public record Detection(
       long gossipIntervalNanos, int fanout, long suspectAfterNanos, int missedLimit) {
@@ -285,20 +284,21 @@ public record StoreSettings(
         new Detection(SimTime.SECOND, 1, 18 * SimTime.SECOND, 3);
 
     public Detection {
-      positive("gossip interval", gossipIntervalNanos);
-      positive("gossip fanout", fanout);
-      positive("suspicion delay", suspectAfterNanos);
-      notNegative("missed limit", missedLimit);
+      requirePositive("gossip interval", gossipIntervalNanos);
+      requirePositive("gossip fanout", fanout);
+      requirePositive("suspicion delay", suspectAfterNanos);
+      requireNonNegative("missed limit", missedLimit);
     }
   }
 
   /**
    * The commit log.
    *
-   * @param isPeriodic acknowledge before the log is on disk and sync every {@code periodNanos}
-   *     (Cassandra's default, 10 s): a crash loses acknowledged writes. Otherwise batch: the
-   *     acknowledgement waits for the sync.
-   * @param periodNanos how often what nobody waits for, as hints, is synced in either case
+   * @param isPeriodic whether to acknowledge before the sync (Cassandra's default, every 10 s), so
+   *     that a crash loses acknowledged writes; otherwise the acknowledgment waits for the sync
+   *     (batch mode)
+   * @param periodNanos the sync interval, in either mode, for records that are not awaited, such as
+   *     hints
    */
   public record Storage(boolean isPeriodic, long periodNanos) {
 
@@ -307,18 +307,18 @@ public record StoreSettings(
     public static final Storage PERIODIC = new Storage(true, 10 * SimTime.SECOND);
 
     public Storage {
-      positive("sync period", periodNanos);
+      requirePositive("sync period", periodNanos);
     }
   }
 
   /**
-   * Where timestamps come from.
+   * The source of timestamps.
    *
-   * @param authority the place, in the list of members, of the node that gives out db-timestamps
-   * @param maxOffsetNanos how far apart clocks are expected to be at most (CockroachDB: 500 ms):
-   *     commit-wait waits no longer for a hybrid timestamp
-   * @param errorNanos what commit-wait takes the clock to be wrong by after a synchronisation
-   * @param driftBoundPpb and how fast it takes that to grow
+   * @param authority the index, in the member list, of the node that issues db-timestamps
+   * @param maxOffsetNanos the maximum expected clock offset (CockroachDB: 500 ms), which caps
+   *     commit-wait for hybrid timestamps
+   * @param errorNanos the clock error that commit-wait assumes after a synchronization
+   * @param driftBoundPpb the assumed growth rate of that error
    */
   public record Stamps(int authority, long maxOffsetNanos, long errorNanos, long driftBoundPpb) {
 
@@ -326,25 +326,25 @@ public record StoreSettings(
         new Stamps(0, 500 * SimTime.MILLISECOND, SimTime.MILLISECOND, TrueTime.SPANNER_DRIFT_PPB);
 
     public Stamps {
-      notNegative("authority", authority);
-      notNegative("maximum clock offset", maxOffsetNanos);
-      notNegative("clock error", errorNanos);
-      notNegative("drift bound", driftBoundPpb);
+      requireNonNegative("authority", authority);
+      requireNonNegative("maximum clock offset", maxOffsetNanos);
+      requireNonNegative("clock error", errorNanos);
+      requireNonNegative("drift bound", driftBoundPpb);
     }
   }
 
-  /** What the nodes run, and how they come to run another version. */
+  /** The software releases and how they spread between nodes. */
   public record Software(Releases releases, BeaconSettings beacons) {
 
     public static final Software DEFAULT = new Software(Releases.ALIKE, BeaconSettings.OFF);
   }
 
   /**
-   * What is done about nodes that lie.
+   * The handling of Byzantine nodes.
    *
-   * @param detects whether reads compare what replicas say of each write, value by value, and liars
-   *     are put into quarantine; costs no message as long as nobody lies
-   * @param masking f: a value is answered only when one replica more than this has it first hand
+   * @param detects whether reads compare the replicas' values for each write and quarantine faulty
+   *     nodes; costs no messages while all nodes are correct
+   * @param masking f: a value is returned only if f + 1 replicas have it first hand
    */
   public record Byzantine(boolean detects, int masking) {
 
@@ -353,27 +353,30 @@ public record StoreSettings(
     public static final Byzantine OFF = new Byzantine(false, 0);
 
     public Byzantine {
-      notNegative("number of masked Byzantine nodes", masking);
+      requireNonNegative("number of masked Byzantine nodes", masking);
       if (masking > 0 && !detects) {
         throw new IllegalArgumentException("masking requires Byzantine detection to be enabled");
       }
     }
 
-    /** So many replicas cannot all lie, and two that fell out with each other convict nobody. */
+    /**
+     * At least f + 1, so that one witness is correct, and at least 2, so that one replica alone
+     * cannot convict another.
+     */
     int witnessesNeeded() {
       return Math.max(2, masking + 1);
     }
   }
 
-  private static void positive(String what, long value) {
+  private static void requirePositive(String name, long value) {
     if (value <= 0) {
-      throw new IllegalArgumentException(what + " must be positive, got " + value);
+      throw new IllegalArgumentException(name + " must be positive, got " + value);
     }
   }
 
-  private static void notNegative(String what, long value) {
+  private static void requireNonNegative(String name, long value) {
     if (value < 0) {
-      throw new IllegalArgumentException(what + " must not be negative, got " + value);
+      throw new IllegalArgumentException(name + " must not be negative, got " + value);
     }
   }
 }

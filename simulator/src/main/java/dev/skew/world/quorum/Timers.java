@@ -20,12 +20,12 @@ final class Timers {
   static final int REPAIR_VALIDATION = 15;
   static final int REPAIR_DEADLINE = 16;
 
-  /** These two also name the disk transfers of their tasks. */
+  /** These two also identify the disk transfers of their tasks. */
   static final int FLUSH = 17;
 
   static final int COMPACTION = 18;
 
-  /** Tokens from here on are commit-waits: this plus the operation's id. */
+  /** The token of a commit-wait is this base plus the operation's id. */
   static final long COMMIT_WAIT = 1_000;
 
   private Timers() {}

@@ -4,7 +4,7 @@ import dev.skew.kernel.Reason;
 import dev.skew.world.clock.HybridTimestamp;
 import dev.skew.world.clock.TrueTime;
 
-/** Gives writes their versions. */
+/** Assigns versions to writes. */
 final class Versioner {
 
   private final StoreContext context;
@@ -18,15 +18,15 @@ final class Versioner {
   }
 
   /**
-   * A timestamp of this node's wall clock, never the same twice and never before the last one: as
-   * Cassandra's coordinators do, which hides a small step back until the process restarts.
+   * A strictly increasing wall-clock timestamp, as on Cassandra's coordinators. This hides a small
+   * backward step until the process restarts.
    */
   long wallTimestamp(int keyspace) {
     lastWallNanos = Math.max(lastWallNanos + 1, wallNanos(keyspace));
     return lastWallNanos;
   }
 
-  /** Under commit-wait the end of the interval, TT.now().latest, which no clock has passed. */
+  /** Under commit-wait, returns TT.now().latest, which no clock has passed. */
   private long wallNanos(int keyspace) {
     TrueTime trueTime = context.trueTime;
     return context.keyspace(keyspace).isCommitWaiting()
@@ -35,11 +35,11 @@ final class Versioner {
   }
 
   /**
-   * Makes the row that the write sends to the replicas.
+   * Builds the row that the write sends to the replicas.
    *
-   * @return what is wrong with the write, empty when nothing is
+   * @return the reason for rejecting the write, or an empty reason
    */
-  Reason version(Write write) {
+  Reason assignVersion(WriteOperation write) {
     Versioning versioning = context.keyspace(write.keyspace).versioning();
     Reason problem =
         switch (versioning) {
@@ -52,12 +52,12 @@ final class Versioner {
     return problem;
   }
 
-  private Reason byTimestamp(Write write, long wallNanos) {
+  private Reason byTimestamp(WriteOperation write, long wallNanos) {
     return byStamp(write, new HybridTimestamp(wallNanos, 0));
   }
 
-  /** The session's last timestamp comes first, so that what it caused comes later. */
-  private Reason byHybridTime(Write write) {
+  /** Merges the session's last timestamp first, to preserve causality. */
+  private Reason byHybridTime(WriteOperation write) {
     HybridTimestamp seen = CausalContext.stampOf(write.mutation.seen());
     context.hlc.receive(context.wallNanos(), seen);
     HybridTimestamp stamp = context.hlc.tick(wallNanos(write.keyspace));
@@ -65,40 +65,40 @@ final class Versioner {
     return byStamp(write, stamp);
   }
 
-  private Reason byStamp(Write write, HybridTimestamp stamp) {
-    boolean isWaited = context.keyspace(write.keyspace).isCommitWaiting();
-    var origin = new StampedRow.Origin(context.self.index(), isWaited);
+  private Reason byStamp(WriteOperation write, HybridTimestamp stamp) {
+    boolean isCommitWaited = context.keyspace(write.keyspace).isCommitWaiting();
+    var origin = new StampedRow.Origin(context.self.index(), isCommitWaited);
     finish(write, write.mutation.stamped(stamp, origin), stamp.toString());
     return Reason.NONE;
   }
 
-  private Reason bySiblings(Write write) {
+  private Reason bySiblings(WriteOperation write) {
     String key = write.mutation.key();
-    SiblingRow standing =
+    SiblingRow current =
         replica.table().get(key) instanceof SiblingRow row ? row : SiblingRow.EMPTY;
-    if (standing.versions().size() >= context.settings.requests().maxSiblings()
+    if (current.versions().size() >= context.settings.requests().maxSiblings()
         && CausalContext.clockOf(write.mutation.seen(), key).isEmpty()) {
-      return StoreError.TOO_MANY_SIBLINGS.with(standing.versions().size());
+      return StoreError.TOO_MANY_SIBLINGS.with(current.versions().size());
     }
     SiblingRow row =
-        write.mutation.siblings(standing, context.actor, ++lastDot, context.wallNanos());
+        write.mutation.siblings(current, context.actor, ++lastDot, context.wallNanos());
     write.seen = CausalContext.withClock(write.mutation.seen(), key, row.context());
     finish(write, row, row.context().toString());
     return Reason.NONE;
   }
 
-  private Reason byMerging(Write write) {
+  private Reason byMerging(WriteOperation write) {
     String key = write.mutation.key();
-    CrdtRow standing = replica.table().get(key) instanceof CrdtRow row ? row : CrdtRow.EMPTY;
-    if (standing.isCounter() && write.mutation.value() == null) {
+    CrdtRow current = replica.table().get(key) instanceof CrdtRow row ? row : CrdtRow.EMPTY;
+    if (current.isCounter() && write.mutation.value() == null) {
       return StoreError.COUNTER_DELETE.with();
     }
-    CrdtRow row = write.mutation.merged(standing, context.actor, ++lastDot, context.wallNanos());
+    CrdtRow row = write.mutation.merged(current, context.actor, ++lastDot, context.wallNanos());
     finish(write, row, row.set().context().toString());
     return Reason.NONE;
   }
 
-  private void finish(Write write, Row row, String version) {
+  private void finish(WriteOperation write, Row row, String version) {
     String key = write.mutation.key();
     write.keyed = new KeyedRow(key, row);
     long valueHash = write.mutation.valueHash();

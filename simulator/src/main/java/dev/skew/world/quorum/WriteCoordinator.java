@@ -10,27 +10,30 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The part of a node that carries clients' writes to the replicas (Dynamo sections 4.5 and 4.6;
- * Cassandra's StorageProxy).
+ * Replicates client writes (Dynamo sections 4.5 and 4.6; Cassandra's StorageProxy).
  *
- * <p>A write goes: may it be done here, else hand it on; fetch a timestamp where another node gives
- * it; enough replicas up, else refuse; under hybrid time ask them how late it is; version;
- * commit-wait; send to all replicas; answer when W have it. What is not acknowledged when time is
- * up becomes a hint.
+ * <p>The steps are: forward the write if necessary; fetch a timestamp from the authority; check
+ * that enough replicas are up; under hybrid time, query their clocks; assign a version;
+ * commit-wait; send to all replicas; respond after W acknowledgments. Writes that are
+ * unacknowledged at the deadline become hints.
  */
 final class WriteCoordinator {
 
   private final StoreContext context;
   private final Replica replica;
   private final HintTable hints;
-  private final Liveness liveness;
+  private final FailureDetector liveness;
   private final CommitLog log;
   private final Versioner versioner;
-  private final SequenceMap<Write> writes = new SequenceMap<>();
+  private final SequenceMap<WriteOperation> writes = new SequenceMap<>();
   private final DeadlineQueue deadlines;
 
   WriteCoordinator(
-      StoreContext context, Replica replica, HintTable hints, Liveness liveness, CommitLog log) {
+      StoreContext context,
+      Replica replica,
+      HintTable hints,
+      FailureDetector liveness,
+      CommitLog log) {
     this.context = context;
     this.replica = replica;
     this.hints = hints;
@@ -46,20 +49,21 @@ final class WriteCoordinator {
     return deadlines.timeoutNanos();
   }
 
-  void stretchTimeout(double factor) {
-    deadlines.stretch(factor);
+  void scaleTimeout(double factor) {
+    deadlines.setFactor(factor);
   }
 
   void onRequest(Requester requester, Mutation mutation) {
     int keyspace = context.settings.keyspaceOf(mutation.key());
     int range = context.ring.rangeOf(mutation.key());
-    Write write = new Write(context.nextId(), requester, mutation, keyspace, range);
+    WriteOperation write =
+        new WriteOperation(context.nextId(), requester, mutation, keyspace, range);
     Versioning versioning = context.keyspace(keyspace).versioning();
     boolean isReplica = Placement.isReplica(context, keyspace, range, context.place);
     if (!versioning.isByTimestamp() && !isReplica && !requester.isForwarded()) {
-      handOn(write);
+      forward(write);
     } else if (versioning == Versioning.DB_TIMESTAMP && context.place != authority()) {
-      askForStamp(write);
+      requestTimestamp(write);
     } else {
       write.authorityNanos =
           versioning == Versioning.DB_TIMESTAMP ? versioner.wallTimestamp(keyspace) : 0;
@@ -67,12 +71,12 @@ final class WriteCoordinator {
     }
   }
 
-  /** Dots are made where the row is, so that whoever has a later dot has the earlier ones. */
-  private void handOn(Write write) {
+  /** Forwards a write to a replica, so that a row with a later dot also covers the earlier ones. */
+  private void forward(WriteOperation write) {
     int[] preference = context.ring.preference(write.range);
     for (int i = 0; i < Placement.copies(context, write.keyspace); i++) {
       if (!liveness.isSuspect(preference[i])) {
-        write.isHandedOn = true;
+        write.isForwarded = true;
         write.targets = new int[] {preference[i]};
         await(write);
         context.send(
@@ -84,15 +88,15 @@ final class WriteCoordinator {
     if (context.keyspace(write.keyspace).isSloppy()) {
       begin(write);
     } else {
-      refuseUnavailable(write, StoreError.NO_REPLICA_UP.with());
+      rejectUnavailable(write, StoreError.NO_REPLICA_UP.with());
     }
   }
 
   void onForwarded(StoreMessage.Forwarded message) {
-    Write write = writes.get(message.id());
-    if (write != null && write.isHandedOn) {
+    WriteOperation write = writes.get(message.id());
+    if (write != null && write.isForwarded) {
       writes.remove(write.id);
-      write.requester.answer(context, message.response());
+      write.requester.respond(context, message.response());
     }
   }
 
@@ -100,9 +104,9 @@ final class WriteCoordinator {
     return Math.min(context.settings.stamps().authority(), context.ring.size() - 1);
   }
 
-  private void askForStamp(Write write) {
+  private void requestTimestamp(WriteOperation write) {
     if (liveness.isSuspect(authority())) {
-      refuseUnavailable(
+      rejectUnavailable(
           write, StoreError.TIMESTAMP_AUTHORITY_DOWN.with(context.ring.at(authority())));
       return;
     }
@@ -110,41 +114,41 @@ final class WriteCoordinator {
     context.send(authority(), new StoreMessage.AskStamp(context.stamp(), write.id, write.keyspace));
   }
 
-  /** Under hybrid time the message itself tells it. */
+  /** Under hybrid time, the response's own timestamp is the result. */
   void onAskStamp(int from, StoreMessage.AskStamp message) {
     HybridTimestamp now = context.stamp();
     long wall =
-        context.keyspace(message.keyspace()).isUnderHybridTime()
+        context.keyspace(message.keyspace()).usesHybridTime()
             ? now.wallNanos()
             : versioner.wallTimestamp(message.keyspace());
     context.send(from, new StoreMessage.Stamped(now, message.id(), wall));
   }
 
   void onStamped(int from, StoreMessage.Stamped message) {
-    Write write = writes.get(message.id());
+    WriteOperation write = writes.get(message.id());
     if (write == null || write.keyed != null) {
       return;
     }
-    if (context.keyspace(write.keyspace).isUnderHybridTime()) {
+    if (context.keyspace(write.keyspace).usesHybridTime()) {
       write.ackedMask |= write.bitOf(from);
-      versionWhenLater(write);
+      versionOnQuorum(write);
     } else {
       write.authorityNanos = message.wallNanos();
       begin(write);
     }
   }
 
-  /** Whether a write of a key would not be refused for want of replicas. */
-  boolean canReach(String key) {
+  /** Whether enough replicas are up for a write of the key. */
+  boolean isWritable(String key) {
     int keyspace = context.settings.keyspaceOf(key);
     int range = context.ring.rangeOf(key);
     int[] targets =
         Arrays.copyOf(context.ring.preference(range), Placement.copies(context, keyspace));
     boolean isSloppy = context.keyspace(keyspace).isSloppy();
-    return isSloppy || up(targets) >= context.keyspace(keyspace).replication().writeAcks();
+    return isSloppy || liveCount(targets) >= context.keyspace(keyspace).replication().writeAcks();
   }
 
-  private int up(int[] targets) {
+  private int liveCount(int[] targets) {
     int up = 0;
     for (int target : targets) {
       up += liveness.isSuspect(target) ? 0 : 1;
@@ -152,27 +156,27 @@ final class WriteCoordinator {
     return up;
   }
 
-  private void begin(Write write) {
+  private void begin(WriteOperation write) {
     KeyspaceSettings keyspace = context.keyspace(write.keyspace);
     chooseTargets(write, keyspace);
-    int up = up(write.targets);
+    int up = liveCount(write.targets);
     int needed = keyspace.replication().writeAcks();
     if (up < needed) {
-      refuseUnavailable(write, StoreError.WRITE_UNAVAILABLE.with(needed, up));
+      rejectUnavailable(write, StoreError.WRITE_UNAVAILABLE.with(needed, up));
       return;
     }
-    if (keyspace.isUnderHybridTime()) {
-      askHowLate(write);
+    if (keyspace.usesHybridTime()) {
+      queryReplicaClocks(write);
     } else {
-      version(write);
+      assignVersion(write);
     }
   }
 
   /**
-   * The first phase of a write to a register of many writers (Lynch and Shvartsman 1997): no
-   * replica's hybrid clock is behind what it holds, nor is this node's behind what it hears.
+   * The first phase of a multi-writer register write (Lynch and Shvartsman 1997): each replica's
+   * hybrid clock covers its rows, and the responses advance this node's clock.
    */
-  private void askHowLate(Write write) {
+  private void queryReplicaClocks(WriteOperation write) {
     await(write);
     write.ackedMask = write.bitOf(context.place);
     for (int target : write.targets) {
@@ -181,23 +185,23 @@ final class WriteCoordinator {
         context.send(target, new StoreMessage.AskStamp(context.stamp(), write.id, write.keyspace));
       }
     }
-    versionWhenLater(write);
+    versionOnQuorum(write);
   }
 
-  /** One of those who answered must have every write that W replicas have. */
-  private void versionWhenLater(Write write) {
+  /** Assigns the version once the responders overlap every write quorum. */
+  private void versionOnQuorum(WriteOperation write) {
     int acks = context.keyspace(write.keyspace).replication().writeAcks();
     int needed = Math.min(acks, write.targets.length - acks + 1);
     if (Integer.bitCount(write.ackedMask) >= needed) {
       write.sentMask = 0;
-      version(write);
+      assignVersion(write);
     }
   }
 
-  private void version(Write write) {
-    Reason problem = versioner.version(write);
+  private void assignVersion(WriteOperation write) {
+    Reason problem = versioner.assignVersion(write);
     if (!problem.isEmpty()) {
-      refuse(write, problem);
+      reject(write, problem);
       return;
     }
     await(write);
@@ -209,16 +213,16 @@ final class WriteCoordinator {
     }
   }
 
-  private void chooseTargets(Write write, KeyspaceSettings keyspace) {
+  private void chooseTargets(WriteOperation write, KeyspaceSettings keyspace) {
     int copies = Placement.copies(context, write.keyspace);
     int[] preference = context.ring.preference(write.range);
     write.targets = preference.length == copies ? preference : Arrays.copyOf(preference, copies);
     if (keyspace.isSloppy()) {
-      Substitutes.replaceSuspects(write, context.ring, liveness);
+      SloppyQuorum.replaceSuspects(write, context.ring, liveness);
     }
   }
 
-  private void await(Write write) {
+  private void await(WriteOperation write) {
     if (writes.get(write.id) == null) {
       writes.put(write.id, write);
       deadlines.add(write.id);
@@ -226,10 +230,10 @@ final class WriteCoordinator {
   }
 
   /**
-   * Commit-wait comes before the write is sent, not beside it as in Spanner, which holds locks
-   * meanwhile: nobody can see the value before its timestamp is past for certain.
+   * Commit-wait precedes replication, so that no read sees the value before its timestamp is
+   * certainly in the past. Spanner overlaps the two, but holds locks meanwhile.
    */
-  private void waitOrSend(Write write) {
+  private void waitOrSend(WriteOperation write) {
     KeyedRow keyed = write.keyed;
     if (keyed == null || !(keyed.row() instanceof StampedRow row)) {
       return;
@@ -247,34 +251,33 @@ final class WriteCoordinator {
   }
 
   /**
-   * For a hybrid timestamp no longer than clocks should ever be apart: only a broken one makes it
-   * lie further ahead, to wait for that would stop every node, and the order of versions does not
-   * hang on the wait.
+   * Caps the wait for a hybrid timestamp at the maximum clock offset. Only a faulty clock causes a
+   * longer wait, which would stall every node, and version order does not depend on it.
    */
-  private long commitWaitNanos(Write write, StampedRow row) {
+  private long commitWaitNanos(WriteOperation write, StampedRow row) {
     long wait = context.trueTime.commitWaitNanos(context.nowNanos(), row.stamp().wallNanos());
-    if (!context.keyspace(write.keyspace).isUnderHybridTime()) {
+    if (!context.keyspace(write.keyspace).usesHybridTime()) {
       return wait;
     }
     long waitedNanos = context.localNanos() - write.waitingSinceNanos;
     return Math.min(wait, context.settings.stamps().maxOffsetNanos() - waitedNanos);
   }
 
-  void onCommitWaitOver(long id) {
-    Write write = writes.get(id);
+  void onCommitWaitTimer(long id) {
+    WriteOperation write = writes.get(id);
     if (write != null) {
       waitOrSend(write);
     }
   }
 
-  private void send(Write write) {
+  private void send(WriteOperation write) {
     KeyedRow keyed = write.keyed;
     if (keyed == null) {
       return;
     }
     write.sentMask = 0;
     write.ackedMask = 0;
-    write.refusedMask = 0;
+    write.rejectedMask = 0;
     write.sentNanos = context.localNanos();
     int own = write.bitOf(context.place);
     for (int i = 0; i < write.targets.length; i++) {
@@ -288,35 +291,35 @@ final class WriteCoordinator {
     for (int i = 0; i < write.targets.length; i++) {
       int bit = 1 << i;
       if ((write.sentMask & bit) != 0 && bit != own) {
-        int other = write.standsInFor(i);
-        context.send(write.targets[i], other < 0 ? plain : mutate(write, keyed, other));
+        int hintTarget = write.hintTarget(i);
+        context.send(write.targets[i], hintTarget < 0 ? plain : mutate(write, keyed, hintTarget));
       }
     }
-    storeHere(write, keyed, own);
+    storeLocally(write, keyed, own);
   }
 
-  private StoreMessage.Mutate mutate(Write write, KeyedRow keyed, int standsInFor) {
-    return new StoreMessage.Mutate(context.stamp(), write.id, keyed, Cause.WRITE, standsInFor);
+  private StoreMessage.Mutate mutate(WriteOperation write, KeyedRow keyed, int hintTarget) {
+    return new StoreMessage.Mutate(context.stamp(), write.id, keyed, Cause.WRITE, hintTarget);
   }
 
-  /** A node that makes a dot keeps the row, even when it only stands in for others. */
-  private void storeHere(Write write, KeyedRow keyed, int own) {
-    int other = own == 0 ? -1 : write.standsInFor(Integer.numberOfTrailingZeros(own));
-    boolean isOwn = own != 0 && other < 0;
+  /** A node that creates a dot stores the row, even if it is only a fallback. */
+  private void storeLocally(WriteOperation write, KeyedRow keyed, int own) {
+    int hintTarget = own == 0 ? -1 : write.hintTarget(Integer.numberOfTrailingZeros(own));
+    boolean isOwn = own != 0 && hintTarget < 0;
     if (isOwn || !(keyed.row() instanceof StampedRow)) {
       replica.apply(keyed, Cause.WRITE);
     }
-    if (other >= 0) {
-      hints.store(other, keyed, true);
+    if (hintTarget >= 0) {
+      hints.store(hintTarget, keyed, true);
     }
     if (own != 0) {
-      log.acknowledgeWhenSafe(new CommitLog.Ack(context.place, write.id, Cause.WRITE));
+      log.acknowledgeWhenDurable(new CommitLog.Ack(context.place, write.id, Cause.WRITE));
     }
   }
 
-  /** A replica has the write, or says that it cannot keep it. */
+  /** Handles a replica's acknowledgment or rejection. */
   void onMutated(int from, long id, boolean isStored) {
-    Write write = writes.get(id);
+    WriteOperation write = writes.get(id);
     int bit = write == null ? 0 : write.bitOf(from) & write.sentMask;
     if (write == null || bit == 0) {
       return;
@@ -324,21 +327,21 @@ final class WriteCoordinator {
     if (isStored) {
       write.ackedMask |= bit;
     } else {
-      write.refusedMask |= bit;
+      write.rejectedMask |= bit;
     }
     if (!write.isAnswered) {
-      answerIfDecided(write);
+      respondIfDecided(write);
     }
-    if (write.isAnswered && write.isSettled()) {
+    if (write.isAnswered && write.isComplete()) {
       writes.remove(id);
-      keepHints(write);
+      storeHints(write);
     }
   }
 
-  private void answerIfDecided(Write write) {
+  private void respondIfDecided(WriteOperation write) {
     int needed = context.keyspace(write.keyspace).replication().writeAcks();
     int acked = Integer.bitCount(write.ackedMask);
-    int possible = Integer.bitCount(write.sentMask & ~write.refusedMask);
+    int possible = Integer.bitCount(write.sentMask & ~write.rejectedMask);
     if (acked >= needed) {
       write.isAnswered = true;
       context.counters.increment(Counter.WRITES_OK);
@@ -357,55 +360,55 @@ final class WriteCoordinator {
   }
 
   private void onDeadline(long id) {
-    Write write = writes.get(id);
+    WriteOperation write = writes.get(id);
     if (write == null) {
       return;
     }
     writes.remove(id);
-    if (write.isHandedOn) {
-      liveness.missed(write.targets[0]);
+    if (write.isForwarded) {
+      liveness.onTimeout(write.targets[0]);
       timeOut(write, StoreError.FORWARD_TIMEOUT.with(context.ring.at(write.targets[0])));
-    } else if (write.keyed == null && context.keyspace(write.keyspace).isUnderHybridTime()) {
+    } else if (write.keyed == null && context.keyspace(write.keyspace).usesHybridTime()) {
       suspectSilent(write);
-      refuse(write, StoreError.TIMESTAMP_QUORUM_TIMEOUT.with(Integer.bitCount(write.ackedMask)));
+      reject(write, StoreError.TIMESTAMP_QUORUM_TIMEOUT.with(Integer.bitCount(write.ackedMask)));
     } else if (write.keyed == null) {
-      liveness.missed(authority());
-      refuse(write, StoreError.TIMESTAMP_TIMEOUT.with(context.ring.at(authority())));
+      liveness.onTimeout(authority());
+      reject(write, StoreError.TIMESTAMP_TIMEOUT.with(context.ring.at(authority())));
     } else if (write.sentMask == 0) {
-      refuse(write, StoreError.COMMIT_WAIT_TIMEOUT.with());
+      reject(write, StoreError.COMMIT_WAIT_TIMEOUT.with());
     } else {
-      keepHints(write);
+      storeHints(write);
       timeOut(write, StoreError.WRITE_TIMEOUT.with(Integer.bitCount(write.ackedMask)));
     }
   }
 
-  private void suspectSilent(Write write) {
+  private void suspectSilent(WriteOperation write) {
     for (int target : write.targets) {
       if ((write.bitOf(target) & write.sentMask & ~write.ackedMask) != 0) {
-        liveness.missed(target);
+        liveness.onTimeout(target);
       }
     }
   }
 
-  private void keepHints(Write write) {
+  private void storeHints(WriteOperation write) {
     int missing = write.sentMask & ~write.ackedMask;
     KeyedRow keyed = write.keyed;
     for (int i = 0; i < write.targets.length && keyed != null; i++) {
       if ((missing & 1 << i) == 0) {
         continue;
       }
-      if ((write.refusedMask & 1 << i) == 0) {
-        liveness.missed(write.targets[i]);
+      if ((write.rejectedMask & 1 << i) == 0) {
+        liveness.onTimeout(write.targets[i]);
       }
-      int other = write.standsInFor(i);
-      int target = other < 0 ? write.targets[i] : other;
+      int hintTarget = write.hintTarget(i);
+      int target = hintTarget < 0 ? write.targets[i] : hintTarget;
       if (target != context.place) {
         hints.store(target, keyed, false, write.sentNanos);
       }
     }
   }
 
-  private void timeOut(Write write, Reason error) {
+  private void timeOut(WriteOperation write, Reason error) {
     if (!write.isAnswered) {
       context.counters.increment(Counter.WRITES_TIMED_OUT);
       context.counters.increment(Counter.UNAVAILABLE);
@@ -413,13 +416,13 @@ final class WriteCoordinator {
     }
   }
 
-  private void refuseUnavailable(Write write, Reason error) {
+  private void rejectUnavailable(WriteOperation write, Reason error) {
     context.counters.increment(Counter.WRITES_UNAVAILABLE);
     context.counters.increment(Counter.UNAVAILABLE);
-    refuse(write, error);
+    reject(write, error);
   }
 
-  private void refuse(Write write, Reason error) {
+  private void reject(WriteOperation write, Reason error) {
     writes.remove(write.id);
     context.counters.increment(Counter.WRITES_FAILED);
     write.requester.fail(context, Outcome.FAILED, error);
@@ -428,7 +431,7 @@ final class WriteCoordinator {
   /** When the oldest write in flight was sent; {@link Long#MAX_VALUE} if there is none. */
   long oldestSentNanos() {
     long oldest = Long.MAX_VALUE;
-    for (Write write : writes.values()) {
+    for (WriteOperation write : writes.values()) {
       if (write.keyed != null && write.sentMask != 0) {
         oldest = Math.min(oldest, write.sentNanos);
       }

@@ -1,17 +1,16 @@
 /**
- * A store of many masters with quorums, as Amazon's Dynamo described it (DeCandia et al. 2007),
- * with Cassandra 4 and Riak KV 2 as models where the paper is silent.
+ * A leaderless quorum store after Amazon's Dynamo (DeCandia et al. 2007), following Cassandra 4 and
+ * Riak KV 2 where the paper gives no details.
  *
- * <p>{@link dev.skew.world.quorum.StoreNode} is one node: inputs go in, effects come out. {@link
- * dev.skew.world.quorum.StoreSettings} says how it is set up, {@link
- * dev.skew.world.quorum.StoreInput} and {@link dev.skew.world.quorum.StoreEffect} are all it has to
- * do with the world, {@link dev.skew.world.quorum.StoreMessage} is what nodes say to each other,
- * {@link dev.skew.world.quorum.StoreOrder} what operators tell them, {@link
- * dev.skew.world.quorum.StoreEvent} what they record, and {@link
- * dev.skew.world.quorum.StoreCounters} and {@link dev.skew.world.quorum.OpenConflict} what an
- * exporter on the node can read.
+ * <p>{@link dev.skew.world.quorum.StoreNode} is one node, configured by {@link
+ * dev.skew.world.quorum.StoreSettings}. It turns each {@link dev.skew.world.quorum.StoreInput} into
+ * a list of {@link dev.skew.world.quorum.StoreEffect}. Nodes exchange {@link
+ * dev.skew.world.quorum.StoreMessage}, accept {@link dev.skew.world.quorum.StoreOrder} from
+ * operators and record {@link dev.skew.world.quorum.StoreEvent}. Exporters read {@link
+ * dev.skew.world.quorum.StoreCounters} and {@link dev.skew.world.quorum.OpenConflict}. A {@code
+ * place} is a node's position in the ring's member list.
  *
- * <p>Imports kernel, topology, clock, network and kv. No Pekko, no I/O, no clock of the machine.
+ * <p>Imports kernel, topology, clock, network and kv. Uses no Pekko, I/O or system clock.
  */
 @NullMarked
 package dev.skew.world.quorum;

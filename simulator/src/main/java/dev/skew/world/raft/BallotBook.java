@@ -8,35 +8,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who voted for whom in which term, as far as a member was told, and who voted twice in one.
+ * Records the votes that a member has observed, and detects double votes.
  *
- * <p>That a term has one leader rests on every member's word that it votes once in it (paper §5.2),
- * and on two majorities having a member in common. Of an odd number of voters they may have no more
- * than one, and if that one votes twice there are two leaders. Of an even number they have two.
+ * <p>Election safety relies on each member voting once per term (paper §5.2) and on overlapping
+ * majorities. With an odd number of voters, two majorities may share only one member, whose double
+ * vote then elects two leaders. With an even number, they share at least two.
  */
 public final class BallotBook {
 
-  /** Of so many terms ballots are kept, the newest; an older one would be compared with nothing. */
+  /** The number of recent terms whose ballots are kept; older ballots prove nothing. */
   static final int KEPT_TERMS = 64;
 
   private final TreeMap<Long, Map<NodeId, NodeId>> candidates = new TreeMap<>();
   private final Map<NodeId, DoubleVote> proofs = new TreeMap<>();
 
-  /** A vote. It is taken as signed, as in Castro and Liskov 1999: nobody can make one up. */
+  /** A vote, assumed to be signed and unforgeable as in Castro and Liskov 1999. */
   public record Ballot(long term, NodeId voter, NodeId candidate) {}
 
-  /** Two ballots that no honest member gives: for two candidates in one term. */
+  /** Proof that a member voted for two candidates in one term. */
   public record DoubleVote(long term, NodeId voter, NodeId candidate, NodeId other) {
 
-    /** What it consists of. */
+    /** The two conflicting ballots. */
     public List<Ballot> ballots() {
       return List.of(new Ballot(term, voter, candidate), new Ballot(term, voter, other));
     }
   }
 
-  /**
-   * Takes note of a ballot; the answer is what it proves of somebody of whom nothing was proved.
-   */
+  /** Records a ballot, and returns a proof if it reveals the voter's first known double vote. */
   public Optional<DoubleVote> enter(Ballot ballot) {
     Map<NodeId, NodeId> ofTerm = candidates.computeIfAbsent(ballot.term(), term -> new TreeMap<>());
     NodeId first = ofTerm.putIfAbsent(ballot.voter(), ballot.candidate());
@@ -52,10 +50,10 @@ public final class BallotBook {
   }
 
   /**
-   * Who voted for a candidate, by term.
+   * The voters for a candidate, by term.
    *
-   * @param first of the terms in question
-   * @param last of them
+   * @param first the first term, inclusive
+   * @param last the last term, inclusive
    */
   public SortedMap<Long, List<NodeId>> votersFor(NodeId candidate, long first, long last) {
     SortedMap<Long, List<NodeId>> voters = new TreeMap<>();
@@ -82,7 +80,7 @@ public final class BallotBook {
     return proofs.containsKey(voter);
   }
 
-  /** One for each who voted twice, in the order of {@link NodeId}. */
+  /** One proof per member that voted twice, in {@link NodeId} order. */
   public List<DoubleVote> proofs() {
     return List.copyOf(proofs.values());
   }

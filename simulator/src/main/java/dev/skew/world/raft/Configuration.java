@@ -6,10 +6,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Who belongs to the group.
+ * The membership of a Raft group.
  *
- * @param voters in the order of {@link NodeId}
- * @param learners members without a vote, in the order of {@link NodeId}, none of them a voter
+ * @param voters in {@link NodeId} order
+ * @param learners non-voting members in {@link NodeId} order, disjoint from the voters
  */
 public record Configuration(List<NodeId> voters, List<NodeId> learners) {
 
@@ -43,14 +43,14 @@ public record Configuration(List<NodeId> voters, List<NodeId> learners) {
     return voters.size() / 2 + 1;
   }
 
-  /** How many voters any two majorities have in common at least: one of an odd number, else two. */
+  /** The minimum overlap of two majorities: one for an odd number of voters, otherwise two. */
   public int commonOfMajorities() {
     return 2 * quorum() - voters.size();
   }
 
   /**
-   * The configuration after a change. Adding what is there and removing what is not leave it as it
-   * is; so does demoting a voter, and removing the last voter, which etcd both refuses.
+   * The configuration after a change. Adding a member or removing a non-member changes nothing, nor
+   * does demoting a voter or removing the last one, both of which etcd rejects.
    */
   public Configuration with(MembershipChange change) {
     List<NodeId> nextVoters = new ArrayList<>(voters);

@@ -11,14 +11,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state while one step changes it, with the effects so far. The step returns the draft itself,
- * and from then on nobody changes it.
+ * The mutable state during one step, with the effects so far. The step returns the draft as the
+ * next state, which is never modified again.
  */
 final class Draft extends RaftState {
 
   private static final long NOTHING_APPENDED = Long.MAX_VALUE;
 
-  private boolean peersAreOurs;
+  private boolean ownsPeers;
   private long firstAppended = NOTHING_APPENDED;
   private @Nullable Snapshot restored;
   private @Nullable String panic;
@@ -40,46 +40,48 @@ final class Draft extends RaftState {
     emit(new RaftEffect.Send(to, message));
   }
 
-  private void insert(int place, RaftEffect effect) {
-    if (effects.isEmpty()) { // and many a step asks for nothing
+  private void insert(int index, RaftEffect effect) {
+    if (effects.isEmpty()) { // allocated lazily, since many steps have no effects
       effects = new ArrayList<>(4);
     }
-    effects.add(place, effect);
+    effects.add(index, effect);
   }
 
-  /** Ends the step: the member cannot go on. */
+  /** Makes the step end in a panic. */
   void panic(String reason) {
     panic = reason;
   }
 
-  /** Uniform in [0, bound). The stream is part of the state, so that a step is a function. */
+  /**
+   * Draws uniformly from [0, bound). The seed is part of the state, so a step is a pure function.
+   */
   int draw(int bound) {
-    RandomSource random = new Seed(chance).random();
+    RandomSource random = new Seed(randomSeed).random();
     int drawn = random.nextInt(bound);
-    chance = random.nextLong();
+    randomSeed = random.nextLong();
     return drawn;
   }
 
-  /** Position of a member in {@link #peers}, negative for a stranger. */
+  /** The position of a member in {@link #peers}, or a negative number for a non-member. */
   int peer(NodeId member) {
     return RaftState.find(peers, member);
   }
 
-  @SuppressWarnings("ReferenceEquality") // the same object means that nothing was changed
+  @SuppressWarnings("ReferenceEquality") // identity means that nothing changed
   void setPeer(int peer, Progress progress) {
     if (peers[peer] == progress) {
       return;
     }
-    if (!peersAreOurs) {
+    if (!ownsPeers) {
       peers = peers.clone();
-      peersAreOurs = true;
+      ownsPeers = true;
     }
     peers[peer] = progress;
   }
 
-  void setPeers(Progress[] others) {
-    peers = others;
-    peersAreOurs = true;
+  void setPeers(Progress[] newPeers) {
+    peers = newPeers;
+    ownsPeers = true;
   }
 
   void append(Payload payload) {
@@ -100,7 +102,7 @@ final class Draft extends RaftState {
     firstAppended = NOTHING_APPENDED;
   }
 
-  /** Raises the commit index to one that the log holds. */
+  /** Raises the commit index, and panics if it is beyond the log. */
   void commitTo(long index) {
     if (index <= commit) {
       return;
@@ -112,29 +114,29 @@ final class Draft extends RaftState {
     commit = index;
   }
 
-  /** Ends the step that began from {@code old}. */
+  /** Finishes the step that started from {@code old}. */
   RaftStep finish(RaftState old) {
     if (panic != null) {
       return new RaftStep(old, List.of(new RaftEffect.Panic(panic)));
     }
-    if (commit < old.commit || term < old.term) { // so that nothing is boxed when it holds
+    if (commit < old.commit || term < old.term) { // avoids boxing on the normal path
       check(commit >= old.commit, "commit index fell from %d to %d", old.commit, commit);
       check(term >= old.term, "term fell from %d to %d", old.term, term);
     }
-    noticeLeader(old);
-    addDuties(old);
+    emitLeaderChange(old);
+    addRequiredEffects(old);
     return new RaftStep(this, effects);
   }
 
-  private void noticeLeader(RaftState old) {
-    NodeId known = leader;
-    NodeId knew = old.leader;
-    if (!Objects.equals(known, knew)) {
-      emit(new RaftNotice.LeaderChanged(knew, known, term));
+  private void emitLeaderChange(RaftState old) {
+    NodeId current = leader;
+    NodeId previous = old.leader;
+    if (!Objects.equals(current, previous)) {
+      emit(new RaftNotice.LeaderChanged(previous, current, term));
     }
   }
 
-  private void addDuties(RaftState old) {
+  private void addRequiredEffects(RaftState old) {
     Snapshot snapshot = restored;
     if (snapshot != null) {
       insert(0, new RaftEffect.RestoreSnapshot(snapshot));
@@ -150,8 +152,8 @@ final class Draft extends RaftState {
     UnsafeOptions unsafe = settings.unsafe();
     boolean appended = firstAppended != NOTHING_APPENDED;
     boolean voted = term != old.term || !Objects.equals(vote, old.vote);
-    boolean promised = appended || restored != null || (voted && !unsafe.volatileVotes());
-    if (!promised && commit == old.commit) {
+    boolean needsSync = appended || restored != null || (voted && !unsafe.volatileVotes());
+    if (!needsSync && commit == old.commit) {
       return;
     }
     EntryList entries = appended ? log.slice(firstAppended, log.lastIndex()) : EntryList.EMPTY;
@@ -159,6 +161,6 @@ final class Draft extends RaftState {
         unsafe.volatileVotes()
             ? new HardState(log.lastTerm(), null, commit)
             : new HardState(term, vote, commit);
-    insert(0, new RaftEffect.Persist(hardState, entries, promised && !unsafe.skipFsync()));
+    insert(0, new RaftEffect.Persist(hardState, entries, needsSync && !unsafe.skipFsync()));
   }
 }

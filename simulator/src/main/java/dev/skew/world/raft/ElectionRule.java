@@ -18,7 +18,7 @@ final class ElectionRule {
     TRANSFER
   }
 
-  /** A tick of a member that does not lead. */
+  /** Handles a tick of a follower or candidate. */
   static void tick(Draft draft) {
     draft.electionElapsed++;
     if (isPromotable(draft) && draft.electionElapsed >= draft.electionTimeout) {
@@ -28,13 +28,13 @@ final class ElectionRule {
   }
 
   static void campaignOnTimeout(Draft draft) {
-    if (draft.isLeader() || !isPromotable(draft) || MembershipRule.awaitsChange(draft)) {
+    if (draft.isLeader() || !isPromotable(draft) || MembershipRule.hasUnappliedChange(draft)) {
       return;
     }
     campaign(draft, draft.settings.preVote() ? Kind.PRE_VOTE : Kind.VOTE);
   }
 
-  /** The leader hands over: campaign at once, leases and pre-vote notwithstanding. */
+  /** Campaigns immediately for a leadership transfer, bypassing leases and pre-vote. */
   static void onTimeoutNow(Draft draft, TimeoutNow message) {
     if (draft.role == Role.FOLLOWER && isPromotable(draft)) {
       campaign(draft, Kind.TRANSFER);
@@ -42,9 +42,9 @@ final class ElectionRule {
   }
 
   static void onVoteRequest(Draft draft, NodeId from, VoteRequest request) {
-    boolean free = draft.vote == null && draft.leader == null;
+    boolean canVote = draft.vote == null && draft.leader == null;
     boolean granted =
-        (free || from.equals(draft.vote))
+        (canVote || from.equals(draft.vote))
             && draft.log.isNotNewerThan(request.lastTerm(), request.lastIndex());
     draft.emit(new RaftNotice.VoteDecided(from, request.term(), granted));
     if (granted) {
@@ -54,30 +54,30 @@ final class ElectionRule {
     draft.send(from, new VoteResponse(draft.term, granted));
   }
 
-  /** Records nothing: a pre-vote binds nobody. */
+  /** Changes no state, because a pre-vote is not binding. */
   static void onPreVoteRequest(Draft draft, NodeId from, PreVoteRequest request) {
-    boolean free =
+    boolean canVote =
         (draft.vote == null && draft.leader == null)
             || from.equals(draft.vote)
             || request.term() > draft.term;
-    boolean granted = free && draft.log.isNotNewerThan(request.lastTerm(), request.lastIndex());
+    boolean granted = canVote && draft.log.isNotNewerThan(request.lastTerm(), request.lastIndex());
     draft.emit(new RaftNotice.VoteDecided(from, request.term(), granted));
     draft.send(from, new PreVoteResponse(granted ? request.term() : draft.term, granted));
   }
 
   static void onVoteResponse(Draft draft, NodeId from, VoteResponse response) {
     if (draft.role == Role.CANDIDATE) {
-      count(draft, from, response.granted());
+      countVote(draft, from, response.granted());
     }
   }
 
   static void onPreVoteResponse(Draft draft, NodeId from, PreVoteResponse response) {
     if (draft.role == Role.PRE_CANDIDATE) {
-      count(draft, from, response.granted());
+      countVote(draft, from, response.granted());
     }
   }
 
-  /** Whether the member may lead: a voter that is not in the middle of a restore. */
+  /** Whether the member may become leader: a voter that is not restoring a snapshot. */
   static boolean isPromotable(Draft draft) {
     int self = draft.peer(draft.self);
     return self >= 0
@@ -97,28 +97,28 @@ final class ElectionRule {
     if (draft.votes.verdict(draft.configuration) == Votes.Verdict.WON) {
       win(draft);
     } else {
-      askForVotes(draft, kind);
+      requestVotes(draft, kind);
     }
   }
 
-  private static void askForVotes(Draft draft, Kind kind) {
+  private static void requestVotes(Draft draft, Kind kind) {
     long lastIndex = draft.log.lastIndex();
     long lastTerm = draft.log.lastTerm();
-    RaftMessage question =
+    RaftMessage request =
         kind == Kind.PRE_VOTE
             ? new PreVoteRequest(draft.term + 1, lastIndex, lastTerm)
             : new VoteRequest(draft.term, lastIndex, lastTerm, kind == Kind.TRANSFER);
     for (NodeId voter : draft.configuration.voters()) {
       if (!voter.equals(draft.self)) {
-        draft.send(voter, question);
+        draft.send(voter, request);
       }
     }
   }
 
-  private static void count(Draft draft, NodeId voter, boolean granted) {
+  private static void countVote(Draft draft, NodeId voter, boolean granted) {
     draft.votes = draft.votes.with(voter, granted);
     Votes.Verdict verdict = draft.votes.verdict(draft.configuration);
-    boolean removed = !isPromotable(draft); // by a change that it applied in mid-campaign
+    boolean removed = !isPromotable(draft); // by a change applied during the campaign
     if (verdict == Votes.Verdict.WON && !removed) {
       win(draft);
     } else if (verdict == Votes.Verdict.LOST || removed) {

@@ -3,17 +3,17 @@ package dev.skew.world.raft;
 /**
  * One entry of the log.
  *
- * @param term of the leader that created it
- * @param index its place, from 1
- * @param payload what is to be applied
+ * @param term the term of the leader that created it
+ * @param index its position, from 1
+ * @param payload the command or change to apply
  */
 public record Entry(long term, long index, Payload payload) {
 
   static final int HEADER_BYTES = 16;
 
   /**
-   * Whether another log has the same at this place. Terms that agree say nothing where two clusters
-   * have elected leaders of the same term.
+   * Whether the entries are equal, including payloads. Equal terms are not enough if two clusters
+   * have elected leaders in the same term.
    */
   public boolean isSameAs(Entry other) {
     return term == other.term

@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consecutive entries: an immutable window on an array that a log or a message shares. Nobody
- * writes to a slot of that array twice, so a window needs no copy.
+ * Consecutive entries, as an immutable view of an array shared with a log or a message. Array slots
+ * are written only once, so a view needs no copy.
  */
 public final class EntryList implements Iterable<Entry> {
 
@@ -82,8 +82,8 @@ public final class EntryList implements Iterable<Entry> {
   }
 
   /**
-   * These entries up to where {@code later} begins, then {@code later}: what is on disk after both
-   * were written.
+   * These entries up to the start of {@code later}, followed by {@code later}: the disk contents
+   * after both writes.
    */
   EntryList overwrittenBy(EntryList later) {
     if (isEmpty() || later.isEmpty()) {
@@ -102,7 +102,7 @@ public final class EntryList implements Iterable<Entry> {
     return new EntryList(joined, 0, joined.length);
   }
 
-  /** Copies the entries into an array that nobody else holds. */
+  /** Copies the entries into an unshared array. */
   void copyInto(@Nullable Entry[] target, int at) {
     System.arraycopy(items, from, target, at, size());
   }

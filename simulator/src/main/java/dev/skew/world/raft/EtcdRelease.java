@@ -1,6 +1,6 @@
 package dev.skew.world.raft;
 
-/** Whose behaviour is reproduced where etcd's minor releases differ. */
+/** The etcd release whose behavior is reproduced where releases differ. */
 public enum EtcdRelease {
   /**
    * A rejected append is retried from the follower's last index, then one entry lower at a time. A

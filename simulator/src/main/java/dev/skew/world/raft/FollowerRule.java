@@ -10,11 +10,11 @@ final class FollowerRule {
   private FollowerRule() {}
 
   /**
-   * Takes note that a message of this term's leader arrived.
+   * Records a message from the current term's leader.
    *
-   * @return false on a leader, which must not be told by another in its own term
+   * @return false on a leader, which ignores another leader of its own term
    */
-  static boolean heedLeader(Draft draft, NodeId from) {
+  static boolean acceptLeader(Draft draft, NodeId from) {
     if (draft.isLeader()) {
       return false;
     }
@@ -28,11 +28,11 @@ final class FollowerRule {
   }
 
   static void onAppendEntries(Draft draft, NodeId from, AppendEntries message) {
-    if (!heedLeader(draft, from)) {
+    if (!acceptLeader(draft, from)) {
       return;
     }
     if (message.previousIndex() < draft.commit) {
-      // All of it may be known, none of it can differ: say how far we are.
+      // A committed prefix cannot conflict, so report the commit index.
       draft.send(from, AppendResponse.accepted(draft.term, draft.commit));
     } else if (draft.log.termAt(message.previousIndex()) == message.previousTerm()) {
       accept(draft, from, message);
@@ -43,14 +43,14 @@ final class FollowerRule {
 
   private static void accept(Draft draft, NodeId from, AppendEntries message) {
     EntryList entries = message.entries();
-    int known = firstUnknown(draft.log, entries);
-    if (known < entries.size()) {
-      long index = entries.get(known).index();
+    int firstNew = firstMissing(draft.log, entries);
+    if (firstNew < entries.size()) {
+      long index = entries.get(firstNew).index();
       if (index <= draft.commit) {
         draft.panic("entry " + index + " conflicts with a committed one");
         return;
       }
-      draft.replaceFrom(index, entries.skip(known));
+      draft.replaceFrom(index, entries.skip(firstNew));
     }
     long last = message.previousIndex() + entries.size();
     draft.commitTo(Math.min(message.commit(), last));
@@ -58,7 +58,7 @@ final class FollowerRule {
   }
 
   /** Position of the first entry that the log does not hold in the same term. */
-  private static int firstUnknown(RaftLog log, EntryList entries) {
+  private static int firstMissing(RaftLog log, EntryList entries) {
     int position = 0;
     while (position < entries.size()
         && log.termAt(entries.get(position).index()) == entries.get(position).term()) {

@@ -4,11 +4,11 @@ import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member must remember over a restart besides its log (paper, figure 2).
+ * The persistent state of a member besides its log (paper, figure 2).
  *
  * @param term latest term seen
- * @param vote whom it voted for in that term
- * @param commit highest index known to be committed; may be behind, never ahead
+ * @param vote the candidate voted for in that term
+ * @param commit highest index known to be committed; may lag, but is never ahead
  */
 public record HardState(long term, @Nullable NodeId vote, long commit) {
 

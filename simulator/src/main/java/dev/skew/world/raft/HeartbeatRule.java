@@ -4,12 +4,12 @@ import dev.skew.world.raft.RaftMessage.Heartbeat;
 import dev.skew.world.raft.RaftMessage.HeartbeatResponse;
 import dev.skew.world.topology.NodeId;
 
-/** Ticks of a leader, heartbeats and their answers. */
+/** Leader ticks, heartbeats and heartbeat responses. */
 final class HeartbeatRule {
 
   private HeartbeatRule() {}
 
-  /** A tick of a leader. */
+  /** Handles a tick of a leader. */
   static void tick(Draft draft) {
     draft.heartbeatElapsed++;
     draft.electionElapsed++;
@@ -29,7 +29,7 @@ final class HeartbeatRule {
   static void broadcast(Draft draft, long readContext) {
     for (Progress progress : draft.peers) {
       if (!progress.member().equals(draft.self)) {
-        // Beyond what is known to agree, the follower's log may hold something else.
+        // Beyond the match index, the follower's log may differ.
         long commit = Math.min(progress.match(), draft.commit);
         draft.send(progress.member(), new Heartbeat(draft.term, commit, readContext, draft.ticks));
       }
@@ -37,7 +37,7 @@ final class HeartbeatRule {
   }
 
   static void onHeartbeat(Draft draft, NodeId from, Heartbeat message) {
-    if (FollowerRule.heedLeader(draft, from)) {
+    if (FollowerRule.acceptLeader(draft, from)) {
       draft.commitTo(message.commit());
       draft.send(
           from, new HeartbeatResponse(draft.term, message.readContext(), message.sentTick()));

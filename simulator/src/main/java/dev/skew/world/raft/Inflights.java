@@ -1,14 +1,14 @@
 package dev.skew.world.raft;
 
 /**
- * The last indexes of append messages that a peer has not answered, oldest first. Immutable; like
- * the log it shares its array between the views of it.
+ * The last indexes of a peer's unacknowledged append messages, oldest first. Immutable; like the
+ * log, its views share one array.
  */
 final class Inflights {
 
   static final Inflights EMPTY = new Inflights(new Slots(0), 0, 0);
 
-  private static final int SMALLEST_ARRAY = 16;
+  private static final int MIN_CAPACITY = 16;
 
   private static final class Slots {
     private final long[] items;
@@ -37,7 +37,7 @@ final class Inflights {
     Slots target = slots;
     int first = from;
     if (to != slots.used || to == slots.items.length) {
-      target = new Slots(Math.max(SMALLEST_ARRAY, 2 * (count() + 1)));
+      target = new Slots(Math.max(MIN_CAPACITY, 2 * (count() + 1)));
       System.arraycopy(slots.items, from, target.items, 0, count());
       target.used = count();
       first = 0;
@@ -46,7 +46,7 @@ final class Inflights {
     return new Inflights(target, first, target.used);
   }
 
-  /** Without those that end at or before an index. */
+  /** Removes the messages that end at or before an index. */
   Inflights acknowledged(long index) {
     int first = from;
     while (first < to && slots.items[first] <= index) {

@@ -8,7 +8,7 @@ final class LeaseRule {
 
   private LeaseRule() {}
 
-  /** A voter that heard its leader less than T of its own ticks ago ignores who campaigns. */
+  /** A voter that heard from its leader less than T of its own ticks ago ignores candidates. */
   static boolean ignoresCandidate(Draft draft, NodeId candidate, RaftMessage campaign) {
     int remaining = draft.settings.electionTicks() - draft.electionElapsed;
     boolean leased = draft.settings.checkQuorum() && draft.leader != null && remaining > 0;
@@ -20,16 +20,16 @@ final class LeaseRule {
     return true;
   }
 
-  /** Steps down unless a majority was heard since the last check, every T ticks. */
+  /** Runs every T ticks, and steps down unless a majority was active since the last check. */
   static void checkQuorum(Draft draft) {
     int active = 0;
     for (int i = 0; i < draft.peers.length; i++) {
       Progress progress = draft.peers[i];
-      boolean own = progress.member().equals(draft.self);
-      if (!progress.learner() && (own || progress.recentActive())) {
+      boolean isSelf = progress.member().equals(draft.self);
+      if (!progress.learner() && (isSelf || progress.recentActive())) {
         active++;
       }
-      draft.setPeer(i, progress.withRecentActive(own));
+      draft.setPeer(i, progress.withRecentActive(isSelf));
     }
     if (active < draft.configuration.quorum()) {
       draft.emit(new RaftNotice.QuorumLost(draft.term));
@@ -38,20 +38,20 @@ final class LeaseRule {
   }
 
   /**
-   * Whether, by the leader's own ticks, no other leader can exist: a majority answered heartbeats
-   * sent so lately that their own leases on this leader cannot have run out. A heartbeat sent at
-   * tick s reached a voter after s; the voter's T-th tick from there is more than T - 1 tick
-   * periods away; the leader's present tick c ends at most c - s + 1 periods after s.
+   * Whether, by the leader's own ticks, no other leader can exist, because a majority acknowledged
+   * heartbeats too recent for their leases to have expired. A heartbeat sent at tick s arrived
+   * after s; the voter's T-th tick from there is more than T - 1 tick periods away; the leader's
+   * current tick c ends at most c - s + 1 periods after s.
    */
   static boolean holdsLease(Draft draft) {
     if (draft.transferTarget != null) {
-      return false; // its target campaigns in spite of leases
+      return false; // the transfer target bypasses leases
     }
     long oldest = draft.ticks - (draft.settings.electionTicks() - 2);
     int fresh = 0;
     for (Progress progress : draft.peers) {
-      boolean own = progress.member().equals(draft.self);
-      if (!progress.learner() && (own || progress.leaseTick() >= oldest)) {
+      boolean isSelf = progress.member().equals(draft.self);
+      if (!progress.learner() && (isSelf || progress.leaseTick() >= oldest)) {
         fresh++;
       }
     }

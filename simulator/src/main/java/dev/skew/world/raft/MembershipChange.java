@@ -4,19 +4,19 @@ import dev.skew.kernel.text.Keyword;
 import dev.skew.world.topology.NodeId;
 
 /**
- * A change of one member (thesis §4.1). One may be underway at a time, and it takes effect on each
- * member when that member applies it, as in etcd.
+ * A single-member change (thesis §4.1). As in etcd, only one may be pending, and it takes effect on
+ * each member when that member applies it.
  *
- * @param kind what becomes of the node
- * @param node whose membership changes
+ * @param kind the type of change
+ * @param node the affected node
  */
 public record MembershipChange(Kind kind, NodeId node) implements Payload {
 
-  /** What becomes of the node. */
+  /** The type of change. */
   public enum Kind implements Keyword {
     /** A new voter, or a learner promoted. */
     ADD_VOTER,
-    /** A member that is sent the log and has no vote. */
+    /** A member that receives the log but does not vote. */
     ADD_LEARNER,
     REMOVE
   }

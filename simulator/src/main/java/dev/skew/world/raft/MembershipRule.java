@@ -9,7 +9,7 @@ final class MembershipRule {
 
   private MembershipRule() {}
 
-  /** Takes note of what the state machine has, and of the changes in it. */
+  /** Advances the applied index and applies the membership changes up to it. */
   static void onApplied(Draft draft, long index) {
     if (index > draft.commit) {
       throw new IllegalArgumentException(
@@ -22,11 +22,11 @@ final class MembershipRule {
         switchTo(draft, draft.configuration.with(change));
       }
     }
-    SnapshotRule.askWhenDue(draft);
+    SnapshotRule.requestSnapshotIfDue(draft);
   }
 
-  /** Whether a committed change waits to be applied: the group may differ, so do not campaign. */
-  static boolean awaitsChange(Draft draft) {
+  /** Whether a committed change is unapplied, in which case the member must not campaign. */
+  static boolean hasUnappliedChange(Draft draft) {
     long next = Math.max(draft.applied + 1, draft.log.firstIndex());
     for (; next <= draft.commit; next++) {
       if (draft.log.entryAt(next).payload() instanceof MembershipChange) {
@@ -36,14 +36,14 @@ final class MembershipRule {
     return false;
   }
 
-  /** Takes over the configuration of a snapshot. */
+  /** Adopts the configuration of a snapshot. */
   static void restore(Draft draft, Configuration configuration) {
     draft.configuration = configuration;
-    draft.setPeers(strangers(configuration, draft.log.lastIndex() + 1));
+    draft.setPeers(initialProgress(configuration, draft.log.lastIndex() + 1));
     draft.emit(new RaftEffect.ConfigurationChanged(configuration));
   }
 
-  static Progress[] strangers(Configuration configuration, long next) {
+  static Progress[] initialProgress(Configuration configuration, long next) {
     List<NodeId> members = configuration.members();
     Progress[] peers = new Progress[members.size()];
     for (int i = 0; i < peers.length; i++) {
@@ -59,8 +59,8 @@ final class MembershipRule {
       return;
     }
     Progress[] old = draft.peers;
-    // A new member counts as heard, or the next check of the quorum might fail for its sake.
-    Progress[] peers = strangers(configuration, Math.max(1, draft.log.lastIndex()));
+    // A new member counts as active, so that it cannot fail the next quorum check.
+    Progress[] peers = initialProgress(configuration, Math.max(1, draft.log.lastIndex()));
     for (int i = 0; i < peers.length; i++) {
       int known = RaftState.find(old, peers[i].member());
       peers[i] =

@@ -1,18 +1,18 @@
 package dev.skew.world.raft;
 
-/** What an entry of the log carries. */
+/** The content of a log entry. */
 public sealed interface Payload permits Command, MembershipChange, Payload.NoOp {
 
   /** Bytes on the wire and on disk, without the entry's own header. */
   int sizeBytes();
 
   /**
-   * Tells this payload from another: equal payloads have equal fingerprints on every JVM, different
-   * ones almost never. What checkers compare at equal indexes of two logs.
+   * A hash that is equal for equal payloads on every JVM, and almost never for different ones.
+   * Checkers compare it at equal indexes of two logs.
    */
   long fingerprint();
 
-  /** The empty entry with which a leader opens its term (paper §8), and a refused change. */
+  /** The empty entry that starts a leader's term (paper §8) or replaces a rejected change. */
   record NoOp() implements Payload {
 
     public static final NoOp INSTANCE = new NoOp();

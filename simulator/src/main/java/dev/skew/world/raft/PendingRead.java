@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A read that waits for a majority to confirm that the leader still leads.
+ * A read that waits for a majority to confirm the leadership.
  *
- * @param context the asker's name for it
- * @param from who asked
+ * @param context the requester's id for the read
+ * @param from the requesting member
  * @param index the commit index when it arrived
- * @param confirmedBy who answered a heartbeat that carried the context, the leader first
+ * @param confirmedBy the members that acknowledged a heartbeat with this context, the leader first
  */
 record PendingRead(long context, NodeId from, long index, List<NodeId> confirmedBy) {
 
-  PendingRead confirmedAlsoBy(NodeId member) {
+  PendingRead withConfirmation(NodeId member) {
     if (confirmedBy.contains(member)) {
       return this;
     }

@@ -3,18 +3,18 @@ package dev.skew.world.raft;
 import dev.skew.world.topology.NodeId;
 
 /**
- * What a leader knows of one member's log, itself included. Meaningful on a leader only.
+ * A leader's view of one member's log, including its own. Meaningful only on a leader.
  *
- * @param member whose
- * @param learner has no vote
+ * @param member the tracked member
+ * @param learner whether it is a non-voting member
  * @param mode how entries are sent
- * @param match highest index known to agree
+ * @param match highest index known to be replicated
  * @param next index of the next entry to send
- * @param pendingSnapshot index of the snapshot underway in mode {@code SNAPSHOT}, else 0
- * @param recentActive heard from since the last check of the quorum
- * @param probeSent in mode {@code PROBE}: one message is out, so wait
- * @param inflights unanswered messages in mode {@code REPLICATE}
- * @param leaseTick sending tick of the newest heartbeat that was answered
+ * @param pendingSnapshot index of the snapshot in flight in mode {@code SNAPSHOT}, else 0
+ * @param recentActive whether it was active since the last quorum check
+ * @param probeSent whether a message is in flight in mode {@code PROBE}
+ * @param inflights unacknowledged messages in mode {@code REPLICATE}
+ * @param leaseTick the tick at which the newest acknowledged heartbeat was sent
  */
 public record Progress(
     NodeId member,
@@ -34,7 +34,7 @@ public record Progress(
     PROBE("probe"),
     /** As many as the window allows, without waiting. */
     REPLICATE("replicate"),
-    /** None, until the snapshot arrived. */
+    /** None, until the snapshot has arrived. */
     SNAPSHOT("snapshot");
 
     private final String label;
@@ -43,7 +43,7 @@ public record Progress(
       this.label = label;
     }
 
-    /** The name as traces write it. */
+    /** The name in traces. */
     public String label() {
       return label;
     }
@@ -64,26 +64,26 @@ public record Progress(
     };
   }
 
-  /** Begins to probe, after what is known to agree or after the snapshot that was sent. */
+  /** Starts probing after the match index or after the snapshot that was sent. */
   Progress probing() {
     long from = mode == Mode.SNAPSHOT ? Math.max(match, pendingSnapshot) : match;
-    return in(Mode.PROBE, from + 1, 0);
+    return withMode(Mode.PROBE, from + 1, 0);
   }
 
-  /** Begins to probe as if the snapshot underway had never been sent. */
+  /** Starts probing as if the pending snapshot had never been sent. */
   Progress probingWithoutSnapshot() {
-    return in(Mode.PROBE, match + 1, 0);
+    return withMode(Mode.PROBE, match + 1, 0);
   }
 
   Progress replicating() {
-    return in(Mode.REPLICATE, match + 1, 0);
+    return withMode(Mode.REPLICATE, match + 1, 0);
   }
 
   Progress awaitingSnapshot(long index) {
-    return in(Mode.SNAPSHOT, next, index);
+    return withMode(Mode.SNAPSHOT, next, index);
   }
 
-  private Progress in(Mode newMode, long newNext, long snapshot) {
+  private Progress withMode(Mode newMode, long newNext, long snapshot) {
     return new Progress(
         member,
         learner,
@@ -98,8 +98,8 @@ public record Progress(
   }
 
   /**
-   * The member's log agrees up to an index, and messages up to there are answered; stale news
-   * changes nothing but {@code next}.
+   * Records that the member's log matches up to an index; a stale response changes only {@code
+   * next}.
    */
   Progress acknowledged(long index) {
     long newNext = Math.max(next, index + 1);
@@ -119,7 +119,7 @@ public record Progress(
         leaseTick);
   }
 
-  /** Whether a rejection can only be an old one, come late or twice. */
+  /** Whether a rejection must be a delayed or duplicated one. */
   boolean isStaleRejection(long rejectedIndex) {
     return mode == Mode.REPLICATE ? rejectedIndex <= match : next - 1 != rejectedIndex;
   }
@@ -132,7 +132,7 @@ public record Progress(
     return withNext(Math.max(1, Math.min(rejectedIndex, hintIndex + 1))).withProbeSent(false);
   }
 
-  /** Entries up to an index were sent, in mode {@code REPLICATE}. */
+  /** Records that entries up to an index were sent in mode {@code REPLICATE}. */
   Progress sent(long lastIndex) {
     return new Progress(
         member,
@@ -147,8 +147,8 @@ public record Progress(
         leaseTick);
   }
 
-  Progress withInflights(Inflights others) {
-    return others == inflights
+  Progress withInflights(Inflights newInflights) {
+    return newInflights == inflights
         ? this
         : new Progress(
             member,
@@ -159,7 +159,7 @@ public record Progress(
             pendingSnapshot,
             recentActive,
             probeSent,
-            others,
+            newInflights,
             leaseTick);
   }
 

@@ -7,7 +7,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where a proposal goes: into the log, to the leader, or nowhere. */
+/** Appends, forwards or drops proposals. */
 final class ProposalRule {
 
   private ProposalRule() {}
@@ -36,7 +36,7 @@ final class ProposalRule {
     }
   }
 
-  /** A change while another may be unapplied is appended as an empty entry (thesis §4.1). */
+  /** Replaces a change with an empty entry while another may be unapplied (thesis §4.1). */
   private static List<Payload> withOneChangeAtMost(Draft draft, List<Payload> payloads) {
     List<Payload> admitted = payloads;
     for (int i = 0; i < payloads.size(); i++) {

@@ -17,7 +17,7 @@ import dev.skew.world.raft.RaftMessage.VoteResponse;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
-/** Raft as a function: a state and an input in, a state and effects out. */
+/** Raft as a pure function from a state and an input to the next state and its effects. */
 public final class RaftCore {
 
   private RaftCore() {}
@@ -28,7 +28,7 @@ public final class RaftCore {
     return draft.finish(state);
   }
 
-  /** Which rule an input belongs to. */
+  /** Dispatches each input to its rule. */
   private record Inputs(Draft draft) implements RaftInput.Handler {
 
     @Override
@@ -60,12 +60,12 @@ public final class RaftCore {
 
     @Override
     public void onReadIndex(RaftInput.ReadIndex input) {
-      ReadIndexRule.ask(draft, draft.self, input.context());
+      ReadIndexRule.onRequest(draft, draft.self, input.context());
     }
 
     @Override
     public void onTransferLeadership(RaftInput.TransferLeadership input) {
-      TransferRule.ask(draft, input.to());
+      TransferRule.onRequest(draft, input.to());
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class RaftCore {
     }
   }
 
-  /** Which rule a message belongs to. */
+  /** Dispatches each message to its rule. */
   private record Messages(Draft draft, NodeId from) implements RaftMessage.Handler {
 
     @Override
@@ -161,12 +161,12 @@ public final class RaftCore {
 
     @Override
     public void onForwardTransfer(ForwardTransfer message) {
-      TransferRule.ask(draft, message.to());
+      TransferRule.onRequest(draft, message.to());
     }
 
     @Override
     public void onReadIndexRequest(ReadIndexRequest message) {
-      ReadIndexRule.ask(draft, from, message.context());
+      ReadIndexRule.onRequest(draft, from, message.context());
     }
 
     @Override

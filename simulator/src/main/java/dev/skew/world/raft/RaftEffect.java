@@ -4,57 +4,57 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /**
- * What a shell has to do after a step, in this order of duties:
+ * An action that the driver of a member must perform after a step, in this order:
  *
  * <ol>
  *   <li>{@link Persist} and {@link RestoreSnapshot} must be durable (if {@link Persist#mustSync()})
- *       before any message of this step or a later one leaves the node, except that a leader's
- *       messages may leave while its own write is under way: it does not count on its disk alone,
- *       and what it commits is handed out only after that write (thesis §10.2.1).
+ *       before any message of this or a later step is sent. A leader may send during its own write,
+ *       because it does not rely on its disk alone and applies commits only after that write
+ *       (thesis §10.2.1).
  *   <li>{@link Send} in order.
- *   <li>{@link Commit}: apply in order, after the write; then tell {@link RaftInput.Applied}.
- *   <li>{@link ReadReady}: answer once everything up to its index is applied.
+ *   <li>{@link Commit}: apply in order, after the write; then report {@link RaftInput.Applied}.
+ *   <li>{@link ReadReady}: respond once all entries up to its index are applied.
  * </ol>
  *
- * <p>{@link Ready} does the sorting for a shell that lets steps run while its disk is busy.
+ * <p>{@link Ready} batches effects for a driver that keeps stepping while its disk is busy.
  */
 public sealed interface RaftEffect permits RaftEffect.Duty, RaftNotice {
 
-  /** An effect that something depends on. */
+  /** An effect that the driver must act on, unlike a notice. */
   sealed interface Duty extends RaftEffect {}
 
   /**
-   * Write term, vote, commit index and entries. Entries replace what was written at their indexes
-   * and everything after.
+   * Write term, vote, commit index and entries. Entries replace those at their indexes and all
+   * later ones.
    *
-   * @param mustSync false when nobody is promised anything: only the commit index moved
+   * @param mustSync false if only the commit index changed
    */
   record Persist(HardState hardState, EntryList entries, boolean mustSync) implements Duty {}
 
-  /** Replace state machine and log by a snapshot that the leader sent. */
+  /** Replace the state machine and log with a snapshot from the leader. */
   record RestoreSnapshot(Snapshot snapshot) implements Duty {}
 
-  /** Give a message to the transport. */
+  /** Pass a message to the transport. */
   record Send(NodeId to, RaftMessage message) implements Duty {}
 
   /** These entries are committed. */
   record Commit(EntryList entries) implements Duty {}
 
-  /** A read asked for by {@link RaftInput.ReadIndex} may be served from this index on. */
+  /** The read requested by {@link RaftInput.ReadIndex} may be served once this index is applied. */
   record ReadReady(long context, long index) implements Duty {}
 
   /** More entries than the settings allow were applied since the last snapshot: take one. */
   record SnapshotDue(long index) implements Duty {}
 
-  /** A proposal of this node, or one passed on to it, will not be appended. */
+  /** A local or forwarded proposal will not be appended. */
   record ProposalDropped(List<Payload> payloads, DropReason reason) implements Duty {}
 
-  /** Who belongs to the group from now on, as far as this member has applied. */
+  /** This member has applied a new configuration. */
   record ConfigurationChanged(Configuration configuration) implements Duty {}
 
   /**
-   * The member cannot go on: what it is told contradicts what it must have lost. etcd panics here,
-   * so the process ends; nothing else of this step counts.
+   * A message contradicts the member's log, so it must have lost data. The process exits, as etcd
+   * does, and the step has no other effect.
    */
   record Panic(String reason) implements Duty {}
 
@@ -70,7 +70,7 @@ public sealed interface RaftEffect permits RaftEffect.Duty, RaftNotice {
       this.label = label;
     }
 
-    /** The name as traces write it. */
+    /** The name in traces. */
     public String label() {
       return label;
     }

@@ -3,7 +3,7 @@ package dev.skew.world.raft;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
-/** What can happen to a member. */
+/** An input to a Raft member. */
 public sealed interface RaftInput {
 
   void accept(Handler handler);
@@ -35,7 +35,7 @@ public sealed interface RaftInput {
     void onResign(Resign input);
   }
 
-  /** One tick of the node's own clock went by: 100 ms with etcd's defaults. */
+  /** One tick of the node's own clock has passed: 100 ms with etcd's defaults. */
   record Tick() implements RaftInput {
 
     public static final Tick INSTANCE = new Tick();
@@ -56,12 +56,11 @@ public sealed interface RaftInput {
   }
 
   /**
-   * Commands to append, passed on to the leader if that is another member. etcd's loop takes no
-   * proposal, its own or a forwarded one, while the member knows no leader: they wait in a queue
-   * without the client's deadline and may be appended long after the client gave up. A shell does
-   * the same by holding {@code Propose}, {@code ProposeChange} and received {@link
-   * RaftMessage.ForwardProposal}s back while {@link RaftState#hasLeader()} is false; what it hands
-   * in all the same is dropped.
+   * Commands to append, forwarded if another member is the leader. While no leader is known, etcd
+   * queues local and forwarded proposals without the client's deadline, so they may be appended
+   * long after the client gave up. A driver does the same by holding back {@code Propose}, {@code
+   * ProposeChange} and received {@link RaftMessage.ForwardProposal}s while {@link
+   * RaftState#hasLeader()} is false; otherwise they are dropped.
    */
   record Propose(List<Payload> payloads) implements RaftInput {
 
@@ -82,7 +81,7 @@ public sealed interface RaftInput {
     }
   }
 
-  /** A change of membership to append, passed on as a proposal is. */
+  /** A membership change to append, forwarded like a proposal. */
   record ProposeChange(MembershipChange change) implements RaftInput {
 
     @Override
@@ -92,11 +91,10 @@ public sealed interface RaftInput {
   }
 
   /**
-   * Asks for an index that a linearizable read has to wait for ({@link RaftEffect.ReadReady}). A
-   * read that finds no leader, or a leader that does not answer, gets no reply at all: the shell
-   * times out and asks again.
+   * Requests the index that a linearizable read must wait for ({@link RaftEffect.ReadReady}).
+   * Without a responsive leader there is no reply, so the driver must time out and retry.
    *
-   * @param context not 0, unique in the cluster and over restarts
+   * @param context nonzero, and unique across the cluster and across restarts
    */
   record ReadIndex(long context) implements RaftInput {
 
@@ -112,7 +110,7 @@ public sealed interface RaftInput {
     }
   }
 
-  /** An operator wants another leader. */
+  /** An operator requests a leadership transfer. */
   record TransferLeadership(NodeId to) implements RaftInput {
 
     @Override
@@ -130,7 +128,7 @@ public sealed interface RaftInput {
     }
   }
 
-  /** The transport is done with a snapshot: it arrived, or it did not. */
+  /** The transport has delivered a snapshot or failed to. */
   record SnapshotSent(NodeId peer, boolean arrived) implements RaftInput {
 
     @Override
@@ -140,8 +138,8 @@ public sealed interface RaftInput {
   }
 
   /**
-   * Everything up to an index is with the state machine: etcd's {@code Advance}. Changes of
-   * membership up to there take effect now.
+   * The state machine has applied all entries up to an index: etcd's {@code Advance}. Membership
+   * changes up to there take effect now.
    */
   record Applied(long index) implements RaftInput {
 
@@ -152,9 +150,8 @@ public sealed interface RaftInput {
   }
 
   /**
-   * The shell has made a snapshot durable, because of {@link RaftEffect.SnapshotDue} or for reasons
-   * of its own; {@link RaftState#snapshotOf} makes one of what is applied. Older entries go, except
-   * those that the settings keep for slow followers.
+   * The driver has persisted a snapshot from {@link RaftState#snapshotOf}, usually after {@link
+   * RaftEffect.SnapshotDue}. Older entries are discarded, except those retained for slow followers.
    */
   record Compact(Snapshot snapshot) implements RaftInput {
 
@@ -174,8 +171,8 @@ public sealed interface RaftInput {
   }
 
   /**
-   * Lead no more, in the middle of the term. etcd has no such thing; a shell that has proof of
-   * another leader in the same term hands it in, since nothing that either commits is safe then.
+   * Step down within the term, which etcd cannot do. A driver sends this on proof of another leader
+   * in the same term, because neither can then commit safely.
    */
   record Resign() implements RaftInput {
 

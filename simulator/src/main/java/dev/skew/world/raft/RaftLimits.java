@@ -1,14 +1,14 @@
 package dev.skew.world.raft;
 
 /**
- * Bounds on messages and on the log, as etcd's server sets them.
+ * Limits on messages and on the log, as etcd's server sets them.
  *
- * @param messageBytes most bytes of entries in one append message; one entry always fits
- * @param inflightMessages most unanswered append messages to one peer
- * @param snapshotEntries a snapshot is due when more than so many entries were applied since the
- *     last
- * @param keptEntries entries kept behind a snapshot, so that a slow follower can still catch up
- *     from the log
+ * @param messageBytes maximum bytes of entries in one append message; one entry always fits
+ * @param inflightMessages maximum unacknowledged append messages per peer
+ * @param snapshotEntries a snapshot is due once more entries than this were applied since the last
+ *     one
+ * @param keptEntries entries retained behind a snapshot, so that a slow follower can catch up from
+ *     the log
  */
 public record RaftLimits(
     long messageBytes, int inflightMessages, long snapshotEntries, long keptEntries) {

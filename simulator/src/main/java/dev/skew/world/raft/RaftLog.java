@@ -4,18 +4,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's log: its last snapshot, and the entries that are still held. Immutable from outside;
- * appending to the newest view of an array writes into the array's free end, anything else copies
- * what is held.
+ * A member's immutable log: its last snapshot and the retained entries. Appending to the newest
+ * view reuses the array's free capacity; any other append copies the entries.
  */
 public final class RaftLog {
 
-  /** What {@link #termAt} gives for an index that is not held. */
+  /** The result of {@link #termAt} for an index outside the log. */
   public static final long UNKNOWN_TERM = -1;
 
-  private static final int SMALLEST_ARRAY = 16;
+  private static final int MIN_CAPACITY = 16;
 
-  /** Slots below {@code used} are taken for good; the view that ends there may take the next. */
+  /** Slots below {@code used} never change; only a view that ends there may append in place. */
   private static final class Slots {
     private final @Nullable Entry[] items;
     private int used;
@@ -27,7 +26,7 @@ public final class RaftLog {
   }
 
   private final Snapshot snapshot;
-  private final long base; // index before the first held entry
+  private final long base; // index before the first retained entry
   private final long baseTerm;
   private final Slots slots;
   private final int from;
@@ -42,10 +41,10 @@ public final class RaftLog {
     this.to = to;
   }
 
-  /** A log that holds nothing but a snapshot. */
+  /** A log with only a snapshot. */
   public static RaftLog startingAt(Snapshot snapshot) {
     return new RaftLog(
-        snapshot, snapshot.index(), snapshot.term(), new Slots(SMALLEST_ARRAY, 0), 0, 0);
+        snapshot, snapshot.index(), snapshot.term(), new Slots(MIN_CAPACITY, 0), 0, 0);
   }
 
   /** A log as read from disk: a snapshot and the entries after it. */
@@ -53,12 +52,12 @@ public final class RaftLog {
     return startingAt(snapshot).replaceFrom(snapshot.index() + 1, entries);
   }
 
-  /** The last snapshot; entries before its index may still be held. */
+  /** The last snapshot; entries before its index may still be retained. */
   public Snapshot snapshot() {
     return snapshot;
   }
 
-  /** Index of the first entry held, one more than {@link #lastIndex} when none is. */
+  /** The index of the first retained entry, or {@link #lastIndex} + 1 if there is none. */
   public long firstIndex() {
     return base + 1;
   }
@@ -71,7 +70,7 @@ public final class RaftLog {
     return to == from ? baseTerm : Objects.requireNonNull(slots.items[to - 1]).term();
   }
 
-  /** The term of the entry at an index, {@link #UNKNOWN_TERM} when compacted or not there yet. */
+  /** The term at an index, or {@link #UNKNOWN_TERM} if it is compacted or beyond the end. */
   public long termAt(long index) {
     if (index == base) {
       return baseTerm;
@@ -82,19 +81,20 @@ public final class RaftLog {
   /** The entry at an index from {@link #firstIndex} to {@link #lastIndex}. */
   public Entry entryAt(long index) {
     if (index <= base || index > lastIndex()) {
-      throw new IndexOutOfBoundsException("no entry " + index + " in a log that holds " + held());
+      throw new IndexOutOfBoundsException(
+          "no entry " + index + " in a log that holds " + indexRange());
     }
     return Objects.requireNonNull(slots.items[slot(index)]);
   }
 
-  /** The entries from {@code first} to {@code last}, both held; empty when {@code first > last}. */
+  /** The entries from {@code first} to {@code last}, inclusive; empty if {@code first > last}. */
   public EntryList slice(long first, long last) {
     if (first > last) {
       return EntryList.EMPTY;
     }
     if (first <= base || last > lastIndex()) {
       throw new IndexOutOfBoundsException(
-          "slice [" + first + ", " + last + "] of a log that holds " + held());
+          "slice [" + first + ", " + last + "] of a log that holds " + indexRange());
     }
     return new EntryList(slots.items, slot(first), slot(last) + 1);
   }
@@ -113,18 +113,18 @@ public final class RaftLog {
     return slice(first, last);
   }
 
-  /** Whether a log that ends so is at least as up to date as this one (paper §5.4.1). */
+  /** Whether a log with this last entry is at least as up to date as this one (paper §5.4.1). */
   public boolean isNotNewerThan(long otherLastTerm, long otherLastIndex) {
     return otherLastTerm > lastTerm()
         || (otherLastTerm == lastTerm() && otherLastIndex >= lastIndex());
   }
 
-  /** Keeps what is before {@code index}, then holds {@code entries}, the first of which is it. */
+  /** Replaces the entries from {@code index} on with {@code entries}, which must start there. */
   RaftLog replaceFrom(long index, EntryList entries) {
     if (!entries.isEmpty() && entries.first().index() != index) {
       throw new IllegalArgumentException("entries " + entries + " do not begin at " + index);
     }
-    Slots target = room(slot(index), entries.size());
+    Slots target = ensureCapacity(slot(index), entries.size());
     int keptFrom = target == slots ? from : 0;
     int end = target.used;
     entries.copyInto(target.items, end);
@@ -132,28 +132,27 @@ public final class RaftLog {
     return new RaftLog(snapshot, base, baseTerm, target, keptFrom, target.used);
   }
 
-  /** One more entry at the end. */
   RaftLog append(Entry entry) {
-    Slots target = room(to, 1);
+    Slots target = ensureCapacity(to, 1);
     int keptFrom = target == slots ? from : 0;
     target.items[target.used++] = entry;
     return new RaftLog(snapshot, base, baseTerm, target, keptFrom, target.used);
   }
 
-  /** Forgets everything but a snapshot that was received. */
+  /** Replaces the whole log with a received snapshot. */
   RaftLog restoredFrom(Snapshot received) {
     return startingAt(received);
   }
 
-  /** Takes note of an own snapshot and forgets the entries more than {@code kept} behind it. */
+  /** Records a local snapshot and discards the entries more than {@code kept} behind it. */
   RaftLog compactedTo(Snapshot taken, long kept) {
     long newBase = Math.max(base, Math.min(taken.index() - kept, lastIndex()));
     return new RaftLog(taken, newBase, termAt(newBase), slots, from + (int) (newBase - base), to);
   }
 
   /**
-   * The largest index up to {@code index} whose term is at most {@code term}: how 3.5 skips a whole
-   * term that cannot match. An index beyond the log is given back as it is.
+   * The largest index up to {@code index} whose term is at most {@code term}, which etcd 3.5 uses
+   * to skip conflicting terms. An index beyond the log is returned unchanged.
    */
   long lastIndexWithin(long index, long term) {
     if (index > lastIndex()) {
@@ -166,7 +165,7 @@ public final class RaftLog {
     return candidate;
   }
 
-  private String held() {
+  private String indexRange() {
     return "[" + firstIndex() + ", " + lastIndex() + "]";
   }
 
@@ -174,13 +173,13 @@ public final class RaftLog {
     return from + (int) (index - base - 1);
   }
 
-  /** An array whose next free slot is the one after the {@code end - from} entries kept. */
-  private Slots room(int end, int count) {
+  /** Returns slots with the first {@code end - from} entries and room for {@code count} more. */
+  private Slots ensureCapacity(int end, int count) {
     if (end == slots.used && end + count <= slots.items.length) {
       return slots;
     }
     int kept = end - from;
-    Slots copy = new Slots(Math.max(SMALLEST_ARRAY, 2 * (kept + count)), kept);
+    Slots copy = new Slots(Math.max(MIN_CAPACITY, 2 * (kept + count)), kept);
     System.arraycopy(slots.items, from, copy.items, 0, kept);
     return copy;
   }

@@ -5,13 +5,13 @@ import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
-/** What members say to each other. The sender is not part of it: the transport knows it. */
+/** A message between Raft members. The transport supplies the sender. */
 public sealed interface RaftMessage extends WireMessage {
 
   /** Framing and the fixed fields of etcd's message, about as protobuf encodes them. */
   int HEADER_BYTES = 48;
 
-  /** The sender's term; 0 for requests that are passed on to whoever leads. */
+  /** The sender's term; 0 for requests that are forwarded to the leader. */
   long term();
 
   void accept(Handler handler);
@@ -53,10 +53,10 @@ public sealed interface RaftMessage extends WireMessage {
   }
 
   /**
-   * Asks for a vote (paper §5.2, §5.4.1).
+   * Requests a vote (paper §5.2, §5.4.1).
    *
-   * @param transfer the candidate campaigns because its leader told it to, so leases do not count
-   *     (thesis §4.2.3)
+   * @param transfer whether the campaign is a leadership transfer, which bypasses leases (thesis
+   *     §4.2.3)
    */
   record VoteRequest(long term, long lastIndex, long lastTerm, boolean transfer)
       implements RaftMessage {
@@ -81,7 +81,7 @@ public sealed interface RaftMessage extends WireMessage {
     }
   }
 
-  /** Answers a {@link VoteRequest}. */
+  /** The response to a {@link VoteRequest}. */
   record VoteResponse(long term, boolean granted) implements RaftMessage {
 
     @Override
@@ -101,7 +101,7 @@ public sealed interface RaftMessage extends WireMessage {
   }
 
   /**
-   * Asks whether a vote would be granted (thesis §9.6).
+   * Checks whether a vote would be granted (thesis §9.6).
    *
    * @param term the term that the sender would campaign in, one above its own
    */
@@ -124,9 +124,9 @@ public sealed interface RaftMessage extends WireMessage {
   }
 
   /**
-   * Answers a {@link PreVoteRequest}.
+   * The response to a {@link PreVoteRequest}.
    *
-   * @param term the term asked for when granted, the sender's own when not
+   * @param term the requested term if granted, otherwise the sender's own
    */
   record PreVoteResponse(long term, boolean granted) implements RaftMessage {
 
@@ -184,14 +184,13 @@ public sealed interface RaftMessage extends WireMessage {
   }
 
   /**
-   * Answers {@link AppendEntries} and {@link InstallSnapshot}; with a higher term it also tells a
-   * leader of old that it leads no more.
+   * The response to {@link AppendEntries} and {@link InstallSnapshot}; a higher term also deposes a
+   * stale leader.
    *
-   * @param index last index that now agrees with the leader's log; when rejected, the one that did
-   *     not
-   * @param rejected the entry before the first was missing or had another term
-   * @param hintIndex when rejected, where to try next
-   * @param hintTerm when rejected, the term there; 0 from 3.4
+   * @param index the last index that matches the leader's log; if rejected, the one that did not
+   * @param rejected whether the previous entry was missing or had another term
+   * @param hintIndex if rejected, where to try next
+   * @param hintTerm if rejected, the term there; 0 in etcd 3.4
    */
   record AppendResponse(long term, long index, boolean rejected, long hintIndex, long hintTerm)
       implements RaftMessage {
@@ -222,10 +221,10 @@ public sealed interface RaftMessage extends WireMessage {
   /**
    * Keeps followers from campaigning.
    *
-   * @param commit the leader's commit index, as far as this follower is known to hold the log
-   * @param readContext the newest read that waits for a quorum, 0 when none does
-   * @param sentTick the leader's own tick count, which the answer gives back: what a lease counts
-   *     from
+   * @param commit the leader's commit index, capped at the follower's match index
+   * @param readContext the newest read that waits for a quorum, or 0 for none
+   * @param sentTick the leader's tick count, which the response echoes and from which a lease
+   *     starts
    */
   record Heartbeat(long term, long commit, long readContext, long sentTick) implements RaftMessage {
 
@@ -245,7 +244,7 @@ public sealed interface RaftMessage extends WireMessage {
     }
   }
 
-  /** Answers a {@link Heartbeat}, giving back what identified it. */
+  /** The response to a {@link Heartbeat}, which echoes its read context and tick. */
   record HeartbeatResponse(long term, long readContext, long sentTick) implements RaftMessage {
 
     @Override
@@ -264,7 +263,7 @@ public sealed interface RaftMessage extends WireMessage {
     }
   }
 
-  /** Replaces the log of a follower that is behind what the leader still holds (paper §7). */
+  /** Replaces the log of a follower that needs entries that the leader has compacted (paper §7). */
   record InstallSnapshot(long term, Snapshot snapshot) implements RaftMessage {
 
     @Override
@@ -291,7 +290,7 @@ public sealed interface RaftMessage extends WireMessage {
     }
   }
 
-  /** Tells the target of a leadership transfer to campaign at once (thesis §3.10). */
+  /** Makes the target of a leadership transfer campaign immediately (thesis §3.10). */
   record TimeoutNow(long term) implements RaftMessage {
 
     @Override
@@ -310,7 +309,7 @@ public sealed interface RaftMessage extends WireMessage {
     }
   }
 
-  /** Passes a proposal on to the leader. It has no term: it holds for whoever leads. */
+  /** Forwards a proposal to the leader. It has no term, so any leader accepts it. */
   record ForwardProposal(List<Payload> payloads) implements RaftMessage {
 
     public ForwardProposal {
@@ -348,7 +347,7 @@ public sealed interface RaftMessage extends WireMessage {
     }
   }
 
-  /** Passes a wish for another leader on to the present one. */
+  /** Forwards a leadership transfer request to the leader. */
   record ForwardTransfer(NodeId to) implements RaftMessage {
 
     @Override
@@ -372,7 +371,7 @@ public sealed interface RaftMessage extends WireMessage {
     }
   }
 
-  /** Asks the leader up to where a read must wait (thesis §6.4). */
+  /** Requests from the leader the index that a read must wait for (thesis §6.4). */
   record ReadIndexRequest(long context) implements RaftMessage {
 
     @Override
@@ -396,7 +395,7 @@ public sealed interface RaftMessage extends WireMessage {
     }
   }
 
-  /** Answers a {@link ReadIndexRequest}. */
+  /** The response to a {@link ReadIndexRequest}. */
   record ReadIndexResponse(long term, long context, long index) implements RaftMessage {
 
     @Override

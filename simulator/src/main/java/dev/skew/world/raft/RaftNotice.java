@@ -4,15 +4,15 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Something that etcd would log: for traces, logs and counters; nothing has to be done. */
+/** An informational effect that etcd would log, used for traces, logs and counters. */
 public sealed interface RaftNotice extends RaftEffect {
 
-  /** In kebab-case, as it stands in trace files. */
+  /** The kebab-case name in trace files. */
   String kind();
 
   void describe(TraceFields fields);
 
-  /** A follower, candidate or leader became something else. */
+  /** The member's role changed. */
   record RoleChanged(Role from, Role to, long term) implements RaftNotice {
 
     @Override
@@ -26,7 +26,7 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** The term rose. */
+  /** The term increased. */
   record TermChanged(long from, long to) implements RaftNotice {
 
     @Override
@@ -40,7 +40,7 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** The member knows another leader than before, or none. */
+  /** The known leader changed, possibly to none. */
   record LeaderChanged(@Nullable NodeId from, @Nullable NodeId to, long term)
       implements RaftNotice {
 
@@ -58,7 +58,7 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** The timeout passed, or a leader asked: the member begins a campaign from this term. */
+  /** The member starts a campaign from this term, after a timeout or for a transfer. */
   record CampaignStarted(long term, boolean preVote, boolean transfer) implements RaftNotice {
 
     @Override
@@ -86,7 +86,7 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** A candidate was not even answered, because the leader was heard too lately (thesis §4.2.3). */
+  /** A vote request was ignored because the leader's lease is still valid (thesis §4.2.3). */
   record VoteIgnored(NodeId candidate, long term, int remainingTicks) implements RaftNotice {
 
     @Override
@@ -103,7 +103,7 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** A leader heard no majority for an election timeout and steps down. */
+  /** A leader steps down after an election timeout without an active majority. */
   record QuorumLost(long term) implements RaftNotice {
 
     @Override
@@ -117,7 +117,7 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** A change of membership was appended as an empty entry, because another is still underway. */
+  /** A membership change was replaced with an empty entry, because another is still pending. */
   record ChangeRefused(MembershipChange change, long pendingIndex) implements RaftNotice {
 
     @Override
@@ -134,7 +134,7 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** A leadership transfer began, or was given up. */
+  /** A leadership transfer started or was aborted. */
   record TransferChanged(NodeId to, boolean started) implements RaftNotice {
 
     @Override
@@ -148,7 +148,7 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** A read will get no answer: no leader is known, or it has committed nothing in its term. */
+  /** A read was dropped: no leader is known, or it has committed nothing in its term. */
   record ReadDropped(long context) implements RaftNotice {
 
     @Override

@@ -1,16 +1,16 @@
 package dev.skew.world.raft;
 
 /**
- * How a member runs Raft; equal on all members of a sane cluster.
+ * A member's Raft configuration, normally the same on all members.
  *
- * @param electionTicks T: timeouts are drawn from [T, 2T - 1] ticks, leases and check-quorum last T
- * @param heartbeatTicks ticks between two heartbeats of a leader
- * @param checkQuorum a leader that hears no majority for T ticks steps down, and a voter that heard
- *     a leader less than T ticks ago ignores candidates
- * @param preVote ask before raising the term (thesis §9.6)
- * @param limits bounds on messages and log
- * @param release whose behaviour where etcd's releases differ
- * @param unsafe what is given up on purpose
+ * @param electionTicks T: timeouts are drawn from [T, 2T - 1] ticks; leases and check-quorum last T
+ * @param heartbeatTicks ticks between a leader's heartbeats
+ * @param checkQuorum whether a leader steps down after T ticks without an active majority, and
+ *     voters ignore candidates for T ticks after hearing from a leader
+ * @param preVote whether a pre-vote precedes raising the term (thesis §9.6)
+ * @param limits limits on messages and the log
+ * @param release the etcd release to follow where releases differ
+ * @param unsafe the safety guarantees that are deliberately disabled
  */
 public record RaftSettings(
     int electionTicks,

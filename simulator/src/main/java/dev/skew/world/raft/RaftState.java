@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member at one moment. {@link RaftCore} makes the next one; nothing changes once a step has
- * returned it. Its accessors are what status pages, exporters and checkers read.
+ * The immutable state of one member, from which {@link RaftCore} computes the next. Status pages,
+ * exporters and checkers read its accessors.
  */
 public abstract sealed class RaftState permits Draft {
 
@@ -23,7 +23,7 @@ public abstract sealed class RaftState permits Draft {
   int electionElapsed;
   int heartbeatElapsed;
   int electionTimeout;
-  long chance;
+  long randomSeed;
   long ticks;
   Configuration configuration;
   Progress[] peers; // in the order of NodeId, self included
@@ -34,14 +34,14 @@ public abstract sealed class RaftState permits Draft {
   List<PendingRead> reads;
   List<PendingRead> postponedReads;
 
-  /** A state yet to be: a follower that knows only its log. */
+  /** Creates a follower from a log; the caller initializes the remaining fields. */
   RaftState(RaftSettings settings, NodeId self, RaftLog log) {
     this.settings = settings;
     this.self = self;
     this.log = log;
     this.role = Role.FOLLOWER;
     this.configuration = log.snapshot().configuration();
-    this.peers = MembershipRule.strangers(configuration, log.lastIndex() + 1);
+    this.peers = MembershipRule.initialProgress(configuration, log.lastIndex() + 1);
     this.votes = Votes.NONE;
     this.reads = List.of();
     this.postponedReads = List.of();
@@ -60,7 +60,7 @@ public abstract sealed class RaftState permits Draft {
     this.electionElapsed = state.electionElapsed;
     this.heartbeatElapsed = state.heartbeatElapsed;
     this.electionTimeout = state.electionTimeout;
-    this.chance = state.chance;
+    this.randomSeed = state.randomSeed;
     this.ticks = state.ticks;
     this.configuration = state.configuration;
     this.peers = state.peers;
@@ -72,7 +72,7 @@ public abstract sealed class RaftState permits Draft {
     this.postponedReads = state.postponedReads;
   }
 
-  /** A member of a new cluster, as etcd boots it: term 1, nothing but {@code Snapshot.initial}. */
+  /** A member of a new cluster, as etcd bootstraps it: term 1 and only {@code Snapshot.initial}. */
   public static RaftState bootstrap(
       RaftSettings settings, NodeId self, Configuration configuration, RandomSource random) {
     Snapshot start = Snapshot.initial(configuration);
@@ -81,13 +81,13 @@ public abstract sealed class RaftState permits Draft {
   }
 
   /**
-   * A member that comes up with what was durable. It is a follower, has applied its snapshot and
-   * nothing else, and has {@link #unapplied()} to hand to its state machine at once.
+   * Recovers a follower from durable state. Only its snapshot is applied, so the caller must apply
+   * {@link #unapplied()} immediately.
    *
-   * @param log its durable snapshot and the entries that follow it
-   * @param random drawn from once, so that a restarted member draws other timeouts than before
-   * @throws IllegalArgumentException when the commit index is beyond the log, so that entries which
-   *     were committed are lost: etcd refuses to start, and a shell has to look first
+   * @param log the durable snapshot and the entries after it
+   * @param random drawn from once, so that a restarted member gets new timeouts
+   * @throws IllegalArgumentException if the commit index is beyond the log, which means that
+   *     committed entries are lost; etcd refuses to start then, so a driver must check first
    */
   public static RaftState recover(
       RaftSettings settings, NodeId self, HardState hardState, RaftLog log, RandomSource random) {
@@ -100,7 +100,7 @@ public abstract sealed class RaftState permits Draft {
     draft.vote = draft.term == hardState.term() ? hardState.vote() : null;
     draft.commit = Math.max(hardState.commit(), log.snapshot().index());
     draft.applied = log.snapshot().index();
-    draft.chance = random.nextLong();
+    draft.randomSeed = random.nextLong();
     RoleRule.reset(draft, draft.term);
     return draft;
   }
@@ -121,12 +121,12 @@ public abstract sealed class RaftState permits Draft {
     return term;
   }
 
-  /** Whom the member voted for in this term. */
+  /** The candidate that the member voted for in this term. */
   public @Nullable NodeId vote() {
     return vote;
   }
 
-  /** Whom the member believes to lead in this term. */
+  /** The known leader of this term. */
   public @Nullable NodeId leader() {
     return leader;
   }
@@ -143,7 +143,7 @@ public abstract sealed class RaftState permits Draft {
     return commit;
   }
 
-  /** As far as {@link RaftInput.Applied} said. */
+  /** The highest index reported by {@link RaftInput.Applied}. */
   public long applied() {
     return applied;
   }
@@ -160,27 +160,27 @@ public abstract sealed class RaftState permits Draft {
     return configuration;
   }
 
-  /** The target of the transfer underway on this leader. */
+  /** The target of this leader's pending transfer. */
   public @Nullable NodeId transferTarget() {
     return transferTarget;
   }
 
-  /** Ticks since the member last heard a leader, or on a leader since the last quorum check. */
+  /** Ticks since the last message from a leader or, on a leader, since the last quorum check. */
   public int electionElapsed() {
     return electionElapsed;
   }
 
-  /** The timeout drawn for now, in ticks. */
+  /** The current randomized timeout, in ticks. */
   public int electionTimeout() {
     return electionTimeout;
   }
 
-  /** What a leader knows of each member's log, itself included; without meaning elsewhere. */
+  /** The replication progress of all members, including this one; meaningful only on a leader. */
   public List<Progress> progress() {
     return List.of(peers);
   }
 
-  /** What a leader knows of one member's log, null for a stranger. */
+  /** The replication progress of one member, or null for a non-member. */
   public @Nullable Progress progress(NodeId member) {
     int peer = find(peers, member);
     return peer < 0 ? null : peers[peer];

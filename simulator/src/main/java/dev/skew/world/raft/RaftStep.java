@@ -3,9 +3,9 @@ package dev.skew.world.raft;
 import java.util.List;
 
 /**
- * What became of an input.
+ * The result of one input.
  *
- * @param state the member afterwards
- * @param effects in the order of duties, never to be changed
+ * @param state the next state
+ * @param effects in execution order; must not be modified
  */
 public record RaftStep(RaftState state, List<RaftEffect> effects) {}

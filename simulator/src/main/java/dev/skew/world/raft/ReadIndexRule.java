@@ -13,10 +13,10 @@ final class ReadIndexRule {
 
   private ReadIndexRule() {}
 
-  static void ask(Draft draft, NodeId from, long context) {
+  static void onRequest(Draft draft, NodeId from, long context) {
     NodeId leader = draft.leader;
     if (draft.isLeader()) {
-      askLeader(draft, new PendingRead(context, from, draft.commit, List.of(draft.self)));
+      handleAsLeader(draft, new PendingRead(context, from, draft.commit, List.of(draft.self)));
     } else if (leader == null) {
       draft.emit(new RaftNotice.ReadDropped(context));
     } else {
@@ -30,9 +30,9 @@ final class ReadIndexRule {
     }
   }
 
-  private static void askLeader(Draft draft, PendingRead read) {
+  private static void handleAsLeader(Draft draft, PendingRead read) {
     if (isOnlyVoter(draft)) {
-      answer(draft, read);
+      respond(draft, read);
     } else if (draft.log.termAt(draft.commit) != draft.term) {
       // Entries of earlier terms may be committed without the leader knowing it yet.
       if (draft.settings.release() == EtcdRelease.V3_5) {
@@ -41,13 +41,13 @@ final class ReadIndexRule {
         draft.emit(new RaftNotice.ReadDropped(read.context()));
       }
     } else if (draft.settings.unsafe().leaseReads() && LeaseRule.holdsLease(draft)) {
-      answer(draft, read);
+      respond(draft, read);
     } else {
       confirm(draft, read);
     }
   }
 
-  /** A leader that was removed must ask the one voter that is left, who may lead by now. */
+  /** A removed leader must still confirm with the last voter, which may be the leader by now. */
   private static boolean isOnlyVoter(Draft draft) {
     List<NodeId> voters = draft.configuration.voters();
     return voters.size() == 1 && voters.get(0).equals(draft.self);
@@ -60,7 +60,7 @@ final class ReadIndexRule {
     HeartbeatRule.broadcast(draft, read.context());
   }
 
-  /** 3.5: the leader's first commit in its term lets the reads in that waited for it. */
+  /** In etcd 3.5, the leader's first commit in its term releases the postponed reads. */
   static void releasePostponed(Draft draft) {
     List<PendingRead> waiting = draft.postponedReads;
     if (waiting.isEmpty() || draft.log.termAt(draft.commit) != draft.term) {
@@ -68,12 +68,12 @@ final class ReadIndexRule {
     }
     draft.postponedReads = List.of();
     for (PendingRead read : waiting) {
-      askLeader(
+      handleAsLeader(
           draft, new PendingRead(read.context(), read.from(), draft.commit, read.confirmedBy()));
     }
   }
 
-  /** The context that the next heartbeat carries: whoever confirms it confirms all before it. */
+  /** The context for the next heartbeat, whose confirmation also confirms all earlier reads. */
   static long newestContext(Draft draft) {
     return draft.reads.isEmpty() ? NO_CONTEXT : draft.reads.get(draft.reads.size() - 1).context();
   }
@@ -84,12 +84,12 @@ final class ReadIndexRule {
       return;
     }
     List<PendingRead> reads = new ArrayList<>(draft.reads);
-    PendingRead read = reads.get(position).confirmedAlsoBy(by);
+    PendingRead read = reads.get(position).withConfirmation(by);
     reads.set(position, read);
     if (isConfirmed(draft.configuration, read)) {
       List<PendingRead> done = reads.subList(0, position + 1);
       for (PendingRead each : done) {
-        answer(draft, each);
+        respond(draft, each);
       }
       done.clear();
     }
@@ -104,7 +104,7 @@ final class ReadIndexRule {
     return voters >= configuration.quorum();
   }
 
-  private static void answer(Draft draft, PendingRead read) {
+  private static void respond(Draft draft, PendingRead read) {
     if (read.from().equals(draft.self)) {
       draft.emit(new RaftEffect.ReadReady(read.context(), read.index()));
     } else {

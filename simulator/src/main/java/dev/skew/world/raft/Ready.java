@@ -11,33 +11,31 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers the effects of steps while the disk is busy, as etcd's loop does, and gives them as one
- * batch when it is free again. The shell steps inputs as they arrive and {@link #absorb}s each
- * step; whenever no batch is underway and this is not empty it {@link #take}s one and then, in this
- * order:
+ * Accumulates the effects of steps while the disk is busy and returns them as one batch, as etcd's
+ * loop does. The driver calls {@link #absorb} after each step. Whenever no batch is in progress and
+ * this is not empty, it calls {@link #take} and then:
  *
  * <ol>
- *   <li>sends {@link Batch#messages()} at once if {@link Batch#sendsFirst()}: on a leader;
+ *   <li>sends {@link Batch#messages()} immediately if {@link Batch#sendsFirst()};
  *   <li>writes {@link Batch#snapshot()}, {@link Batch#hardState()} and {@link Batch#entries()}, and
  *       waits for the disk if {@link Batch#mustSync()};
- *   <li>sends {@link Batch#messages()} now otherwise: a vote, an acknowledgement of entries and a
- *       raised term are promises, and must be durable first;
+ *   <li>otherwise sends {@link Batch#messages()} now, because votes, acknowledged entries and new
+ *       terms must be durable first;
  *   <li>restores {@link Batch#snapshot()}, applies {@link Batch#committed()}, and steps {@link
- *       RaftInput.Applied} with {@link Batch#appliedIndex()} if that is not 0; the batch is over;
- *   <li>answers {@link Batch#reads()} as far as their indexes are applied.
+ *       RaftInput.Applied} with {@link Batch#appliedIndex()} unless it is 0, which ends the batch;
+ *   <li>serves the {@link Batch#reads()} whose indexes are applied.
  * </ol>
  *
- * <p>A shell that sees a {@link RaftEffect.Panic} among {@link Batch#others()} crashes the node.
- * Instead of the snapshot in a {@link RaftMessage.InstallSnapshot} etcd's server sends a fresh one
- * of all that it has applied ({@link RaftState#snapshotOf}), which may know members that the old
- * one does not; a shell should do the same.
+ * <p>On a {@link RaftEffect.Panic} in {@link Batch#others()}, the driver crashes the node. Like
+ * etcd's server, it should replace the snapshot in a {@link RaftMessage.InstallSnapshot} with a
+ * fresh one ({@link RaftState#snapshotOf}), which may include newer members.
  *
- * <p>A crash loses what was not taken, and of what was taken the writes that were not yet synced.
+ * <p>A crash loses all effects that were not taken, and all unsynced writes.
  */
 public final class Ready {
 
-  /** A batch seldom has more of a kind. */
-  private static final int FEW = 4;
+  /** A batch rarely has more effects of one type. */
+  private static final int INITIAL_CAPACITY = 4;
 
   private @Nullable HardState hardState;
   private @Nullable Snapshot snapshot;
@@ -45,23 +43,23 @@ public final class Ready {
   private EntryList committed = EntryList.EMPTY;
   private boolean mustSync;
   private boolean leads;
-  private List<Send> messages = new ArrayList<>(FEW);
-  private List<ReadReady> reads = new ArrayList<>(FEW);
-  private List<Duty> others = new ArrayList<>(FEW);
-  private List<RaftNotice> notices = new ArrayList<>(FEW);
+  private List<Send> messages = new ArrayList<>(INITIAL_CAPACITY);
+  private List<ReadReady> reads = new ArrayList<>(INITIAL_CAPACITY);
+  private List<Duty> others = new ArrayList<>(INITIAL_CAPACITY);
+  private List<RaftNotice> notices = new ArrayList<>(INITIAL_CAPACITY);
 
   /**
-   * What to do at once, and in which order.
+   * The accumulated effects of several steps.
    *
-   * @param leads whether the member leads
-   * @param hardState to write, null when it did not change
-   * @param entries to write, replacing what stands at their indexes and after
-   * @param mustSync wait for the disk before going on
-   * @param snapshot to write and to restore, null when none was received
+   * @param leads whether the member is the leader
+   * @param hardState to write, or null if unchanged
+   * @param entries to write, replacing those at their indexes and after
+   * @param mustSync whether to wait for the disk before continuing
+   * @param snapshot to write and restore, or null if none was received
    * @param messages to send, in order
    * @param committed to apply, all after the snapshot
-   * @param reads that may be answered, each from its index on
-   * @param others snapshots that are due, dropped proposals, new configurations, in order
+   * @param reads to serve once their indexes are applied
+   * @param others due snapshots, dropped proposals and new configurations, in order
    * @param notices for traces and logs, in order
    */
   public record Batch(
@@ -77,17 +75,17 @@ public final class Ready {
       List<RaftNotice> notices) {
 
     /**
-     * Whether messages may leave before the write is durable: the member leads, and commits nothing
-     * that this batch writes. A single voter does, and its learners must not hear of a commit that
-     * a crash can undo (etcd 3.4 lets them).
+     * Whether messages may be sent before the write is durable: the member is the leader and
+     * commits nothing that this batch writes. A single voter does commit such entries, and its
+     * learners must not see a commit that a crash can undo (etcd 3.4 lets them).
      */
     public boolean sendsFirst() {
       return leads && appliesFirst();
     }
 
     /**
-     * Whether what is committed may be applied before the write is durable: none of it is in this
-     * write. A single voter's is, and must not be answered for before the disk has it.
+     * Whether committed entries may be applied before the write is durable, because none is part of
+     * it. A single voter's entries are, and must not be acknowledged before the sync.
      */
     public boolean appliesFirst() {
       return entries.isEmpty()
@@ -95,7 +93,7 @@ public final class Ready {
           || committed.last().index() < entries.first().index();
     }
 
-    /** The index to report as applied, 0 when the batch brings nothing to apply. */
+    /** The index to report as applied, or 0 if there is nothing to apply. */
     public long appliedIndex() {
       if (!committed.isEmpty()) {
         return committed.last().index();
@@ -109,7 +107,7 @@ public final class Ready {
     }
   }
 
-  /** Takes over the effects of a step; notices and other duties included. */
+  /** Adds all effects of a step. */
   public void absorb(RaftStep step) {
     leads = step.state().isLeader();
     List<RaftEffect> effects = step.effects();
@@ -155,7 +153,7 @@ public final class Ready {
         && notices.isEmpty();
   }
 
-  /** Everything gathered since the last call, and begins anew. */
+  /** Returns and clears the effects accumulated since the last call. */
   public Batch take() {
     dropAllButLastAppendResponse();
     Batch batch =
@@ -165,11 +163,11 @@ public final class Ready {
             entries,
             mustSync,
             snapshot,
-            given(messages),
+            handOver(messages),
             committed,
-            given(reads),
-            given(others),
-            given(notices));
+            handOver(reads),
+            handOver(others),
+            handOver(notices));
     hardState = null;
     snapshot = null;
     entries = EntryList.EMPTY;
@@ -182,16 +180,16 @@ public final class Ready {
     return batch;
   }
 
-  /** Hands a list over; {@link #emptied} then begins another, so that nothing is copied. */
-  private static <T> List<T> given(List<T> gathered) {
-    return gathered.isEmpty() ? List.of() : gathered;
+  /** Hands a list over without copying it; {@link #emptied} then starts a new one. */
+  private static <T> List<T> handOver(List<T> list) {
+    return list.isEmpty() ? List.of() : list;
   }
 
-  private static <T> List<T> emptied(List<T> given) {
-    return given.isEmpty() ? given : new ArrayList<>(FEW);
+  private static <T> List<T> emptied(List<T> list) {
+    return list.isEmpty() ? list : new ArrayList<>(INITIAL_CAPACITY);
   }
 
-  /** As etcd's server does: the last one of a batch says it all. */
+  /** As in etcd's server, the last response of a batch supersedes the earlier ones. */
   private void dropAllButLastAppendResponse() {
     boolean kept = false;
     for (int i = messages.size() - 1; i >= 0; i--) {

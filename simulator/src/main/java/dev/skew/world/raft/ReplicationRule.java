@@ -10,7 +10,7 @@ final class ReplicationRule {
 
   private ReplicationRule() {}
 
-  /** Appends to the leader's own log; the leader is the first to hold it. */
+  /** Appends to the leader's log and advances its own match index. */
   static void appendOwn(Draft draft, List<Payload> payloads) {
     for (Payload payload : payloads) {
       draft.append(payload);
@@ -20,7 +20,7 @@ final class ReplicationRule {
     advanceCommit(draft);
   }
 
-  /** Sends everyone what is due, even if it is only the commit index. */
+  /** Sends pending entries, or at least the commit index, to every peer. */
   static void broadcast(Draft draft) {
     for (int i = 0; i < draft.peers.length; i++) {
       if (!draft.peers[i].member().equals(draft.self)) {
@@ -30,9 +30,9 @@ final class ReplicationRule {
   }
 
   /**
-   * Sends a member one message of entries, unless it must wait.
+   * Sends one append message to a member, unless it is paused.
    *
-   * @param evenIfEmpty send also when there are no entries, for the commit index
+   * @param evenIfEmpty whether to send without entries, for the commit index
    * @return whether anything was sent
    */
   static boolean send(Draft draft, int peer, boolean evenIfEmpty) {
@@ -41,12 +41,12 @@ final class ReplicationRule {
       return false;
     }
     RaftLog log = draft.log;
-    boolean held = progress.next() >= log.firstIndex();
-    boolean empty = !held || progress.next() > log.lastIndex();
+    boolean isRetained = progress.next() >= log.firstIndex();
+    boolean empty = !isRetained || progress.next() > log.lastIndex();
     if (empty && !evenIfEmpty) {
       return false;
     }
-    if (!held) {
+    if (!isRetained) {
       return SnapshotRule.send(draft, peer);
     }
     EntryList entries =
@@ -58,12 +58,12 @@ final class ReplicationRule {
         progress.member(),
         new AppendEntries(draft.term, previous, log.termAt(previous), draft.commit, entries));
     if (!empty) {
-      noteSent(draft, peer, entries.last().index());
+      recordSent(draft, peer, entries.last().index());
     }
     return true;
   }
 
-  private static void noteSent(Draft draft, int peer, long lastIndex) {
+  private static void recordSent(Draft draft, int peer, long lastIndex) {
     Progress progress = draft.peers[peer];
     draft.setPeer(
         peer,
@@ -130,7 +130,7 @@ final class ReplicationRule {
     };
   }
 
-  /** The transport failed: what was sent ahead is probably lost. */
+  /** Returns to probing after a transport failure, since pipelined messages are probably lost. */
   static void onUnreachable(Draft draft, NodeId member) {
     int peer = draft.peer(member);
     if (draft.isLeader() && peer >= 0 && draft.peers[peer].mode() == Progress.Mode.REPLICATE) {
@@ -138,7 +138,9 @@ final class ReplicationRule {
     }
   }
 
-  /** Commits what a majority holds, if it is of the present term (§5.4.2, figure 8). */
+  /**
+   * Commits the majority's match index if its entry is from the current term (§5.4.2, figure 8).
+   */
   static boolean advanceCommit(Draft draft) {
     long index = majorityMatch(draft);
     if (index <= draft.commit || draft.log.termAt(index) != draft.term) {
@@ -161,7 +163,7 @@ final class ReplicationRule {
         matches[at] = matches[at - 1];
         at--;
       }
-      matches[at] = progress.match(); // falling order
+      matches[at] = progress.match(); // descending order
     }
     return voters == 0 ? 0 : matches[voters / 2];
   }

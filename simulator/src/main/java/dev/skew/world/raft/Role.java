@@ -1,9 +1,9 @@
 package dev.skew.world.raft;
 
-/** What a member is in the current term. */
+/** A member's role in the current term. */
 public enum Role {
   FOLLOWER("follower"),
-  /** Asks whether it could win before it raises its term (thesis §9.6). */
+  /** Checks whether it could win before it raises its term (thesis §9.6). */
   PRE_CANDIDATE("pre-candidate"),
   CANDIDATE("candidate"),
   LEADER("leader");
@@ -14,7 +14,7 @@ public enum Role {
     this.label = label;
   }
 
-  /** The name as traces write it. */
+  /** The name in traces. */
   public String label() {
     return label;
   }

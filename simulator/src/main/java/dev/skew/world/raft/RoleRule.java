@@ -6,7 +6,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a member changes its role (paper, figure 4), and what it forgets when it does. */
+/** Role transitions (paper, figure 4) and the state that they reset. */
 final class RoleRule {
 
   private RoleRule() {}
@@ -14,7 +14,7 @@ final class RoleRule {
   static void becomeFollower(Draft draft, long term, @Nullable NodeId leader) {
     reset(draft, term);
     draft.leader = leader;
-    become(draft, Role.FOLLOWER);
+    setRole(draft, Role.FOLLOWER);
   }
 
   /** Raises the term and votes for itself. */
@@ -22,7 +22,7 @@ final class RoleRule {
     check(!draft.isLeader(), "a leader cannot become a candidate in term %d", draft.term);
     reset(draft, draft.term + 1);
     draft.vote = draft.self;
-    become(draft, Role.CANDIDATE);
+    setRole(draft, Role.CANDIDATE);
   }
 
   /** Changes neither term nor vote, and draws no new timeout. */
@@ -30,10 +30,10 @@ final class RoleRule {
     check(!draft.isLeader(), "a leader cannot become a pre-candidate in term %d", draft.term);
     draft.votes = Votes.NONE;
     draft.leader = null;
-    become(draft, Role.PRE_CANDIDATE);
+    setRole(draft, Role.PRE_CANDIDATE);
   }
 
-  /** Opens the term with an empty entry, without which older entries never commit (§5.4.2, §8). */
+  /** Starts the term with an empty entry, without which older entries never commit (§5.4.2, §8). */
   static void becomeLeader(Draft draft) {
     check(
         draft.role != Role.FOLLOWER,
@@ -41,16 +41,16 @@ final class RoleRule {
         draft.term);
     reset(draft, draft.term);
     draft.leader = draft.self;
-    become(draft, Role.LEADER);
+    setRole(draft, Role.LEADER);
     int self = draft.peer(draft.self);
     draft.setPeer(self, draft.peers[self].replicating());
 
-    // A change of an earlier term may still be unapplied: looking for it would cost a scan.
+    // Assumes that an earlier term's change is still unapplied, to avoid scanning the log.
     draft.pendingChange = draft.log.lastIndex();
     ReplicationRule.appendOwn(draft, List.of(Payload.NoOp.INSTANCE));
   }
 
-  /** What every change of role but that to pre-candidate begins with. */
+  /** Resets volatile state on every transition except to pre-candidate. */
   static void reset(Draft draft, long term) {
     if (draft.term != term) {
       draft.emit(new RaftNotice.TermChanged(draft.term, term));
@@ -67,10 +67,10 @@ final class RoleRule {
     draft.pendingChange = 0;
     draft.reads = List.of();
     draft.postponedReads = List.of();
-    forgetProgress(draft);
+    resetProgress(draft);
   }
 
-  private static void forgetProgress(Draft draft) {
+  private static void resetProgress(Draft draft) {
     Progress[] fresh = new Progress[draft.peers.length];
     long last = draft.log.lastIndex();
     for (int i = 0; i < fresh.length; i++) {
@@ -81,7 +81,7 @@ final class RoleRule {
     draft.setPeers(fresh);
   }
 
-  private static void become(Draft draft, Role role) {
+  private static void setRole(Draft draft, Role role) {
     if (draft.role != role) {
       draft.emit(new RaftNotice.RoleChanged(draft.role, role, draft.term));
       draft.role = role;

@@ -3,10 +3,10 @@ package dev.skew.world.raft;
 /**
  * The state machine after the entry at {@code index}, which replaces all entries up to it.
  *
- * @param index of the last entry in it
- * @param term of that entry
- * @param configuration in force after that entry
- * @param image the state machine's own part
+ * @param index the index of its last entry
+ * @param term the term of that entry
+ * @param configuration the membership after that entry
+ * @param image the state machine's data
  */
 public record Snapshot(long index, long term, Configuration configuration, Image image) {
 
@@ -27,8 +27,8 @@ public record Snapshot(long index, long term, Configuration configuration, Image
   }
 
   /**
-   * Where a new cluster begins. etcd begins with one committed entry of term 1 for each initial
-   * member; here these are already within the snapshot, so that indexes and terms equal etcd's.
+   * The initial state of a new cluster. etcd starts with one committed entry of term 1 per initial
+   * member; this snapshot covers them, so that indexes and terms equal etcd's.
    */
   public static Snapshot initial(Configuration configuration) {
     return new Snapshot(configuration.voters().size(), 1, configuration, new EmptyImage());

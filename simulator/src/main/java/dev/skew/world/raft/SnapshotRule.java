@@ -4,12 +4,12 @@ import dev.skew.world.raft.RaftMessage.AppendResponse;
 import dev.skew.world.raft.RaftMessage.InstallSnapshot;
 import dev.skew.world.topology.NodeId;
 
-/** Compaction, and followers that are behind it (paper §7). */
+/** Log compaction and snapshot transfer (paper §7). */
 final class SnapshotRule {
 
   private SnapshotRule() {}
 
-  /** Sends the snapshot to a member that needs entries which are gone, if it seems alive. */
+  /** Sends the snapshot to a member that needs compacted entries, if it was recently active. */
   static boolean send(Draft draft, int peer) {
     Progress progress = draft.peers[peer];
     if (!progress.recentActive()) {
@@ -22,10 +22,10 @@ final class SnapshotRule {
   }
 
   static void onInstallSnapshot(Draft draft, NodeId from, InstallSnapshot message) {
-    if (FollowerRule.heedLeader(draft, from)) {
+    if (FollowerRule.acceptLeader(draft, from)) {
       boolean restored = restore(draft, message.snapshot());
-      long agreed = restored ? draft.log.lastIndex() : draft.commit;
-      draft.send(from, AppendResponse.accepted(draft.term, agreed));
+      long matchIndex = restored ? draft.log.lastIndex() : draft.commit;
+      draft.send(from, AppendResponse.accepted(draft.term, matchIndex));
     }
   }
 
@@ -34,7 +34,7 @@ final class SnapshotRule {
       return false;
     }
     if (draft.log.termAt(snapshot.index()) == snapshot.term()) {
-      draft.commitTo(snapshot.index()); // the log has it all, and perhaps more
+      draft.commitTo(snapshot.index()); // the log already contains the snapshot's entries
       return false;
     }
     draft.restore(snapshot);
@@ -49,11 +49,11 @@ final class SnapshotRule {
     }
     Progress progress = draft.peers[peer];
     Progress probing = arrived ? progress.probing() : progress.probingWithoutSnapshot();
-    // Arrived: its own answer comes next. Failed: not before the next heartbeat is answered.
+    // Waits for the follower's response or, after a failure, for the next heartbeat response.
     draft.setPeer(peer, probing.withProbeSent(true));
   }
 
-  static void askWhenDue(Draft draft) {
+  static void requestSnapshotIfDue(Draft draft) {
     long since = Math.max(draft.snapshotDue, draft.log.snapshot().index());
     if (draft.applied - since > draft.settings.limits().snapshotEntries()) {
       draft.snapshotDue = draft.applied;

@@ -11,15 +11,15 @@ import dev.skew.world.raft.RaftMessage.VoteRequest;
 import dev.skew.world.raft.RaftMessage.VoteResponse;
 import dev.skew.world.topology.NodeId;
 
-/** What a message's term does before the message is looked at (paper §5.1). */
+/** Checks a message's term before the message is handled (paper §5.1). */
 final class TermRule {
 
   private TermRule() {}
 
-  /** Whether the message is to be handled; the member may have stepped down for it. */
+  /** Whether to handle the message; a higher term may make the member step down first. */
   static boolean admits(Draft draft, NodeId from, RaftMessage message) {
     if (isResponse(message) && draft.peer(from) < 0) {
-      return false; // etcd's loop lets no answer of a stranger in
+      return false; // etcd drops responses from non-members
     }
     if (message.term() == 0 || message.term() == draft.term) {
       return true;
@@ -43,13 +43,13 @@ final class TermRule {
   }
 
   /**
-   * A leader of old hears of the new term only if it is told: with leases its voters ignore the
-   * candidate that has it, so that candidate must tell the leader itself. This is how a member that
-   * comes back with a raised term deposes a leader.
+   * Responds to a stale leader with the new term. With leases, its voters ignore the candidate that
+   * has that term, so the leader cannot learn it otherwise. This is how a member that returns with
+   * a higher term deposes a leader.
    */
   private static boolean admitsLower(Draft draft, NodeId from, RaftMessage message) {
-    boolean telling = draft.settings.checkQuorum() || draft.settings.preVote();
-    if (telling && (message instanceof Heartbeat || message instanceof AppendEntries)) {
+    boolean notifiesStaleLeader = draft.settings.checkQuorum() || draft.settings.preVote();
+    if (notifiesStaleLeader && (message instanceof Heartbeat || message instanceof AppendEntries)) {
       draft.send(from, AppendResponse.accepted(draft.term, 0));
     } else if (message instanceof PreVoteRequest) {
       draft.emit(new RaftNotice.VoteDecided(from, message.term(), false));

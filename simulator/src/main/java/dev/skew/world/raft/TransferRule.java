@@ -9,7 +9,7 @@ final class TransferRule {
 
   private TransferRule() {}
 
-  static void ask(Draft draft, NodeId target) {
+  static void onRequest(Draft draft, NodeId target) {
     NodeId leader = draft.leader;
     if (draft.isLeader()) {
       begin(draft, target);
@@ -28,7 +28,7 @@ final class TransferRule {
       return;
     }
     draft.emit(new RaftNotice.TransferChanged(target, true));
-    draft.electionElapsed = 0; // it has one election timeout from now
+    draft.electionElapsed = 0; // the transfer gets one election timeout
     draft.transferTarget = target;
     if (draft.peers[peer].match() == draft.log.lastIndex()) {
       draft.send(target, new TimeoutNow(draft.term));
@@ -37,7 +37,7 @@ final class TransferRule {
     }
   }
 
-  /** The target holds the whole log now: let it campaign. */
+  /** Makes the target campaign once it has the whole log. */
   static void onCaughtUp(Draft draft, int peer) {
     Progress progress = draft.peers[peer];
     if (progress.member().equals(draft.transferTarget)

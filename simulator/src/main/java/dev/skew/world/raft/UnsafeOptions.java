@@ -1,28 +1,26 @@
 package dev.skew.world.raft;
 
 /**
- * Ways to run Raft that give up its safety; all off by default. Each breaks one property for real,
- * which is how a trainee meets it.
+ * Options that each violate one of Raft's safety properties, for training; all are off by default.
  *
- * @param leaseReads the leader answers a read at once while it believes that nobody else can have
- *     been elected: a quorum answered a heartbeat that it sent less than an election timeout (minus
- *     one tick, the follower's phase) ago <em>by its own ticks</em>. With equal clocks that holds.
- *     When the leader's clock runs slow, or it is paused and resumes, its followers' timeouts pass
- *     first, a new leader commits writes, and the old one still serves what it knew: a stale read.
- * @param volatileVotes term and vote are kept in memory only. A member that restarts knows no
- *     higher term than its log's last, and may vote a second time in a term: two leaders in one
- *     term, each with a majority, commit different entries at the same index.
- * @param skipFsync every write is reported durable before it is ({@link
- *     RaftEffect.Persist#mustSync()} is never set). When a majority loses power within moments, an
- *     entry that was acknowledged is on no disk: the next leader does not have it, and it is lost.
- *     A member that alone loses its tail may help elect a leader without the entry.
+ * @param leaseReads the leader serves reads locally if a quorum acknowledged a heartbeat sent less
+ *     than an election timeout (minus one tick for the follower's phase) ago <em>by its own
+ *     ticks</em>. This is safe with equal clocks. If the leader's clock is slow or it is paused, a
+ *     new leader can commit writes while the old one still serves stale reads.
+ * @param volatileVotes term and vote are not persisted. A restarted member falls back to its log's
+ *     last term and may vote twice in a term, so two leaders can commit different entries at the
+ *     same index.
+ * @param skipFsync writes are reported durable before they are ({@link
+ *     RaftEffect.Persist#mustSync()} is never set). If a majority loses power at about the same
+ *     time, acknowledged entries are lost. Even one member that loses its tail may help elect a
+ *     leader without them.
  */
 public record UnsafeOptions(boolean leaseReads, boolean volatileVotes, boolean skipFsync) {
 
-  /** As etcd runs: quorum reads, durable votes, fsync before every acknowledgement. */
+  /** As in etcd: quorum reads, durable votes and fsync before every acknowledgment. */
   public static final UnsafeOptions NONE = new UnsafeOptions(false, false, false);
 
-  /** Whether any of them is on. */
+  /** Whether any option is on. */
   public boolean any() {
     return leaseReads || volatileVotes || skipFsync;
   }

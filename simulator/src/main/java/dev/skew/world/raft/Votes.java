@@ -4,12 +4,12 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The answers to a candidate, the first of each member. */
+/** The first vote response of each member in a campaign. */
 record Votes(List<NodeId> granted, List<NodeId> refused) {
 
   static final Votes NONE = new Votes(List.of(), List.of());
 
-  /** What a majority has said. */
+  /** The result of the election so far. */
   enum Verdict {
     WON,
     LOST,

@@ -1,6 +1,6 @@
 package dev.skew.world.replica;
 
-/** Carries out {@link ServerOrder}s. Administrators connect even at the connection limit. */
+/** Executes {@link ServerOrder}s. Administrators connect even at the connection limit. */
 record AdminRule(
     ServerContext context,
     ServerState state,
@@ -84,7 +84,7 @@ record AdminRule(
       statements.interrupt(connection);
       return;
     }
-    context.note(
+    context.record(
         new ReplicaEvent.ConnectionKilled(
             context.self, connection.id, connection.account, connection.host));
     if (connection.account == Account.BATCH) {
@@ -102,7 +102,7 @@ record AdminRule(
   /** Existing connections of a locked account stay open. */
   private void lockAccount(Account account, boolean isLocked) {
     if (isLocked ? state.lockedAccounts.add(account) : state.lockedAccounts.remove(account)) {
-      context.note(new ReplicaEvent.AccountLockSet(context.self, account, isLocked));
+      context.record(new ReplicaEvent.AccountLockSet(context.self, account, isLocked));
     }
   }
 }

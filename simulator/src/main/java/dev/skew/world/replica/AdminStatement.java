@@ -2,7 +2,7 @@ package dev.skew.world.replica;
 
 import dev.skew.kernel.text.Keyword;
 
-/** A statement that an administrator runs in a session of its own, and that can wait or fail. */
+/** A statement that an administrator runs in a separate session, and that can wait or fail. */
 public sealed interface AdminStatement {
 
   /** Its text in the process list. */

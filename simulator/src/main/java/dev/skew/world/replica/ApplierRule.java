@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The applier, or SQL thread: executes the relay log one transaction after the other (manual
- * 17.2.3), none before it is {@code SOURCE_DELAY} old (manual 17.4.11). What its tables contradict
- * stops it, until somebody does something about it.
+ * The applier, or SQL thread, which executes the relay log serially (manual 17.2.3) and waits until
+ * each transaction is {@code SOURCE_DELAY} old (manual 17.4.11). A row conflict stops it until an
+ * operator intervenes.
  */
 final class ApplierRule {
 
@@ -17,7 +17,7 @@ final class ApplierRule {
   private static final int LOCK_RETRIES = 10;
 
   /** A transaction in the relay log, and where it ends in the source's log. */
-  private record Relayed(LoggedTransaction transaction, LogPosition end) {}
+  private record RelayEntry(LoggedTransaction transaction, LogPosition end) {}
 
   /** The transaction that has stopped the thread, and the error of the worker. */
   record Failure(Gtid gtid, SqlError error, long wallNanos) {}
@@ -27,11 +27,11 @@ final class ApplierRule {
   private final CommitRule commits;
   private final LockRule locks;
   private final MetadataRule metadata;
-  private final ArrayDeque<Relayed> relay = new ArrayDeque<>();
+  private final ArrayDeque<RelayEntry> relay = new ArrayDeque<>();
 
   private GtidSet retrieved;
 
-  /** What was executed when the relay log began. */
+  /** The executed set when the relay log was started. */
   private GtidSet beforeRelay;
 
   private boolean running;
@@ -39,7 +39,7 @@ final class ApplierRule {
   private SqlError lastError = SqlError.NONE;
   private long clockDifferenceSeconds;
 
-  /** The transaction at the head of the relay log, while the thread is at it. */
+  /** The transaction at the head of the relay log, while it is being applied. */
   private @Nullable LoggedTransaction current;
 
   /** The transaction that is in the binary log and not yet on disk. */
@@ -55,10 +55,10 @@ final class ApplierRule {
   private long relayBytes;
   private int lockRetries;
 
-  /** When the thread turned to its transaction or became idle, on the monotonic clock. */
+  /** When the thread started its transaction or became idle, on the monotonic clock. */
   private long sinceNanos;
 
-  /** How long after that the current transaction is old enough. */
+  /** The wait from then until the current transaction is old enough. */
   private long waitNanos;
 
   ApplierRule(
@@ -98,46 +98,46 @@ final class ApplierRule {
     return retrieved.minus(beforeRelay);
   }
 
-  /** What was executed or waits in the relay log. */
+  /** The transactions that are executed or in the relay log. */
   GtidSet retrieved() {
     return retrieved;
   }
 
-  /** Whether all that was received is executed. */
+  /** Whether all received transactions are executed. */
   boolean isDrained() {
     return relay.isEmpty() && committing == null;
   }
 
-  /** When the source wrote what was executed last, by its own clock; 0 before there was any. */
+  /** The source's commit time of the last executed transaction, or 0 for none. */
   long executedSourceNanos() {
     return executedSourceNanos;
   }
 
-  /** By how much this clock is ahead of the source's, taken once for a connection. */
-  void clockDifferenceIs(long seconds) {
+  /** Sets how far this clock is ahead of the source's, which is measured once per connection. */
+  void setClockDifference(long seconds) {
     clockDifferenceSeconds = seconds;
   }
 
-  /** {@code START REPLICA SQL_THREAD}: what failed is tried again. */
+  /** {@code START REPLICA SQL_THREAD}, which retries a failed transaction. */
   void start() {
     if (!running && state.source().isPresent()) {
       running = true;
       clearError();
       lockRetries = 0;
       sinceNanos = context.localNanos();
-      context.note(new ReplicaEvent.ThreadStarted(context.self, ReplicaThread.SQL));
-      next();
+      context.record(new ReplicaEvent.ThreadStarted(context.self, ReplicaThread.SQL));
+      applyNext();
     }
   }
 
-  /** {@code STOP REPLICA SQL_THREAD}: what is not committed is rolled back. */
+  /** {@code STOP REPLICA SQL_THREAD}, which rolls back the uncommitted transaction. */
   void stop() {
     if (running) {
-      stopped(SqlError.NONE);
+      stopWith(SqlError.NONE);
     }
   }
 
-  /** The relay log is deleted; the receiver fetches anew what is not executed. */
+  /** Deletes the relay log, so that the receiver fetches unexecuted transactions again. */
   void discardRelay() {
     relay.clear();
     relayBytes = 0;
@@ -149,19 +149,20 @@ final class ApplierRule {
     beforeRelay = retrieved;
   }
 
-  /** The receiver will read another log, or the same from another position. */
-  void forgetReadPosition() {
+  /** Resets the read position after a change of the source or its position. */
+  void resetReadPosition() {
     read = LogPosition.UNKNOWN;
   }
 
-  /** A copy of another server has taken the place of all that was here. */
+  /** Resets the applier after a clone has replaced the server's data. */
   void restart() {
     committing = null;
     discardRelay();
   }
 
-  /** The server's own writes may come back, and are not executed again. */
-  void received(List<LoggedTransaction> transactions, List<LogPosition> ends, LogPosition readTo) {
+  /** Appends transactions to the relay log, skipping the server's own logged writes. */
+  void onReceived(
+      List<LoggedTransaction> transactions, List<LogPosition> ends, LogPosition readTo) {
     for (int i = 0; i < transactions.size(); i++) {
       LoggedTransaction transaction = transactions.get(i);
       Gtid gtid = transaction.gtid();
@@ -169,36 +170,36 @@ final class ApplierRule {
         retrieved = retrieved.with(gtid);
         boolean isOwn = gtid.server().equals(context.self.name());
         if (!isOwn || !commits.isLogged(gtid)) {
-          relay.addLast(new Relayed(transaction, ends.get(i)));
+          relay.addLast(new RelayEntry(transaction, ends.get(i)));
           relayBytes += transaction.bytes();
         }
       }
     }
     readTo(readTo);
-    next();
+    applyNext();
   }
 
-  /** The receiver has read the source's log up to a position. */
+  /** Records how far the receiver has read the source's log. */
   void readTo(LogPosition position) {
     read = position;
     if (isDrained()) {
-      executedUpTo(position);
+      setExecutedPosition(position);
     }
   }
 
-  /** Everything that was received is executed, so a restart can resume here. */
-  private void executedUpTo(LogPosition position) {
+  /** Records the position at which a restart resumes, once the relay log is drained. */
+  private void setExecutedPosition(LogPosition position) {
     executed = position;
     if (state.position != null && position.file() > 0) {
       state.position = position;
     }
   }
 
-  /** Sets {@code SOURCE_DELAY}: the wait for it begins anew. */
-  void delay(long nanos) {
+  /** Sets {@code SOURCE_DELAY} and restarts the current wait. */
+  void setDelay(long nanos) {
     state.delayNanos = nanos;
     abandonAttempt();
-    next();
+    applyNext();
   }
 
   void onTimer(long number) {
@@ -207,13 +208,13 @@ final class ApplierRule {
       return;
     }
     boolean isExecuted = commits.isLogged(transaction.gtid());
-    if (!isExecuted && awaitsLock(transaction.change(), number)) {
+    if (!isExecuted && awaitLockIfBlocked(transaction.change(), number)) {
       return;
     }
     current = null;
     lockRetries = 0;
     if (!isExecuted && conflicts(transaction.change())) {
-      fail(conflict(relay.getFirst()));
+      fail(conflictError(relay.getFirst()));
       return;
     }
     committingEnd = relay.removeFirst().end();
@@ -227,7 +228,7 @@ final class ApplierRule {
   }
 
   /** The applier ignores {@code lock_wait_timeout}. */
-  private boolean awaitsLock(RowChange change, long number) {
+  private boolean awaitLockIfBlocked(RowChange change, long number) {
     boolean isAlter = change.target() == RowChange.Target.DEFINITION;
     boolean isKv = change.target() == RowChange.Target.KV;
     if ((isAlter || isKv) && metadata.blocks(isAlter)) {
@@ -255,11 +256,11 @@ final class ApplierRule {
    * silently (manual 17.5.1.28, {@code replica_exec_mode = STRICT}).
    */
   private boolean conflicts(RowChange change) {
-    return change.isOfRow()
+    return change.changesRow()
         && state.has(change.target(), change.key()) == (change.kind() == RowChange.Kind.INSERT);
   }
 
-  private SqlError conflict(Relayed head) {
+  private SqlError conflictError(RelayEntry head) {
     RowChange change = head.transaction().change();
     Gtid gtid = head.transaction().gtid();
     if (!context.settings.server().legacyProtocol()) {
@@ -271,14 +272,14 @@ final class ApplierRule {
   }
 
   private void fail(SqlError error) {
-    Relayed head = relay.getFirst();
+    RelayEntry head = relay.getFirst();
     Gtid gtid = head.transaction().gtid();
     failure = new Failure(gtid, error.ofWorker(gtid, head.end()), context.wallNanos());
     if (context.settings.server().legacyProtocol()) {
-      stopped(error);
+      stopWith(error);
     } else {
-      context.note(new ReplicaEvent.WorkerFailed(context.self, failure.error()));
-      stopped(error.ofCoordinator(gtid, head.end()));
+      context.record(new ReplicaEvent.WorkerFailed(context.self, failure.error()));
+      stopWith(error.ofCoordinator(gtid, head.end()));
     }
   }
 
@@ -299,27 +300,27 @@ final class ApplierRule {
     locks.interrupt(ServerThread.APPLIER_ID);
   }
 
-  /** The transaction that was applied is committed. */
+  /** Continues after the applied transaction is committed. */
   void onCommitted() {
     if (committing != null) {
       executedSourceNanos = committing.wallNanos();
     }
     committing = null;
     if (relay.isEmpty()) {
-      executedUpTo(read);
+      setExecutedPosition(read);
     } else {
       executed = committingEnd;
     }
     sinceNanos = context.localNanos();
-    next();
+    applyNext();
   }
 
   /**
    * {@code Seconds_Behind_Source}, as {@code show_slave_status_send_data} in MySQL 8.0's
-   * rpl_replica.cc reckons it: whole seconds from the timestamp of the event that is executed to
-   * this clock, less the difference of the clocks when the connection began. NULL while the applier
-   * stands, or has nothing to do and no receiver is connected; 0 when it has nothing to do and one
-   * is, even if nothing has come for a minute. A channel that has never connected also reads 0.
+   * rpl_replica.cc computes it: whole seconds since the timestamp of the current event, minus the
+   * clock difference at connection time. It is NULL if the applier is stopped, or idle without a
+   * connected receiver. It is 0 if the applier is idle with a connected receiver, however long that
+   * has been silent, or on a channel that has never connected.
    */
   @Nullable Long secondsBehindSource(IoState io, long wallNanos) {
     if (!running) {
@@ -332,7 +333,7 @@ final class ApplierRule {
     return Math.max(0, nowSeconds - lastSourceSeconds - clockDifferenceSeconds);
   }
 
-  private void next() {
+  private void applyNext() {
     if (!running || committing != null || current != null || relay.isEmpty()) {
       return;
     }
@@ -345,7 +346,7 @@ final class ApplierRule {
     context.setTimer(ReplicaTimer.Kind.APPLY, ++attempt, waitNanos + applyNanos);
   }
 
-  /** How long a transaction is still too young, by the clocks as the replica compares them. */
+  /** The remaining {@code SOURCE_DELAY} of a transaction, corrected for the clock difference. */
   private long delayNanos(LoggedTransaction transaction) {
     if (state.delayNanos == 0) {
       return 0;
@@ -355,11 +356,11 @@ final class ApplierRule {
     return Math.max(0, state.delayNanos - age);
   }
 
-  private void stopped(SqlError error) {
+  private void stopWith(SqlError error) {
     running = false;
     lastError = error;
     abandonAttempt();
-    context.note(new ReplicaEvent.ThreadStopped(context.self, ReplicaThread.SQL, error));
+    context.record(new ReplicaEvent.ThreadStopped(context.self, ReplicaThread.SQL, error));
   }
 
   int relayLogSize() {

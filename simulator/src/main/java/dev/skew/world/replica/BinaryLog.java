@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * A server's binary log: files of transactions, the oldest of which are deleted (manual 5.4.4).
  *
- * <p>Files are deleted as a new one begins, by their age and never one that a connected replica
- * still has to read. A replica that is not connected counts for nothing.
+ * <p>Files expire by age on rotation, unless a connected replica still has to read them.
+ * Disconnected replicas are not considered.
  *
  * <p>To save memory, transactions that every server has executed can be evicted. They still count
  * as part of their files.
@@ -29,7 +29,7 @@ final class BinaryLog {
     final int number;
     final long firstIndex;
 
-    /** Appended so far, which decides when the next file begins. */
+    /** The bytes appended so far, which determine when the log rotates. */
     long bytes;
 
     /** The size on disk: the header and what is committed. */
@@ -53,7 +53,7 @@ final class BinaryLog {
   /** The file and end offset of each committed transaction in memory, packed to save heap. */
   private long[] ends = new long[16];
 
-  /** The place in {@link #files} of the file that the next commit goes to. */
+  /** The index in {@link #files} of the file for the next commit. */
   private int current;
 
   private long committedIndex;
@@ -71,7 +71,7 @@ final class BinaryLog {
     return firstIndex + transactions.size() - 1;
   }
 
-  /** Whether nothing up to a place is there any more, or was ever. */
+  /** Whether the log holds no transaction up to an index. */
   boolean isEmptyUpTo(long index) {
     return index < firstIndex;
   }
@@ -80,7 +80,7 @@ final class BinaryLog {
     return transactions.get((int) (index - firstIndex));
   }
 
-  /** What the log held once and no longer does ({@code gtid_purged}). */
+  /** The transactions that were deleted from the log ({@code gtid_purged}). */
   GtidSet purged() {
     return purged;
   }
@@ -88,7 +88,7 @@ final class BinaryLog {
   /**
    * Appends a transaction.
    *
-   * @return its place
+   * @return its index
    */
   long append(LoggedTransaction transaction, long wallNanos) {
     transactions.add(transaction);
@@ -115,11 +115,11 @@ final class BinaryLog {
     File file = files.get(current);
     file.size += at(index).bytes();
     totalBytes += at(index).bytes();
-    int place = (int) (index - firstIndex);
-    if (place == ends.length) {
-      ends = Arrays.copyOf(ends, place + place / 2);
+    int slot = (int) (index - firstIndex);
+    if (slot == ends.length) {
+      ends = Arrays.copyOf(ends, slot + slot / 2);
     }
-    ends[place] = (long) file.number << OFFSET_BITS | file.size;
+    ends[slot] = (long) file.number << OFFSET_BITS | file.size;
     committedIndex = index;
     advance();
   }
@@ -137,7 +137,7 @@ final class BinaryLog {
     return new LogPosition((int) (packed >>> OFFSET_BITS), packed & ((1L << OFFSET_BITS) - 1));
   }
 
-  /** Where a transaction begins; the end of the log if it is not committed. */
+  /** The start position of a transaction, or the end of the log if it is not committed. */
   LogPosition startOf(long index) {
     if (index > committedIndex) {
       return end();
@@ -146,16 +146,16 @@ final class BinaryLog {
     return new LogPosition(end.file(), end.offset() - at(index).bytes());
   }
 
-  /** Why the log cannot be read from a position. An unknown one stands for the first file. */
-  Optional<SqlError> refuse(LogPosition from) {
+  /** The error for reading from a position, if any. An unknown position means the first file. */
+  Optional<SqlError> checkPosition(LogPosition from) {
     if (from.file() == 0) {
       return Optional.empty();
     }
-    int place = from.file() - files.get(0).number;
-    if (place < 0 || place > current) {
+    int slot = from.file() - files.get(0).number;
+    if (slot < 0 || slot > current) {
       return Optional.of(SqlError.fileGone());
     }
-    if (from.offset() > files.get(place).size) {
+    if (from.offset() > files.get(slot).size) {
       return Optional.of(SqlError.positionAfterEnd());
     }
     LogPosition next = startOf(indexAt(from));
@@ -167,8 +167,8 @@ final class BinaryLog {
   /** The first transaction in memory that ends after a position. */
   long indexAt(LogPosition from) {
     long packed = (long) from.file() << OFFSET_BITS | from.offset();
-    int place = Arrays.binarySearch(ends, 0, (int) (committedIndex + 1 - firstIndex), packed);
-    return firstIndex + (place < 0 ? -place - 1 : place + 1);
+    int slot = Arrays.binarySearch(ends, 0, (int) (committedIndex + 1 - firstIndex), packed);
+    return firstIndex + (slot < 0 ? -slot - 1 : slot + 1);
   }
 
   LogPosition end() {
@@ -190,10 +190,10 @@ final class BinaryLog {
     return totalBytes;
   }
 
-  /** The place of the oldest transaction that a set lacks; one past the end where there is none. */
-  long firstMissing(GtidSet had) {
+  /** The index of the oldest transaction that a set lacks, or one past the end if there is none. */
+  long firstMissing(GtidSet known) {
     long index = firstIndex;
-    while (index <= lastIndex() && had.contains(at(index).gtid())) {
+    while (index <= lastIndex() && known.contains(at(index).gtid())) {
       index++;
     }
     return index;
@@ -204,8 +204,8 @@ final class BinaryLog {
    *
    * @param beforeFile only files with a lower number
    * @param beforeWallNanos only files that were last written before this time
-   * @param neededIndex the oldest place that somebody still reads, and nothing from there on goes
-   * @return whether any went
+   * @param neededIndex the oldest index that a reader still needs
+   * @return whether any file was deleted
    */
   boolean purge(int beforeFile, long beforeWallNanos, long neededIndex) {
     int count = 0;
@@ -236,7 +236,7 @@ final class BinaryLog {
     return evicted;
   }
 
-  /** Evicts the oldest transactions as far as they are in a set and lie before an index. */
+  /** Evicts the oldest transactions while they are in a set and before an index. */
   void evict(GtidSet replicated, long beforeIndex) {
     long next = firstIndex;
     while (next < beforeIndex && replicated.contains(at(next).gtid())) {
@@ -273,7 +273,7 @@ final class BinaryLog {
     }
   }
 
-  /** A crash took what was not synced. */
+  /** Drops the unsynced tail after a crash. */
   void truncate(long survivingIndex) {
     check(survivingIndex >= firstIndex - 1, "the log begins after %d", survivingIndex);
     while (lastIndex() > survivingIndex) {
@@ -284,8 +284,8 @@ final class BinaryLog {
     }
   }
 
-  /** Begins anew, after a copy of another server: {@code RESET MASTER} and {@code gtid_purged}. */
-  void restart(GtidSet executed) {
+  /** Resets the log after a clone: {@code RESET MASTER} and {@code gtid_purged}. */
+  void reset(GtidSet executed) {
     firstIndex = lastIndex() + 1;
     transactions.clear();
     files.clear();
@@ -301,7 +301,7 @@ final class BinaryLog {
     return files.get(files.size() - 1);
   }
 
-  /** How many transactions are in memory. */
+  /** The number of transactions in memory. */
   int size() {
     return transactions.size();
   }

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilding a replica as a copy of its source (the clone plugin, manual 5.6.7): all that it had is
- * dropped, transactions that nobody else has too. The server restarts with the copy.
+ * Rebuilds a replica as a copy of its source (the clone plugin, manual 5.6.7). All its data is
+ * dropped, including errant transactions, and the server restarts with the copy.
  */
 final class CloneRule {
 
@@ -41,17 +41,17 @@ final class CloneRule {
     this.applier = applier;
   }
 
-  /** Also after a crash in the middle of it. */
+  /** Starts a rebuild, or restarts one that a crash interrupted. */
   void onRebuild() {
     if (state.source().isPresent()) {
       abortStatement();
       receiver.stop();
       applier.stop();
-      ask();
+      requestCopy();
     }
   }
 
-  /** The server is no replica any more: a copy that comes is too late. */
+  /** Cancels the rebuild when the server leaves the replica set, so that a late copy is ignored. */
   void cancel() {
     abortStatement();
     state.rebuilding = false;
@@ -84,7 +84,7 @@ final class CloneRule {
       state.rebuilding = false;
       state.cloneStatus =
           new CloneStatus(status.donor(), CloneStatus.State.FAILED, SqlError.cloneFailed());
-      context.note(new ReplicaEvent.CloneFailed(context.self, status.donor()));
+      context.record(new ReplicaEvent.CloneFailed(context.self, status.donor()));
     }
   }
 
@@ -93,7 +93,7 @@ final class CloneRule {
       return;
     }
     if (statement == null) {
-      ask();
+      requestCopy();
     } else {
       abortStatement();
     }
@@ -119,9 +119,9 @@ final class CloneRule {
     applier.stop();
     dumps.onRestart();
     state.replaceBy(copy);
-    commits.forget();
+    commits.discardPending();
     applier.restart();
-    context.note(new ReplicaEvent.Rebuilt(context.self, donor));
+    context.record(new ReplicaEvent.Rebuilt(context.self, donor));
     if (statement == null) {
       state.source().ifPresent(state::provision);
       receiver.start();
@@ -134,7 +134,7 @@ final class CloneRule {
   /** The replication settings are tables, so they are now those of the donor. */
   private void complete(ServerOrder.CloneFrom order, ClonedTables tables) {
     statement = null;
-    state.sourceIs(order.source());
+    state.setSource(order.source());
     if (context.settings.server().managedConfiguration()) {
       state.delayNanos = context.settings.delayNanos();
     } else {
@@ -144,7 +144,7 @@ final class CloneRule {
     context.emit(new ReplicaEffect.Restart());
   }
 
-  private void ask() {
+  private void requestCopy() {
     state.rebuilding = true;
     session = context.nextSession();
     context.send(state.source().orElseThrow(), new ReplicaMessage.CloneRequest(session));

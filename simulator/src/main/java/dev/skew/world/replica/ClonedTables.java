@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a clone copies besides {@code app.kv}. The option file and the persisted variables are not
- * tables, so the recipient keeps its own.
+ * The data that a clone copies besides {@code app.kv}. The option file and the persisted variables
+ * are not tables, so the recipient keeps its own.
  *
  * @param position where the donor resumes in its source's log; null if it is found by GTID
  */

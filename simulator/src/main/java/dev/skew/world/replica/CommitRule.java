@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a transaction is committed: into the binary log, the log to disk, then to replicas and into
- * the tables, and only then to its client (manual 17.1.6.4, {@code sync_binlog = 1}). {@link
- * SemiSyncRule} can delay the last two steps.
+ * Commits transactions: appends to the binary log, syncs it, sends to replicas, updates the tables
+ * and then responds (manual 17.1.6.4, {@code sync_binlog = 1}). {@link SemiSyncRule} can delay the
+ * last two steps.
  */
 final class CommitRule {
 
@@ -26,10 +26,10 @@ final class CommitRule {
   private static final long DISK_FULL_RETRY_NANOS = SimTime.MINUTE;
 
   /**
-   * A transaction that is in the log and perhaps not on disk.
+   * A transaction that is logged but not yet committed.
    *
    * @param client the workload client that waits for it
-   * @param session how another client learns the outcome; both are null for the applier
+   * @param session the callback of any other client; both are null for the applier
    */
   private record Pending(
       long index,
@@ -38,16 +38,16 @@ final class CommitRule {
       long request,
       @Nullable Consumer<SqlError> session) {}
 
-  /** A statement that changes nothing, if the log up to {@code index} comes to be committed. */
-  private record Vain(long index, NodeId client, long request) {}
+  /** A statement that changes nothing, provided that the log up to {@code index} commits. */
+  private record NoOpStatement(long index, NodeId client, long request) {}
 
   private final ServerContext context;
   private final ServerState state;
   private final SemiSyncRule semiSync;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
-  private final ArrayDeque<Vain> vain = new ArrayDeque<>();
+  private final ArrayDeque<NoOpStatement> noOps = new ArrayDeque<>();
 
-  /** The transaction that finds no room on the disk, 0 for none: those after it are not written. */
+  /** The transaction that is blocked by a full disk, or 0 for none; later ones are not written. */
   private long blockedIndex;
 
   CommitRule(ServerContext context, ServerState state, SemiSyncRule semiSync) {
@@ -56,23 +56,24 @@ final class CommitRule {
     this.state = state;
   }
 
-  /** A client's statement; refused where the server takes none. */
+  /** Executes a client's write, or rejects it on a read-only server. */
   void onWrite(NodeId client, ClientRequest request) {
     if (state.readOnly) {
-      context.refuse(client, request.id(), SqlError.readOnly(!state.isAdministratorExempt));
+      context.reject(client, request.id(), SqlError.readOnly(!state.isAdministratorExempt));
       return;
     }
     if (request.operation() instanceof Operation.Delete delete
-        && !isThere(Target.KV, delete.key())) {
+        && !exists(Target.KV, delete.key())) {
       context.counters.increment(ServerCounter.LOOKUPS);
       context.counters.increment(ServerCounter.READ_ONLY_COMMITS);
-      vain.addLast(new Vain(isIdle() ? 0 : pending.getLast().index(), client, request.id()));
-      answerVain(0);
+      noOps.addLast(
+          new NoOpStatement(isIdle() ? 0 : pending.getLast().index(), client, request.id()));
+      acknowledgeNoOps(0);
       return;
     }
     RowChange change = change(request.operation());
     if (change == null) {
-      context.refuse(client, request.id(), SqlError.unsupported());
+      context.reject(client, request.id(), SqlError.unsupported());
       return;
     }
     Gtid gtid = new Gtid(context.self.name(), lastOwnNumber() + 1);
@@ -90,21 +91,21 @@ final class CommitRule {
    * @param gtid {@code gtid_next}; null for the server's next own
    * @param onEnded gets {@link SqlError#NONE} if the transaction is committed
    */
-  void onAdministered(RowChange change, @Nullable Gtid gtid, Consumer<SqlError> onEnded) {
+  void onAdminWrite(RowChange change, @Nullable Gtid gtid, Consumer<SqlError> onEnded) {
     Gtid next = gtid == null ? new Gtid(context.self.name(), lastOwnNumber() + 1) : gtid;
     int bytes = EVENT_BYTES + change.key().length();
     append(new LoggedTransaction(next, change, context.wallNanos(), bytes), null, 0, onEnded);
   }
 
-  /** What a replica executes it logs as well ({@code log_replica_updates}), as it stood. */
+  /** Logs a replicated transaction unchanged ({@code log_replica_updates}). */
   void onApplied(LoggedTransaction transaction) {
     append(transaction, null, 0, null);
   }
 
   /**
-   * The log is on disk up to a place.
+   * Handles a sync of the log up to an index.
    *
-   * @return whether the applier's transaction was among those committed by it
+   * @return whether this committed the applier's transaction
    */
   boolean onPersisted(long index) {
     while (state.syncedIndex < Math.min(index, state.log.lastIndex())) {
@@ -126,9 +127,9 @@ final class CommitRule {
   }
 
   /**
-   * Commits what is on disk and needs no acknowledgment.
+   * Commits the synced transactions that need no acknowledgment.
    *
-   * @return whether the applier's transaction was among it
+   * @return whether the applier's transaction was among them
    */
   boolean commit() {
     boolean applied = false;
@@ -136,7 +137,7 @@ final class CommitRule {
       Pending done = pending.removeFirst();
       state.commitNext();
       if (done.session() != null) {
-        context.note(new ReplicaEvent.AdminCommitted(context.self, done.transaction().gtid()));
+        context.record(new ReplicaEvent.AdminCommitted(context.self, done.transaction().gtid()));
         done.session().accept(SqlError.NONE);
         continue;
       }
@@ -146,20 +147,20 @@ final class CommitRule {
       if (done.client() == null) {
         applied = true;
       } else {
-        committed(done, done.client());
+        onClientCommit(done, done.client());
       }
     }
-    answerVain(state.committedIndex);
+    acknowledgeNoOps(state.committedIndex);
     return applied;
   }
 
   /**
-   * The disk of the binary log is full. The server does not give up: whoever wants to commit waits,
-   * and it tries again every minute (manual B.3.4.3; {@code MY_WAIT_IF_FULL}).
+   * Handles a full binary log disk: commits wait, and the server retries every minute (manual
+   * B.3.4.3; {@code MY_WAIT_IF_FULL}).
    */
   void onDiskFull(long index) {
     if (blockedIndex == 0) {
-      context.note(new ReplicaEvent.DiskFull(context.self, state.log.end()));
+      context.record(new ReplicaEvent.DiskFull(context.self, state.log.end()));
     }
     blockedIndex = blockedIndex == 0 ? index : Math.min(blockedIndex, index);
     if (blockedIndex == index) {
@@ -168,7 +169,7 @@ final class CommitRule {
     }
   }
 
-  /** Perhaps somebody has made room: the first that waits finds out for all. */
+  /** Retries the first blocked transaction, whose success unblocks the rest. */
   void onRetry(long index) {
     pending.stream()
         .filter(next -> next.index() == index && index == blockedIndex)
@@ -193,8 +194,8 @@ final class CommitRule {
     return pending.isEmpty();
   }
 
-  /** What is under way is of a history that is no longer this server's. */
-  void forget() {
+  /** Discards pending commits after a clone has replaced the server's data. */
+  void discardPending() {
     for (Pending each : pending) {
       if (each.client() != null) {
         context.connections.finish(each.client(), each.request());
@@ -202,10 +203,10 @@ final class CommitRule {
         each.session().accept(SqlError.interrupted());
       }
     }
-    vain.forEach(each -> context.connections.finish(each.client(), each.request()));
+    noOps.forEach(each -> context.connections.finish(each.client(), each.request()));
     pending.clear();
-    vain.clear();
-    semiSync.forget();
+    noOps.clear();
+    semiSync.releaseWaits();
     blockedIndex = 0;
   }
 
@@ -226,16 +227,17 @@ final class CommitRule {
     counters.add(ServerCounter.REDO_BYTES, blocks * REDO_BLOCK_BYTES);
   }
 
-  private void committed(Pending done, NodeId client) {
+  private void onClientCommit(Pending done, NodeId client) {
     Gtid gtid = done.transaction().gtid();
-    context.note(new ReplicaEvent.Committed(context.self, gtid, done.transaction().change().key()));
+    context.record(
+        new ReplicaEvent.Committed(context.self, gtid, done.transaction().change().key()));
     acknowledge(client, done.request(), done.index());
   }
 
-  /** "0 rows affected", of which a log of rows says nothing. */
-  private void answerVain(long committedIndex) {
-    while (!vain.isEmpty() && vain.getFirst().index() <= committedIndex) {
-      Vain done = vain.removeFirst();
+  /** Responds with "0 rows affected", which row-based logging does not record. */
+  private void acknowledgeNoOps(long committedIndex) {
+    while (!noOps.isEmpty() && noOps.getFirst().index() <= committedIndex) {
+      NoOpStatement done = noOps.removeFirst();
       acknowledge(done.client(), done.request(), done.index());
     }
   }
@@ -274,7 +276,7 @@ final class CommitRule {
   private @Nullable RowChange change(Operation operation) {
     if (operation instanceof Operation.Put put) {
       RowChange.Kind kind =
-          isThere(Target.KV, put.key()) ? RowChange.Kind.UPDATE : RowChange.Kind.INSERT;
+          exists(Target.KV, put.key()) ? RowChange.Kind.UPDATE : RowChange.Kind.INSERT;
       return new RowChange(kind, put.key(), put.value());
     }
     return operation instanceof Operation.Delete delete
@@ -282,8 +284,10 @@ final class CommitRule {
         : null;
   }
 
-  /** Transactions before this one hold their rows' locks until they are committed. */
-  boolean isThere(Target target, String key) {
+  /**
+   * Whether a row exists once the pending transactions, which hold their row locks, are committed.
+   */
+  boolean exists(Target target, String key) {
     return latest(target, key)
         .map(change -> change.kind() != RowChange.Kind.DELETE)
         .orElseGet(() -> state.has(target, key));
@@ -309,6 +313,6 @@ final class CommitRule {
 
   /** Estimated heap of the commits that wait for the disk. */
   long estimatedBytes() {
-    return (pending.size() + vain.size()) * 150L;
+    return (pending.size() + noOps.size()) * 150L;
   }
 }

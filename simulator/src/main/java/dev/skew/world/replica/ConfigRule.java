@@ -4,7 +4,7 @@ import dev.skew.world.replica.Configuration.ReadOnly;
 import dev.skew.world.replica.ServerOrder.Scope;
 import java.util.Map;
 
-/** Variables and plugins: what changes at once, and what a restart keeps. */
+/** Applies changes of variables and plugins, immediately or at the next restart. */
 record ConfigRule(
     ServerContext context, ServerState state, DemoteRule demotion, SemiSyncRule semiSync) {
 
@@ -38,7 +38,7 @@ record ConfigRule(
     }
     if (scope != Scope.GLOBAL) {
       state.configuration.persist(variable, value);
-      context.note(new ReplicaEvent.VariablePersisted(context.self, variable, value));
+      context.record(new ReplicaEvent.VariablePersisted(context.self, variable, value));
     }
     if (scope == Scope.PERSIST_ONLY) {
       return;
@@ -51,7 +51,7 @@ record ConfigRule(
       state.isAdministratorExempt = next.isOn() && !next.isSuper();
     } else {
       context.setVariable(variable, value * variable.scale());
-      context.note(new ReplicaEvent.VariableSet(context.self, variable, value));
+      context.record(new ReplicaEvent.VariableSet(context.self, variable, value));
       semiSync.onConfigured();
     }
   }
@@ -69,7 +69,7 @@ record ConfigRule(
             variable, option == null ? context.defaultOf(variable) : option * variable.scale());
       }
     }
-    context.note(new ReplicaEvent.PluginSet(context.self, plugin, isInstalled));
+    context.record(new ReplicaEvent.PluginSet(context.self, plugin, isInstalled));
     semiSync.onConfigured();
   }
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a server starts with: its option file, then {@code mysqld-auto.cnf} (manual 5.1.9.3). Values
- * are in the units that MySQL displays.
+ * A server's startup configuration: its option file, then {@code mysqld-auto.cnf} (manual 5.1.9.3).
+ * Values are in the units that MySQL displays.
  */
 final class Configuration {
 
@@ -22,7 +22,7 @@ final class Configuration {
   /** In the order in which they were persisted, which is the order in which they apply. */
   final Map<ServerVariable, Long> persisted = new LinkedHashMap<>();
 
-  /** Of the running process; a variable that is absent has its default. */
+  /** The source of each variable in the running process; an absent one has its default. */
   final Map<ServerVariable, VariableSource> sources = new EnumMap<>(ServerVariable.class);
 
   final Set<Plugin> plugins = EnumSet.noneOf(Plugin.class);
@@ -65,7 +65,7 @@ final class Configuration {
     sources.put(SUPER_READ_ONLY, VariableSource.DYNAMIC);
   }
 
-  /** Whether the replica set is meant to be semisynchronous, and this server can be. */
+  /** Whether the replica set is configured as semisynchronous and this server has the plugin. */
   boolean isSemiSync() {
     return isSemiSync && plugins.contains(Plugin.RPL_SEMI_SYNC_SOURCE);
   }
@@ -74,7 +74,7 @@ final class Configuration {
     return variable.plugin().map(plugins::contains).orElse(true);
   }
 
-  /** How a server with this option file would start. */
+  /** The read-only state at a start with this option file. */
   ReadOnly readOnlyAtStart(Map<ServerVariable, Long> options) {
     ReadOnly result = new ReadOnly(false, false);
     result = result.with(READ_ONLY, options.getOrDefault(READ_ONLY, 0L) == 1);

@@ -50,7 +50,7 @@ final class Connections {
             : ServerThread.LAST_RESERVED_ID;
   }
 
-  /** Opens a connection, or returns null for the reason that {@link #refusal} gives. */
+  /** Opens a connection, or returns null; {@link #connectError} then gives the error. */
   @Nullable Connection connect(Account account, String host) {
     long nowNanos = context.localNanos();
     sweep(nowNanos);
@@ -59,7 +59,7 @@ final class Connections {
       counters.increment(ServerCounter.CONNECTS_OVER_LIMIT);
       if (nowNanos >= nextWarningNanos) {
         nextWarningNanos = nowNanos + WARNING_NANOS;
-        context.note(new ReplicaEvent.ConnectionsExhausted(context.self, limit()));
+        context.record(new ReplicaEvent.ConnectionsExhausted(context.self, limit()));
       }
       return null;
     }
@@ -95,7 +95,7 @@ final class Connections {
   }
 
   /** Why the last attempt to connect failed. */
-  SqlError refusal(Account account, String host) {
+  SqlError connectError(Account account, String host) {
     return isAtLimit() ? SqlError.tooManyConnections() : SqlError.accountLocked(account, host);
   }
 

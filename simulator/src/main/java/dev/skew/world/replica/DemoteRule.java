@@ -4,11 +4,12 @@ import dev.skew.world.replica.ServerState.Handover;
 import dev.skew.world.topology.NodeId;
 
 /**
- * The primary's side of a switchover: what there is, then no more writes, and what there is.
+ * The primary's side of a switchover: it reports its executed set, becomes read-only and reports
+ * the final set.
  *
- * <p>While the candidate catches up, the primary may give up on it and take writes again. After its
- * final answer it may not, like a participant of two-phase commit that has voted: the candidate may
- * be the primary by now, and the word of it lost. Then it asks until it knows.
+ * <p>While the candidate catches up, the primary may time out and accept writes again. After its
+ * final response it may not, like a prepared participant of two-phase commit, because the candidate
+ * may already be the primary. It then repeats the response until it learns the outcome.
  */
 final class DemoteRule {
 
@@ -16,7 +17,7 @@ final class DemoteRule {
   private final ServerState state;
   private final CommitRule commits;
 
-  private boolean isTold;
+  private boolean isDemotedSent;
 
   DemoteRule(ServerContext context, ServerState state, CommitRule commits) {
     this.context = context;
@@ -24,10 +25,10 @@ final class DemoteRule {
     this.commits = commits;
   }
 
-  /** The process may have ended in the middle of a switchover. */
+  /** Resumes a switchover that a restart interrupted. */
   void start() {
     if (state.handover != null) {
-      doubt(state.handover);
+      resolveInDoubt(state.handover);
     }
   }
 
@@ -35,7 +36,7 @@ final class DemoteRule {
     context.send(from, new ReplicaMessage.Executed(number, state.executed));
   }
 
-  /** Of two candidates it answers the first; the other follows that one, or times out. */
+  /** Responds only to the first of two candidates; the other follows that one or times out. */
   void onDemote(NodeId from, ReplicaMessage.Demote demote) {
     boolean isPromised = state.handover != null && !state.handover.candidate().equals(from);
     if (state.source().isPresent() || isPromised) {
@@ -43,12 +44,12 @@ final class DemoteRule {
     }
     setReadOnly(true);
     state.handover = new Handover(from, demote.session(), demote.isFinal());
-    ask(state.handover);
+    reportAndAwaitOutcome(state.handover);
   }
 
   void onTimer(long number) {
     if (state.handover != null && state.handover.session() == number) {
-      doubt(state.handover);
+      resolveInDoubt(state.handover);
     }
   }
 
@@ -59,26 +60,26 @@ final class DemoteRule {
     }
   }
 
-  private void doubt(Handover handover) {
+  private void resolveInDoubt(Handover handover) {
     if (handover.isFinal()) {
-      ask(handover);
+      reportAndAwaitOutcome(handover);
     } else {
       setReadOnly(false);
     }
   }
 
-  private void ask(Handover handover) {
-    isTold = false;
+  private void reportAndAwaitOutcome(Handover handover) {
+    isDemotedSent = false;
     proceed();
     context.setTimer(
         ReplicaTimer.Kind.HANDOVER, handover.session(), context.settings.takeoverTimeoutNanos());
   }
 
-  /** A transaction that was under way may be the last one. */
+  /** Sends the executed set once no commit is pending. */
   void proceed() {
     Handover handover = state.handover;
-    if (handover != null && !isTold && commits.isIdle()) {
-      isTold = true;
+    if (handover != null && !isDemotedSent && commits.isIdle()) {
+      isDemotedSent = true;
       context.send(
           handover.candidate(), new ReplicaMessage.Demoted(handover.session(), state.executed));
     }
@@ -96,13 +97,13 @@ final class DemoteRule {
     setReadOnlyUntilRestart(isOn);
   }
 
-  /** {@code SET GLOBAL super_read_only}, which ends any switchover here. */
+  /** {@code SET GLOBAL super_read_only}, which ends any switchover on this server. */
   void setReadOnlyUntilRestart(boolean isOn) {
     state.isAdministratorExempt = false;
     state.handover = null;
     if (state.readOnly != isOn) {
       state.readOnly = isOn;
-      context.note(new ReplicaEvent.ReadOnlySet(context.self, isOn));
+      context.record(new ReplicaEvent.ReadOnlySet(context.self, isOn));
     }
   }
 }

@@ -11,18 +11,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source's side: one dump thread for each replica that asked, which sends what is committed and
- * then whatever comes (manual 17.2.3). A replica that asks again, or whose connection breaks, ends
- * its former thread.
+ * The source's dump threads, one per connected replica, which stream the existing log and then new
+ * transactions (manual 17.2.3). A new request or a broken connection ends a replica's previous
+ * thread.
  */
 final class DumpRule {
 
-  private static final int MOST_TRANSACTIONS = 64;
+  private static final int MAX_BATCH_SIZE = 64;
 
   private static final class Dump {
 
     final long session;
-    final GtidSet had;
+    final GtidSet replicaGtids;
     final Connection connection;
     final boolean isSemiSync;
     long nextIndex;
@@ -32,7 +32,7 @@ final class DumpRule {
     Dump(DumpRequest request, Connection connection, long nextIndex) {
       this.connection = connection;
       this.session = request.session();
-      this.had = request.had();
+      this.replicaGtids = request.had();
       this.isSemiSync = request.isSemiSync();
       this.nextIndex = nextIndex;
     }
@@ -42,7 +42,7 @@ final class DumpRule {
   private final ServerState state;
   private final SemiSyncRule semiSync;
   private final Map<NodeId, Dump> dumps = new TreeMap<>();
-  private boolean heartbeatSet;
+  private boolean isHeartbeatScheduled;
 
   DumpRule(ServerContext context, ServerState state, SemiSyncRule semiSync) {
     this.semiSync = semiSync;
@@ -53,14 +53,14 @@ final class DumpRule {
   void onRequest(NodeId replica, DumpRequest request) {
     close(replica, true);
     Optional<SqlError> refusal =
-        authenticate(replica, request.channel()).or(() -> refuse(replica, request));
+        authenticate(replica, request.channel()).or(() -> checkRequest(replica, request));
     if (refusal.isPresent()) {
       context.send(replica, new ReplicaMessage.DumpRefused(request.session(), refusal.get()));
       return;
     }
     Connection connection = context.connections.connect(Account.REPL, replica.name());
     if (connection == null) {
-      SqlError error = context.connections.refusal(Account.REPL, replica.name());
+      SqlError error = context.connections.connectError(Account.REPL, replica.name());
       context.send(replica, new ReplicaMessage.DumpRefused(request.session(), error));
       return;
     }
@@ -78,7 +78,7 @@ final class DumpRule {
             request.session(), context.wallNanos(), state.log.startOf(first)));
     dump.lastSentNanos = context.localNanos();
     send(replica, dump);
-    keepAlive();
+    scheduleHeartbeat();
   }
 
   void onAcknowledged(NodeId replica, ReplicaMessage.Acknowledged ack) {
@@ -127,27 +127,30 @@ final class DumpRule {
     return dump;
   }
 
-  /** The log begins anew: replicas have to ask again, and perhaps they ask for what is gone. */
+  /**
+   * Ends all dump threads after a log reset; replicas reconnect, and may then need purged
+   * transactions.
+   */
   void onRestart() {
     List.copyOf(dumps.keySet()).forEach(this::end);
   }
 
-  /** Something was committed. */
+  /** Sends new transactions and expires old files. */
   void onCommitted() {
     dumps.forEach(this::send);
     expire();
   }
 
-  /** Whoever heard nothing for the heartbeat's period is told that there is nothing. */
+  /** Sends a heartbeat to each replica that has been idle for the heartbeat period. */
   void onHeartbeat() {
-    heartbeatSet = false;
+    isHeartbeatScheduled = false;
     dumps.forEach(
         (replica, dump) -> {
-          if (context.localNanos() - dump.lastSentNanos >= period()) {
-            say(replica, dump, List.of(), List.of());
+          if (context.localNanos() - dump.lastSentNanos >= heartbeatNanos()) {
+            sendEvents(replica, dump, List.of(), List.of());
           }
         });
-    keepAlive();
+    scheduleHeartbeat();
   }
 
   /**
@@ -168,54 +171,54 @@ final class DumpRule {
   }
 
   /** A request by position is not checked against GTIDs, so it can miss purged transactions. */
-  private Optional<SqlError> refuse(NodeId replica, DumpRequest request) {
+  private Optional<SqlError> checkRequest(NodeId replica, DumpRequest request) {
     if (request.from() != null) {
-      return state.log.refuse(request.from());
+      return state.log.checkPosition(request.from());
     }
-    GtidSet had = request.had();
-    if (!had.containsAll(state.log.purged())) {
+    GtidSet replicaGtids = request.had();
+    if (!replicaGtids.containsAll(state.log.purged())) {
       if (request.channel().autoPosition() && !context.settings.server().legacyProtocol()) {
-        context.note(
+        context.record(
             new ReplicaEvent.TransactionsMissing(
-                context.self, replica, state.log.purged().minus(had)));
+                context.self, replica, state.log.purged().minus(replicaGtids)));
       }
       return Optional.of(
           request.channel().autoPosition()
-              ? SqlError.purged(had, state.log.purged())
+              ? SqlError.purged(replicaGtids, state.log.purged())
               : SqlError.fileGone());
     }
-    if (!had.containsAll(state.log.evicted())) {
-      // An outdated request: its sender has executed these since, and ignores the answer.
-      return Optional.of(SqlError.purged(had, state.log.evicted()));
+    if (!replicaGtids.containsAll(state.log.evicted())) {
+      // An outdated request: its sender has since executed these, and ignores the response.
+      return Optional.of(SqlError.purged(replicaGtids, state.log.evicted()));
     }
     String self = context.self.name();
-    boolean ahead = had.lastOf(self) > state.synced().lastOf(self);
+    boolean ahead = replicaGtids.lastOf(self) > state.synced().lastOf(self);
     return ahead
         ? Optional.of(SqlError.moreThanSource(context.settings.server().legacyProtocol()))
         : Optional.empty();
   }
 
   private void send(NodeId replica, Dump dump) {
-    List<LoggedTransaction> some = new ArrayList<>();
+    List<LoggedTransaction> batch = new ArrayList<>();
     List<LogPosition> ends = new ArrayList<>();
     while (dump.nextIndex <= state.syncedIndex) {
       LoggedTransaction next = state.log.at(dump.nextIndex++);
-      if (!dump.had.contains(next.gtid())) {
-        some.add(next);
+      if (!dump.replicaGtids.contains(next.gtid())) {
+        batch.add(next);
         ends.add(state.log.endOf(dump.nextIndex - 1));
       }
-      if (some.size() == MOST_TRANSACTIONS) {
-        say(replica, dump, some, ends);
-        some.clear();
+      if (batch.size() == MAX_BATCH_SIZE) {
+        sendEvents(replica, dump, batch, ends);
+        batch.clear();
         ends.clear();
       }
     }
-    if (!some.isEmpty()) {
-      say(replica, dump, some, ends);
+    if (!batch.isEmpty()) {
+      sendEvents(replica, dump, batch, ends);
     }
   }
 
-  private void say(
+  private void sendEvents(
       NodeId replica, Dump dump, List<LoggedTransaction> transactions, List<LogPosition> ends) {
     dump.lastSentNanos = context.localNanos();
     LogPosition readTo = state.log.startOf(dump.nextIndex);
@@ -244,18 +247,18 @@ final class DumpRule {
     }
     long beforeWallNanos = minAgeNanos == 0 ? Long.MAX_VALUE : context.wallNanos() - minAgeNanos;
     if (state.log.purge(beforeFile, beforeWallNanos, needed)) {
-      context.note(new ReplicaEvent.LogPurged(context.self, state.log.purged()));
+      context.record(new ReplicaEvent.LogPurged(context.self, state.log.purged()));
     }
   }
 
-  private void keepAlive() {
-    if (!heartbeatSet && !dumps.isEmpty()) {
-      heartbeatSet = true;
-      context.setTimer(ReplicaTimer.Kind.HEARTBEAT, 0, period());
+  private void scheduleHeartbeat() {
+    if (!isHeartbeatScheduled && !dumps.isEmpty()) {
+      isHeartbeatScheduled = true;
+      context.setTimer(ReplicaTimer.Kind.HEARTBEAT, 0, heartbeatNanos());
     }
   }
 
-  private long period() {
+  private long heartbeatNanos() {
     return context.settings.connection().heartbeatNanos();
   }
 }

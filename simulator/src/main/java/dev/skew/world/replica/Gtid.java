@@ -3,8 +3,8 @@ package dev.skew.world.replica;
 /**
  * A global transaction identifier (manual 17.1.3.1).
  *
- * @param server where the transaction was first committed; a name in the place of a UUID
- * @param number counts that server's own transactions from 1
+ * @param server the server that first committed the transaction, by name instead of UUID
+ * @param number the sequence number on that server, from 1
  */
 public record Gtid(String server, long number) {
 

@@ -80,7 +80,7 @@ public final class GtidSet {
     return false;
   }
 
-  /** The highest number of a server's transactions, 0 where there is none. */
+  /** The highest transaction number of a server, or 0 if there is none. */
   public long lastOf(String server) {
     for (int i = ranges.length - 1; i >= 0; i--) {
       if (ranges[i].server.equals(server)) {
@@ -94,7 +94,7 @@ public final class GtidSet {
     return other.countOutside(this) == 0;
   }
 
-  /** How many of these transactions another set lacks. */
+  /** The number of these transactions that another set lacks. */
   public long countOutside(GtidSet other) {
     long count = 0;
     for (Range range : ranges) {
@@ -126,7 +126,7 @@ public final class GtidSet {
     return new GtidSet(left.toArray(Range[]::new));
   }
 
-  /** What is in either. */
+  /** The transactions in either set. */
   public GtidSet union(GtidSet other) {
     GtidSet both = this;
     for (Range range : other.ranges) {
@@ -135,7 +135,7 @@ public final class GtidSet {
     return both;
   }
 
-  /** What is in both. */
+  /** The transactions in both sets. */
   public GtidSet intersection(GtidSet other) {
     return minus(minus(other));
   }

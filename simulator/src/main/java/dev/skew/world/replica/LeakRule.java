@@ -27,7 +27,7 @@ final class LeakRule {
     }
   }
 
-  /** The leak is over once the account is locked and its last connection is gone. */
+  /** The leak ends once the account is locked and its last connection is closed. */
   void onTimer(long number) {
     if (number != generation) {
       return;
@@ -35,7 +35,7 @@ final class LeakRule {
     context.connections.connect(Account.REPORTS, Account.REPORTS.externalHost());
     if (state.lockedAccounts.contains(Account.REPORTS)
         && context.connections.of(Account.REPORTS).isEmpty()) {
-      context.note(new ReplicaEvent.LeakEnded(context.self));
+      context.record(new ReplicaEvent.LeakEnded(context.self));
     } else {
       context.setTimer(ReplicaTimer.Kind.LEAK, generation, intervalNanos);
     }

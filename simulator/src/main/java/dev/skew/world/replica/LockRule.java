@@ -44,13 +44,13 @@ final class LockRule {
     Connection connection =
         holder == null ? connections.connect(Account.BATCH, Account.BATCH.externalHost()) : holder;
     if (connection == null) {
-      context.note(new ReplicaEvent.TransactionEnded(context.self, false));
+      context.record(new ReplicaEvent.TransactionEnded(context.self, false));
       return;
     }
     holder = connection;
     metadata.setHeld(true);
     rowRatio = ratio;
-    context.note(new ReplicaEvent.TransactionBegan(context.self, connection.id, ratio > 0));
+    context.record(new ReplicaEvent.TransactionBegan(context.self, connection.id, ratio > 0));
     context.setTimer(ReplicaTimer.Kind.WAIT_TIMEOUT, connection.id, connection.waitTimeoutNanos);
   }
 
@@ -62,11 +62,11 @@ final class LockRule {
     connections.close(holder, isRolledBack);
     holder = null;
     metadata.setHeld(false);
-    context.note(new ReplicaEvent.TransactionEnded(context.self, isRolledBack));
+    context.record(new ReplicaEvent.TransactionEnded(context.self, isRolledBack));
     List<Wait> granted = new ArrayList<>(waits.values());
     waits.clear();
     for (Wait wait : granted) {
-      account(wait);
+      recordWaitTime(wait);
       wait.onGranted().run();
     }
     metadata.grant();
@@ -93,7 +93,7 @@ final class LockRule {
   void onLockWaitTimeout(long number) {
     Wait wait = waits.remove(number);
     if (wait != null) {
-      context.note(new ReplicaEvent.LockWaitTimedOut(context.self, wait.thread(), wait.key()));
+      context.record(new ReplicaEvent.LockWaitTimedOut(context.self, wait.thread(), wait.key()));
       fail(wait, SqlError.lockWaitTimeout());
     }
   }
@@ -112,12 +112,12 @@ final class LockRule {
   }
 
   private void fail(Wait wait, SqlError error) {
-    account(wait);
+    recordWaitTime(wait);
     context.counters.increment(ServerCounter.ROLLBACKS);
     wait.onFailed().accept(error);
   }
 
-  private void account(Wait wait) {
+  private void recordWaitTime(Wait wait) {
     long millis = (context.localNanos() - wait.sinceNanos()) / SimTime.MILLISECOND;
     context.counters.add(ServerCounter.LOCK_WAIT_MILLIS, millis);
     context.counters.raise(ServerCounter.MAX_LOCK_WAIT_MILLIS, millis);

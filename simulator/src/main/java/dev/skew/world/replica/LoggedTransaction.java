@@ -1,10 +1,10 @@
 package dev.skew.world.replica;
 
 /**
- * A transaction as a binary log has it.
+ * A transaction in a binary log.
  *
- * @param wallNanos when it was committed, by the clock of the server that committed it first; the
- *     log keeps it wherever it is copied to
+ * @param wallNanos the original commit time, by the clock of the server that first committed it;
+ *     replication preserves it
  * @param bytes its size in a log and on the wire
  */
 public record LoggedTransaction(Gtid gtid, RowChange change, long wallNanos, int bytes) {}

@@ -13,13 +13,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One MySQL server, primary or replica as it happens. Inputs in, effects out.
+ * One MySQL server, primary or replica, as a state machine from inputs to effects.
  *
- * <p>The tables inside are mutable, for copying them at each step would cost more than the step;
- * but nothing gets in or out except through {@link #on}. Time, chance and the server's clock are
- * given to it. To drive it: feed {@link ReplicaInput.Started} first; carry out the effects in their
- * order; report messages, timers and the disk back. To crash it: drop its timers, ask the disk how
- * much of the log survived, and go on with {@link #afterCrash}.
+ * <p>Its tables are mutable, because copying them would cost more than a step, but all I/O goes
+ * through {@link #on}. Time, randomness and the clock are injected. Send {@link
+ * ReplicaInput.Started} first, execute the effects in order, and report messages, timers and disk
+ * results as inputs. To crash it, drop its timers and call {@link #afterCrash} with the last log
+ * index that survived on disk.
  */
 public final class MysqlNode {
 
@@ -44,10 +44,10 @@ public final class MysqlNode {
   private boolean started;
 
   /**
-   * A server with nothing on its disk.
+   * Creates a server with an empty disk.
    *
-   * @param members all servers, this one too
-   * @param source from whom it replicates, null for the primary
+   * @param members all servers, including this one
+   * @param source its replication source, or null for the primary
    * @param random this server's own stream
    */
   public MysqlNode(
@@ -112,20 +112,20 @@ public final class MysqlNode {
   }
 
   /**
-   * The server as it comes back from a crash, to be given {@link ReplicaInput.Started}.
+   * Returns the server's next incarnation, which expects {@link ReplicaInput.Started}.
    *
-   * @param survivingIndex up to where the log is on disk; not less than what was reported persisted
+   * @param survivingIndex the last log index on disk; at least the last one reported as persisted
    */
   public MysqlNode afterCrash(long survivingIndex) {
     state.recover(survivingIndex);
-    return new MysqlNode(context.nextLife());
+    return new MysqlNode(context.nextIncarnation());
   }
 
   /**
-   * Takes one input in.
+   * Processes one input.
    *
    * @param nowNanos virtual time
-   * @return what is to be done now, in this order
+   * @return the effects to execute, in order
    */
   public List<ReplicaEffect> on(long nowNanos, ReplicaInput input) {
     context.begin(nowNanos);
@@ -164,7 +164,7 @@ public final class MysqlNode {
   }
 
   private void onStarted() {
-    check(!started, "%s was started twice in one life", context.self);
+    check(!started, "%s was started twice in one incarnation", context.self);
     started = true;
     context.startedNanos = context.localNanos();
     config.load();
@@ -208,16 +208,16 @@ public final class MysqlNode {
     } else if (message instanceof ReplicaMessage.DumpClosed closed) {
       dumps.onClosed(from, closed.session());
     } else {
-      onSwitch(from, message);
+      onTopologyMessage(from, message);
     }
   }
 
-  /** What changes who is whose source, or what a server is made of. */
-  private void onSwitch(NodeId from, ReplicaMessage message) {
+  /** Handles switchover and clone messages. */
+  private void onTopologyMessage(NodeId from, ReplicaMessage message) {
     if (message instanceof ReplicaMessage.ExecutedRequest request) {
       demotion.onExecutedRequest(from, request.session());
-    } else if (message instanceof ReplicaMessage.Executed answer) {
-      takeover.onAnswer(answer.session(), answer.executed());
+    } else if (message instanceof ReplicaMessage.Executed response) {
+      takeover.onExecuted(response.session(), response.executed());
     } else if (message instanceof ReplicaMessage.Demote demote) {
       demotion.onDemote(from, demote);
     } else if (message instanceof ReplicaMessage.Demoted demoted) {
@@ -225,8 +225,8 @@ public final class MysqlNode {
     } else if (message instanceof ReplicaMessage.Reinstate reinstate) {
       demotion.onReinstate(reinstate.session());
     } else if (message instanceof ReplicaMessage.FollowMe successor) {
-      boolean isMeant = !successor.isForced() || state.source().isPresent();
-      if (state.member && isMeant) {
+      boolean applies = !successor.isForced() || state.source().isPresent();
+      if (state.member && applies) {
         follow(from);
       }
     } else if (message instanceof ReplicaMessage.CloneRequest request) {
@@ -244,9 +244,9 @@ public final class MysqlNode {
     } else if (order instanceof ReplicaOrder.Start start) {
       start(start.thread());
     } else if (order instanceof ReplicaOrder.Delay delay) {
-      applier.delay(delay.nanos());
+      applier.setDelay(delay.nanos());
     } else if (order instanceof ReplicaOrder.UsualDelay) {
-      applier.delay(context.settings.delayNanos());
+      applier.setDelay(context.settings.delayNanos());
     } else if (order instanceof ReplicaOrder.ReadOnly readOnly) {
       demotion.setReadOnly(readOnly.isOn());
     } else if (order instanceof ReplicaOrder.Follow follow) {
@@ -283,13 +283,13 @@ public final class MysqlNode {
 
   /** {@code CHANGE REPLICATION SOURCE TO} deletes the relay log (manual 13.4.2.3). */
   private void follow(NodeId source) {
-    takeover.abandon();
+    takeover.abort();
     receiver.stop();
     applier.stop();
     applier.discardRelay();
     demotion.setReadOnly(true);
     semiSync.onRoleChanged(false);
-    context.note(new ReplicaEvent.Followed(context.self, source, state.source().orElse(null)));
+    context.record(new ReplicaEvent.Followed(context.self, source, state.source().orElse(null)));
     state.provision(source);
     state.member = true;
     startThreads();
@@ -302,9 +302,11 @@ public final class MysqlNode {
     }
   }
 
-  /** It keeps its data, stays read-only, and hears no more who leads. */
+  /**
+   * Leaves the replica set: the server keeps its data, stays read-only and ignores new primaries.
+   */
   private void leave() {
-    takeover.abandon();
+    takeover.abort();
     receiver.stop();
     applier.stop();
     applier.discardRelay();
@@ -312,7 +314,7 @@ public final class MysqlNode {
     demotion.setReadOnly(true);
     state.removeSource();
     state.member = false;
-    context.note(new ReplicaEvent.Left(context.self));
+    context.record(new ReplicaEvent.Left(context.self));
   }
 
   private void onTimer(ReplicaTimer timer) {
@@ -343,17 +345,17 @@ public final class MysqlNode {
     return context.self;
   }
 
-  /** Whether those who change who leads count it in. */
+  /** Whether it is a member of the replica set, and so follows a new primary. */
   public boolean isMember() {
     return state.member;
   }
 
-  /** Whether it waits for a copy of another server, which will take the place of what it has. */
+  /** Whether it waits for a clone that will replace its data. */
   public boolean isRebuilding() {
     return state.rebuilding;
   }
 
-  /** Whether it takes no writes. */
+  /** Whether it rejects writes. */
   public boolean isReadOnly() {
     return state.readOnly;
   }
@@ -364,43 +366,42 @@ public final class MysqlNode {
   }
 
   /**
-   * When the source wrote what this server executed last, in nanoseconds since the epoch by the
-   * source's clock; 0 before there was any in this life.
+   * The source's commit time of the last executed transaction, in nanoseconds since the epoch; 0 if
+   * this process has executed none.
    */
   public long executedSourceNanos() {
     return applier.executedSourceNanos();
   }
 
-  /** From whom it replicates; nobody, for a primary. */
+  /** Its replication source; empty for a primary. */
   public Optional<NodeId> source() {
     return state.source();
   }
 
-  /** What it has committed. */
+  /** Its committed transactions ({@code gtid_executed}). */
   public GtidSet executed() {
     return state.executed;
   }
 
-  /** What replicas can have: also the transactions that wait for an acknowledgment. */
+  /** The transactions that replicas may have, including those that await an acknowledgment. */
   public GtidSet synced() {
     return state.synced();
   }
 
-  /** Whether a replica has other rows than the transactions that it lacks can explain. */
+  /** Whether a replica's rows differ in a way that its missing transactions do not explain. */
   public boolean differsFrom(MysqlNode replica) {
     return state.differsFrom(replica.state);
   }
 
   /**
-   * When the newest transaction that it has was committed, by the clock of the server that
-   * committed it first, in nanoseconds since the Unix epoch ({@code
-   * LAST_APPLIED_TRANSACTION_ORIGINAL_COMMIT_TIMESTAMP}); empty where its log holds none.
+   * The original commit time of its newest transaction, in nanoseconds since the Unix epoch ({@code
+   * LAST_APPLIED_TRANSACTION_ORIGINAL_COMMIT_TIMESTAMP}); empty if its log holds none.
    */
   public OptionalLong newestCommitWallNanos() {
     return state.newestCommitWallNanos();
   }
 
-  /** What its log held once and no longer does ({@code gtid_purged}). */
+  /** The transactions that were deleted from its log ({@code gtid_purged}). */
   public GtidSet purged() {
     return state.log.purged();
   }

@@ -8,17 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads of committed rows. A session that says what it has seen waits until the server has it too
- * ({@code WAIT_FOR_EXECUTED_GTID_SET} without a time-out, manual 12.19.1); every answer says what
- * the server has ({@code session_track_gtids = ALL_GTIDS}).
+ * Serves reads of committed rows. A read with a session's GTID set waits until the server has
+ * executed it ({@code WAIT_FOR_EXECUTED_GTID_SET} without a timeout, manual 12.19.1), and every
+ * response carries the server's set ({@code session_track_gtids = ALL_GTIDS}).
  */
 final class ReadRule {
 
-  private record Waiting(NodeId client, long request, String key, GtidSet wanted) {}
+  private record WaitingRead(NodeId client, long request, String key, GtidSet required) {}
 
   private final ServerContext context;
   private final ServerState state;
-  private final List<Waiting> waiting = new ArrayList<>();
+  private final List<WaitingRead> waiting = new ArrayList<>();
 
   ReadRule(ServerContext context, ServerState state) {
     this.context = context;
@@ -26,11 +26,11 @@ final class ReadRule {
   }
 
   void onRead(NodeId client, ClientRequest request, String key) {
-    GtidSet wanted = GtidSet.parse(request.context());
-    if (state.executed.containsAll(wanted)) {
-      answer(client, request.id(), key);
+    GtidSet required = GtidSet.parse(request.context());
+    if (state.executed.containsAll(required)) {
+      respond(client, request.id(), key);
     } else {
-      waiting.add(new Waiting(client, request.id(), key, wanted));
+      waiting.add(new WaitingRead(client, request.id(), key, required));
     }
   }
 
@@ -47,24 +47,24 @@ final class ReadRule {
         .ifPresent(
             read -> {
               waiting.remove(read);
-              context.refuse(read.client(), request, SqlError.interrupted());
+              context.reject(read.client(), request, SqlError.interrupted());
             });
   }
 
-  /** Something was committed: some may have waited for it. */
+  /** Serves the waiting reads whose transactions are now executed. */
   void onCommitted() {
     for (int i = 0; i < waiting.size(); ) {
-      Waiting each = waiting.get(i);
-      if (state.executed.containsAll(each.wanted())) {
+      WaitingRead each = waiting.get(i);
+      if (state.executed.containsAll(each.required())) {
         waiting.remove(i);
-        answer(each.client(), each.request(), each.key());
+        respond(each.client(), each.request(), each.key());
       } else {
         i++;
       }
     }
   }
 
-  private void answer(NodeId client, long request, String key) {
+  private void respond(NodeId client, long request, String key) {
     String value = state.table.get(key);
     context.counters.increment(ServerCounter.LOOKUPS);
     context.counters.increment(ServerCounter.READ_ONLY_COMMITS);

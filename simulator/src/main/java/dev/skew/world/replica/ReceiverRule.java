@@ -8,13 +8,13 @@ import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiver, or I/O thread: asks the source for its log and hands what comes to the relay log
- * (manual 17.2.3, 17.2.4). It dials again when the connection breaks, when a piece is missing, or
- * when the source has been silent for {@code replica_net_timeout}; an error 1236 stops it. The
- * first attempt is immediate. Each lasts for at most that timeout, and the next one follows {@code
- * SOURCE_CONNECT_RETRY} after its failure.
+ * The receiver, or I/O thread, which fetches the source's log into the relay log (manual 17.2.3,
+ * 17.2.4). It reconnects when the connection breaks, a message is missing, or the source has been
+ * silent for {@code replica_net_timeout}; error 1236 stops it. The first attempt is immediate. Each
+ * lasts for at most that timeout, and the next follows {@code SOURCE_CONNECT_RETRY} after its
+ * failure.
  *
- * <p>A process that starts has an empty relay log and fetches from where its tables stand ({@code
+ * <p>A new process has an empty relay log and resumes from its executed transactions ({@code
  * relay_log_recovery = ON}, manual 17.4.2).
  */
 final class ReceiverRule {
@@ -46,7 +46,7 @@ final class ReceiverRule {
   private long requestedNanos;
   private long errorWallNanos;
 
-  /** Whether an attempt is under way; it is not tracked under the legacy protocol. */
+  /** Whether an attempt is in progress; it is not tracked under the legacy protocol. */
   private boolean isAttempting;
 
   ReceiverRule(ServerContext context, ServerState state, ApplierRule applier) {
@@ -110,7 +110,7 @@ final class ReceiverRule {
       isSemiSync = context.variable(ServerVariable.RPL_SEMI_SYNC_REPLICA_ENABLED) == 1;
       sinceNanos = context.localNanos();
       if (state.channel.user().isEmpty()) {
-        stopped(SqlError.emptyUser());
+        stopWith(SqlError.emptyUser());
       } else {
         connect();
       }
@@ -121,7 +121,7 @@ final class ReceiverRule {
   void stop() {
     if (io != IoState.NO) {
       context.send(state.source().orElse(null), new ReplicaMessage.DumpClosed(session));
-      stopped(SqlError.NONE);
+      stopWith(SqlError.NONE);
     }
   }
 
@@ -137,13 +137,13 @@ final class ReceiverRule {
     isRetrying = false;
     lastConnected = state.source().orElse(null);
     applier.readTo(started.position());
-    applier.clockDifferenceIs(
+    applier.setClockDifference(
         Math.floorDiv(context.wallNanos(), SimTime.SECOND)
             - Math.floorDiv(started.wallNanos(), SimTime.SECOND));
     lastHeardNanos = context.localNanos();
     context.setTimer(
         ReplicaTimer.Kind.SILENCE, session, context.settings.connection().netTimeoutNanos());
-    context.note(new ReplicaEvent.ThreadStarted(context.self, ReplicaThread.IO, lastConnected));
+    context.record(new ReplicaEvent.ThreadStarted(context.self, ReplicaThread.IO, lastConnected));
   }
 
   void onEvents(BinlogEvents events) {
@@ -151,11 +151,11 @@ final class ReceiverRule {
       return;
     }
     if (events.number() != ++messages) {
-      lost(false);
+      onSourceLost(false);
       return;
     }
     lastHeardNanos = context.localNanos();
-    applier.received(events.transactions(), events.ends(), events.readTo());
+    applier.onReceived(events.transactions(), events.ends(), events.readTo());
     if (events.ackIndex() > 0) {
       context.send(
           lastConnected,
@@ -168,7 +168,7 @@ final class ReceiverRule {
       return;
     }
     if (!refused.error().isConnectError()) {
-      stopped(refused.error());
+      stopWith(refused.error());
     } else if (isAttempting) {
       failAttempt(refused.error());
     } else {
@@ -199,25 +199,26 @@ final class ReceiverRule {
     isAttempting = false;
     lastError = cause.ofAttempt(isReconnecting, state.channel, source().name(), ++failedAttempts);
     errorWallNanos = context.wallNanos();
-    context.note(new ReplicaEvent.ConnectFailed(context.self, source(), lastError));
+    context.record(new ReplicaEvent.ConnectFailed(context.self, source(), lastError));
     session = context.nextSession();
     context.setTimer(ReplicaTimer.Kind.RETRY, session, state.channel.retryNanos());
   }
 
   void onEnded(long number) {
     if (io == IoState.YES && number == session) {
-      lost(false);
+      onSourceLost(false);
     }
   }
 
   void onDisconnected(NodeId peer) {
     if (io == IoState.YES && state.source().filter(peer::equals).isPresent()) {
       // After a missed heartbeat, it is the idle connection that has timed out.
-      lost(context.localNanos() - lastHeardNanos > context.settings.connection().heartbeatNanos());
+      onSourceLost(
+          context.localNanos() - lastHeardNanos > context.settings.connection().heartbeatNanos());
     }
   }
 
-  /** Time for another attempt. */
+  /** Starts the next attempt to connect. */
   void onRetry(long number) {
     if (io == IoState.CONNECTING && number == session) {
       isRetrying = true;
@@ -230,16 +231,16 @@ final class ReceiverRule {
       return;
     }
     long timeout = context.settings.connection().netTimeoutNanos();
-    long silent = context.localNanos() - lastHeardNanos;
-    if (silent >= timeout) {
-      lost(true);
+    long silentNanos = context.localNanos() - lastHeardNanos;
+    if (silentNanos >= timeout) {
+      onSourceLost(true);
     } else {
-      context.setTimer(ReplicaTimer.Kind.SILENCE, session, timeout - silent);
+      context.setTimer(ReplicaTimer.Kind.SILENCE, session, timeout - silentNanos);
     }
   }
 
-  private void lost(boolean isSilent) {
-    context.note(new ReplicaEvent.SourceLost(context.self, source(), isSilent));
+  private void onSourceLost(boolean isSilent) {
+    context.record(new ReplicaEvent.SourceLost(context.self, source(), isSilent));
     isReconnecting = !context.settings.server().legacyProtocol();
     connect();
   }
@@ -259,24 +260,24 @@ final class ReceiverRule {
 
   private void request() {
     requestedNanos = context.localNanos();
-    GtidSet had = applier.retrieved();
+    GtidSet known = applier.retrieved();
     if (!context.settings.server().legacyProtocol()) {
-      had = had.union(state.executed);
+      known = known.union(state.executed);
     }
     LogPosition read = applier.readPosition();
     LogPosition from = state.position != null && read.file() > 0 ? read : state.position;
     context.send(
-        source(), new ReplicaMessage.DumpRequest(session, had, state.channel, from, isSemiSync));
+        source(), new ReplicaMessage.DumpRequest(session, known, state.channel, from, isSemiSync));
   }
 
   private NodeId source() {
     return state.source().orElseThrow();
   }
 
-  private void stopped(SqlError error) {
+  private void stopWith(SqlError error) {
     io = IoState.NO;
     lastError = error;
     errorWallNanos = context.wallNanos();
-    context.note(new ReplicaEvent.ThreadStopped(context.self, ReplicaThread.IO, error));
+    context.record(new ReplicaEvent.ThreadStopped(context.self, ReplicaThread.IO, error));
   }
 }

@@ -6,7 +6,7 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** What a server puts on record. */
+/** An event that a server records. */
 public sealed interface ReplicaEvent extends TraceEvent {
 
   /** The server that recorded it. */
@@ -26,7 +26,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** The disk of the binary log is full: whoever wants to commit waits. */
+  /** The binary log's disk is full, so commits wait. */
   record DiskFull(NodeId node, LogPosition position) implements ReplicaEvent {
 
     public DiskFull(NodeId node) {
@@ -44,7 +44,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A copy of another server does not fit on the disk: it asks for one again. */
+  /** A clone does not fit on the disk, so the server will request it again. */
   record CopyRefused(NodeId node, NodeId donor) implements ReplicaEvent {
 
     @Override
@@ -58,7 +58,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A thread runs: of a receiver, it is connected to the source. */
+  /** A thread has started; for a receiver, it has connected to the source. */
   record ThreadStarted(NodeId node, ReplicaThread thread, @Nullable NodeId source)
       implements ReplicaEvent {
 
@@ -77,7 +77,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A thread stopped, by an order or for an error. */
+  /** A thread was stopped by a command or an error. */
   record ThreadStopped(NodeId node, ReplicaThread thread, SqlError error) implements ReplicaEvent {
 
     @Override
@@ -92,7 +92,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A receiver lost its source and dials again; after a timeout if the source was silent. */
+  /** A receiver lost its source, by a timeout if {@code isSilent}, and reconnects. */
   record SourceLost(NodeId node, NodeId source, boolean isSilent) implements ReplicaEvent {
 
     public SourceLost(NodeId node, NodeId source) {
@@ -125,7 +125,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A switchover was given up and undone. */
+  /** A switchover was aborted and rolled back. */
   record TakeoverFailed(NodeId node, Reason cause) implements ReplicaEvent {
 
     public TakeoverFailed(NodeId node, String reason) {
@@ -147,7 +147,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A server replicates from another one now. */
+  /** A server has a new replication source. */
   record Followed(NodeId node, NodeId source, @Nullable NodeId former) implements ReplicaEvent {
 
     public Followed(NodeId node, NodeId source) {
@@ -165,7 +165,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A server is nobody's replica any more, and does not lead either. */
+  /** A server has left the replica set. */
   record Left(NodeId node) implements ReplicaEvent {
 
     @Override
@@ -179,7 +179,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A server takes writes, or no longer. */
+  /** A server's read-only mode was turned on or off. */
   record ReadOnlySet(NodeId node, boolean isOn) implements ReplicaEvent {
 
     @Override
@@ -207,7 +207,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A server holds a copy of its source and replicates on from there. */
+  /** A server has cloned its source and resumes replication from there. */
   record Rebuilt(NodeId node, NodeId source) implements ReplicaEvent {
 
     @Override

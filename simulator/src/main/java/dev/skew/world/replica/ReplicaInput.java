@@ -3,34 +3,34 @@ package dev.skew.world.replica;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.topology.NodeId;
 
-/** What can happen to a server. */
+/** An input to a server. */
 public sealed interface ReplicaInput {
 
-  /** The process has started; comes first, once. */
+  /** The process has started; always the first input, and sent once. */
   record Started() implements ReplicaInput {}
 
-  /** Another server says something. */
+  /** A message from another server. */
   record Received(NodeId from, ReplicaMessage message) implements ReplicaInput {}
 
-  /** An operator, on the server itself. */
+  /** An operator command on the server itself. */
   record Ordered(ReplicaOrder order) implements ReplicaInput {}
 
-  /** An administrator, or a client that is not part of a workload. */
+  /** A command of an administrator, or of a client that is not part of a workload. */
   record Administered(ServerOrder order) implements ReplicaInput {}
 
-  /** A client asks. */
+  /** A client request. */
   record Asked(NodeId client, ClientRequest request) implements ReplicaInput {}
 
-  /** A client has given a request up. */
+  /** A client has abandoned a request. */
   record Cancelled(NodeId client, long request) implements ReplicaInput {}
 
-  /** A timer of {@link ReplicaEffect.SetTimer} has run out. */
+  /** A timer of {@link ReplicaEffect.SetTimer} has expired. */
   record TimerFired(ReplicaTimer timer) implements ReplicaInput {}
 
-  /** The log is on disk up to this place. */
+  /** The log is on disk up to this index. */
   record Persisted(long index) implements ReplicaInput {}
 
-  /** There is no room on the disk for this place of the log. */
+  /** The disk has no space for the transaction at this index. */
   record DiskFull(long index) implements ReplicaInput {}
 
   /** The connection from or to another server broke. */

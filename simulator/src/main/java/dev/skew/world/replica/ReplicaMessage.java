@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What servers say to each other. */
+/** A message between servers. */
 public sealed interface ReplicaMessage extends WireMessage {
 
   int HEADER_BYTES = 80;
 
-  /** Of which conversation it is a part: unique per server that began it. */
+  /** The id of the exchange that it belongs to, unique per initiating server. */
   long session();
 
   @Override
@@ -25,17 +25,17 @@ public sealed interface ReplicaMessage extends WireMessage {
     fields.put("session", session());
   }
 
-  /** Whether it is part of the stream that a source sends without being asked each time. */
+  /** Whether it is part of the stream that a source pushes to a replica. */
   default boolean isStreamed() {
     return false;
   }
 
   /**
-   * {@code COM_BINLOG_DUMP_GTID}: send me your log from here on.
+   * {@code COM_BINLOG_DUMP_GTID}: a request to stream the log.
    *
-   * @param had what the replica has executed or received
-   * @param channel what it logs in with
-   * @param from where to start; null to find that by {@code had}
+   * @param had the transactions that the replica has executed or received
+   * @param channel its credentials and options
+   * @param from the start position; null to derive it from {@code had}
    * @param isSemiSync whether the replica acknowledges what it receives
    */
   record DumpRequest(
@@ -91,10 +91,10 @@ public sealed interface ReplicaMessage extends WireMessage {
   }
 
   /**
-   * The log follows.
+   * The source starts streaming its log.
    *
-   * @param wallNanos the source's clock, with which a replica compares its own once
-   * @param position where in the source's log the stream begins
+   * @param wallNanos the source's clock, from which the replica computes the clock difference once
+   * @param position the start of the stream in the source's log
    */
   record DumpStarted(long session, long wallNanos, LogPosition position) implements ReplicaMessage {
 
@@ -113,7 +113,7 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /** The source cannot send what was asked for. */
+  /** The source rejects a dump request. */
   record DumpRefused(long session, SqlError error) implements ReplicaMessage {
 
     @Override
@@ -132,7 +132,7 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /** The source closes the connection, for it begins anew. */
+  /** The source closes the connection, after a log reset or a {@code KILL}. */
   record DumpEnded(long session) implements ReplicaMessage {
 
     @Override
@@ -147,12 +147,12 @@ public sealed interface ReplicaMessage extends WireMessage {
   }
 
   /**
-   * A piece of the log.
+   * A batch of the log.
    *
-   * @param number counts the messages of the stream from 1: a piece that got lost shows
+   * @param number the sequence number in the stream, from 1, which reveals lost messages
    * @param ends where each transaction ends in the source's log
-   * @param readTo how far the source has read its log, including what it skipped
-   * @param ackIndex the place in the source's log to acknowledge; 0 for none
+   * @param readTo how far the source has read its log, including skipped transactions
+   * @param ackIndex the index in the source's log to acknowledge; 0 for none
    */
   record BinlogEvents(
       long session,
@@ -214,9 +214,7 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /**
-   * The candidate of a switchover to its source: what have you executed ({@code gtid_executed})?
-   */
+  /** A switchover candidate requests its source's {@code gtid_executed}. */
   record ExecutedRequest(long session) implements ReplicaMessage {
 
     @Override
@@ -225,7 +223,7 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /** This so far, and more may come. */
+  /** The source's executed set so far; it still accepts writes. */
   record Executed(long session, GtidSet executed) implements ReplicaMessage {
 
     @Override
@@ -240,9 +238,9 @@ public sealed interface ReplicaMessage extends WireMessage {
   }
 
   /**
-   * The candidate of a switchover to its source: accept no more writes and say what you have.
+   * A switchover candidate requests that its source stop writes and report its executed set.
    *
-   * @param isFinal whether it will take over on this answer, without asking again
+   * @param isFinal whether the candidate will take over on this response
    */
   record Demote(long session, boolean isFinal) implements ReplicaMessage {
 
@@ -252,7 +250,7 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /** No more writes will come on top of these. */
+  /** The source is read-only, with this executed set. */
   record Demoted(long session, GtidSet executed) implements ReplicaMessage {
 
     @Override
@@ -266,7 +264,7 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /** The switchover failed: accept writes again. */
+  /** The switchover failed, so the primary may accept writes again. */
   record Reinstate(long session) implements ReplicaMessage {
 
     @Override
@@ -276,9 +274,9 @@ public sealed interface ReplicaMessage extends WireMessage {
   }
 
   /**
-   * The new primary to all others: replicate from me.
+   * The new primary instructs all other servers to replicate from it.
    *
-   * @param isForced whether it did not ask the primary, which goes on then as if nothing had been
+   * @param isForced whether this was a forced failover, which the old primary ignores
    */
   record FollowMe(long session, boolean isForced) implements ReplicaMessage {
 
@@ -293,7 +291,7 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /** Send me everything. */
+  /** A request for a full copy of the data. */
   record CloneRequest(long session) implements ReplicaMessage {
 
     @Override
@@ -302,7 +300,7 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /** Everything, as of one transaction. */
+  /** A full copy of the data, consistent as of one transaction. */
   record CloneData(
       long session, Map<String, String> rows, GtidSet executed, int bytes, ClonedTables tables)
       implements ReplicaMessage {

@@ -4,7 +4,7 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
 
-/** What an operator types on a server. */
+/** An operator command on a server. */
 public sealed interface ReplicaOrder extends WireMessage {
 
   @Override
@@ -31,7 +31,7 @@ public sealed interface ReplicaOrder extends WireMessage {
   /** {@code CHANGE REPLICATION SOURCE TO SOURCE_DELAY = ...} (manual 17.4.11). */
   record Delay(long nanos) implements ReplicaOrder {}
 
-  /** The same, to what the server was set up with. */
+  /** Restores the configured {@code SOURCE_DELAY}. */
   record UsualDelay() implements ReplicaOrder {}
 
   /** {@code SET GLOBAL super_read_only = ...}. */
@@ -41,19 +41,19 @@ public sealed interface ReplicaOrder extends WireMessage {
   record Follow(NodeId source) implements ReplicaOrder {}
 
   /**
-   * Become the primary: {@code setPrimaryInstance()} of MySQL Shell's ReplicaSet, or with force
-   * {@code forcePrimaryInstance()}, which asks nothing of the former primary.
+   * Become the primary: {@code setPrimaryInstance()} of MySQL Shell's ReplicaSet or, if forced,
+   * {@code forcePrimaryInstance()}, which does not involve the old primary.
    */
   record Promote(boolean isForced) implements ReplicaOrder {}
 
   /**
    * Become a replica: {@code addInstance()} of MySQL Shell's ReplicaSet.
    *
-   * @param copied as a copy of the source, and not from its log
+   * @param copied whether to clone the source instead of replaying its log
    */
   record Join(NodeId source, boolean copied) implements ReplicaOrder {}
 
-  /** Be a replica no more: {@code removeInstance()}, {@code RESET REPLICA ALL}. */
+  /** Leave the replica set: {@code removeInstance()}, {@code RESET REPLICA ALL}. */
   record Leave() implements ReplicaOrder {}
 
   /** {@code CLONE INSTANCE FROM} the source (manual 5.6.7), and replicate from there on. */

@@ -4,16 +4,15 @@ import dev.skew.kernel.SimTime;
 import dev.skew.world.network.Latency;
 
 /**
- * How servers replicate.
+ * The replication settings of all servers.
  *
- * @param applyTime what the applier needs for a transaction, before its own log is synced
- * @param delayNanos {@code SOURCE_DELAY}: no transaction is executed before it is so old
- * @param log what a server keeps of its binary log
- * @param connection how a receiver holds on to its source
- * @param autoPosition whether a replica asks by GTID ({@code SOURCE_AUTO_POSITION}) or by file and
- *     position
- * @param takeoverTimeoutNanos how long each wait of a promotion may last ({@code
- *     dba.gtidWaitTimeout})
+ * @param applyTime the applier's time per transaction, excluding the sync of its own log
+ * @param delayNanos {@code SOURCE_DELAY}: the minimum age at which a transaction is executed
+ * @param log the rotation and retention of the binary log
+ * @param connection the receiver's heartbeat, timeout and retry settings
+ * @param autoPosition whether a replica resumes by GTID ({@code SOURCE_AUTO_POSITION}) instead of
+ *     by file and position
+ * @param takeoverTimeoutNanos the timeout of each wait of a promotion ({@code dba.gtidWaitTimeout})
  * @param server the limits and timeouts of each server
  */
 public record ReplicaSettings(
@@ -109,9 +108,11 @@ public record ReplicaSettings(
   /**
    * A replica's connection.
    *
-   * @param heartbeatNanos {@code SOURCE_HEARTBEAT_PERIOD}: a source with nothing to send says so
-   * @param netTimeoutNanos {@code replica_net_timeout}: silence after which a replica dials again
-   * @param retryNanos {@code SOURCE_CONNECT_RETRY}: from one attempt to the next
+   * @param heartbeatNanos {@code SOURCE_HEARTBEAT_PERIOD}: the interval of an idle source's
+   *     heartbeats
+   * @param netTimeoutNanos {@code replica_net_timeout}: the silence after which a replica
+   *     reconnects
+   * @param retryNanos {@code SOURCE_CONNECT_RETRY}: the delay between attempts
    */
   public record Connection(long heartbeatNanos, long netTimeoutNanos, long retryNanos) {}
 }

@@ -4,12 +4,12 @@ import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code SHOW REPLICA STATUS} shows (manual 13.7.7.35): what the server itself believes.
+ * The output of {@code SHOW REPLICA STATUS} (manual 13.7.7.35), which is the server's own view.
  *
- * @param source null for a server that replicates from nobody
+ * @param source null for a server without a source
  * @param ioRunning {@code Replica_IO_Running}
  * @param secondsBehindSource null for NULL
- * @param retrieved {@code Retrieved_Gtid_Set} and what was executed before
+ * @param retrieved {@code Retrieved_Gtid_Set} and the transactions executed before it
  */
 public record ReplicaStatus(
     @Nullable NodeId source,

@@ -1,29 +1,29 @@
 package dev.skew.world.replica;
 
 /**
- * A timer; one that is no longer meant has an old number and is passed over.
+ * A server's timer; an obsolete one has an old number and is ignored.
  *
- * @param number which of its kind
+ * @param number identifies it among the timers of its kind
  */
 public record ReplicaTimer(Kind kind, long number) {
 
-  /** What it is for. */
+  /** The purpose of a timer. */
   public enum Kind {
-    /** A source looks whom it owes a sign of life. */
+    /** A source sends heartbeats to idle replicas. */
     HEARTBEAT,
-    /** A receiver dials again. */
+    /** A receiver reconnects. */
     RETRY,
-    /** A receiver looks how long its source has been silent. */
+    /** A receiver checks how long its source has been silent. */
     SILENCE,
-    /** The applier is through with a transaction. */
+    /** The applier has finished a transaction. */
     APPLY,
-    /** A switchover has taken too long. */
+    /** A phase of a switchover has timed out. */
     TAKEOVER,
-    /** A primary that made way asks what came of it. */
+    /** A demoted primary has not learned the outcome of a switchover in time. */
     HANDOVER,
-    /** A server looks whether there is room on its disk again. */
+    /** A server retries a write to its full disk. */
     DISK_FULL,
-    /** A server that is to be rebuilt asks again. */
+    /** A clone request has timed out. */
     CLONE,
     /** {@code CLONE INSTANCE} has transferred the data files. */
     CLONE_COPY,
@@ -33,7 +33,7 @@ public record ReplicaTimer(Kind kind, long number) {
     WAIT_TIMEOUT,
     /** The leaking client opens another connection. */
     LEAK,
-    /** A receiver's attempt to connect has got no answer. */
+    /** A receiver's attempt to connect has timed out. */
     CONNECT_TIMEOUT,
     /** The server accepts a new connection. */
     HANDSHAKE,

@@ -3,7 +3,7 @@ package dev.skew.world.replica;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction does to its row, in row format: {@code Write_rows}, {@code Update_rows} or
+ * A transaction's change to its row, in row format: {@code Write_rows}, {@code Update_rows} or
  * {@code Delete_rows}.
  *
  * @param value null for a deletion
@@ -18,14 +18,14 @@ public record RowChange(Kind kind, String key, @Nullable String value, Target ta
     this(kind, key, value, Target.KV);
   }
 
-  /** What was done, which says what must have been there before. */
+  /** The type of change, which implies whether the row existed before. */
   public enum Kind {
     INSERT,
     UPDATE,
     DELETE
   }
 
-  /** What is changed. */
+  /** The changed object. */
   public enum Target {
     KV,
     /** The key is a {@code server_id}, and the timestamp is that of the transaction. */
@@ -36,7 +36,7 @@ public record RowChange(Kind kind, String key, @Nullable String value, Target ta
     NOTHING
   }
 
-  boolean isOfRow() {
+  boolean changesRow() {
     return target == Target.KV || target == Target.HEARTBEAT;
   }
 }

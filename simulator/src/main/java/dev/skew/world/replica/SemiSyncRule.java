@@ -39,12 +39,12 @@ final class SemiSyncRule {
     return isOn;
   }
 
-  /** A variable may have changed. Once enabled, it is on even without a replica. */
+  /** Applies a possible change of the variables. Once enabled, it is on even without a replica. */
   void onConfigured() {
     if (isEnabled != (context.variable(RPL_SEMI_SYNC_SOURCE_ENABLED) == 1)) {
       isEnabled = !isEnabled;
       isOn = isEnabled;
-      forget();
+      releaseWaits();
     }
     isTimerSet = false; // the timeout may be shorter now
     onTimer(++timer);
@@ -59,18 +59,18 @@ final class SemiSyncRule {
     }
   }
 
-  /** Nothing that is on disk now has to wait. */
-  void forget() {
+  /** Releases all synced transactions from waiting. */
+  void releaseWaits() {
     waitingSince.clear();
     acknowledgedIndex = state.syncedIndex;
   }
 
-  /** The log may be committed up to here. */
+  /** The highest index that may be committed. */
   long committableIndex() {
     return isOn ? Math.min(acknowledgedIndex, state.syncedIndex) : state.syncedIndex;
   }
 
-  /** One more transaction is on disk. */
+  /** Handles the sync of one more transaction. */
   void onSynced() {
     if (isOn) {
       waitingSince.addLast(context.localNanos());
@@ -80,7 +80,7 @@ final class SemiSyncRule {
     }
   }
 
-  /** A replica has the log up to a position. */
+  /** Handles a replica's acknowledgment of the log up to a position. */
   void onAcknowledged(long index, LogPosition position) {
     if (!isEnabled || index < acknowledgedIndex) {
       return;
@@ -95,7 +95,7 @@ final class SemiSyncRule {
     }
     if (!isOn && index >= state.syncedIndex) {
       isOn = true;
-      context.note(new ReplicaEvent.SemiSyncSwitched(context.self, true, position, position));
+      context.record(new ReplicaEvent.SemiSyncSwitched(context.self, true, position, position));
     }
   }
 
@@ -116,7 +116,7 @@ final class SemiSyncRule {
     context.counters.add(ServerCounter.SEMI_SYNC_NO_TX, waitingSince.size());
     waitingSince.clear();
     LogPosition waitedFor = state.log.endOf(state.committedIndex + 1);
-    context.note(new ReplicaEvent.SemiSyncSwitched(context.self, false, waitedFor, acknowledged));
+    context.record(new ReplicaEvent.SemiSyncSwitched(context.self, false, waitedFor, acknowledged));
   }
 
   /** One timer serves the oldest wait, so that a healthy source sets one per timeout. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What all rules of a server share: who it is, what time it is, and where effects go. */
+/** The state that all rules of a server share: identity, clock and pending effects. */
 final class ServerContext {
 
   final NodeId self;
@@ -40,9 +40,9 @@ final class ServerContext {
   private long lastSession;
 
   /**
-   * What the first life starts with.
+   * Creates the context of the first incarnation.
    *
-   * @param members all servers, this one too
+   * @param members all servers, including this one
    */
   ServerContext(
       NodeId self,
@@ -94,7 +94,7 @@ final class ServerContext {
     };
   }
 
-  ServerContext nextLife() {
+  ServerContext nextIncarnation() {
     return new ServerContext(self, members, settings, clock, random, state, lastSession);
   }
 
@@ -140,7 +140,7 @@ final class ServerContext {
     return clock.monotonicNanos(nowNanos);
   }
 
-  /** A number that no conversation of this server has had, in any life. */
+  /** A session id that is unique across this server's incarnations. */
   long nextSession() {
     return ++lastSession;
   }
@@ -158,7 +158,7 @@ final class ServerContext {
     effects.add(new ReplicaEffect.Respond(client, response));
   }
 
-  void refuse(NodeId client, long request, SqlError error) {
+  void reject(NodeId client, long request, SqlError error) {
     respond(client, new ClientResponse(request, Outcome.FAILED, List.of(), "", 0, error.line()));
   }
 
@@ -166,7 +166,7 @@ final class ServerContext {
     effects.add(new ReplicaEffect.SetTimer(new ReplicaTimer(kind, number), localNanos));
   }
 
-  void note(ReplicaEvent event) {
+  void record(ReplicaEvent event) {
     effects.add(new ReplicaEffect.Note(event));
   }
 

@@ -1,6 +1,6 @@
 package dev.skew.world.replica;
 
-/** What a server process counts, from zero at each start. */
+/** The counters of a server process, which start from zero at each start. */
 public enum ServerCounter {
   /** Statements received from clients, whatever their result. */
   SELECTS,

@@ -51,7 +51,7 @@ public sealed interface ServerOrder extends WireMessage {
   /** {@code INSTALL PLUGIN} or {@code UNINSTALL PLUGIN}. */
   record SetPlugin(Plugin plugin, boolean isInstalled) implements ServerOrder {}
 
-  /** An administrator's statement; {@link ServerView#adminResult} tells how it ended. */
+  /** An administrator's statement; {@link ServerView#adminResult} returns its result. */
   record Execute(AdminStatement statement) implements ServerOrder {}
 
   /** Replaces a row of the heartbeat table with the current time, if the server is writable. */
@@ -69,7 +69,7 @@ public sealed interface ServerOrder extends WireMessage {
   /** A client opens a connection at each interval and closes none; at 0 it exits. */
   record Leak(long intervalNanos) implements ServerOrder {}
 
-  /** A client takes shared locks on a share of the rows, which may be 0, and goes idle. */
+  /** A client takes shared locks on a fraction of the rows, which may be 0, and goes idle. */
   record BeginTransaction(double rowRatio) implements ServerOrder {}
 
   /** That client commits and disconnects. */

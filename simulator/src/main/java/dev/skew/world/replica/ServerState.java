@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a server knows beyond its threads, and what of it survives a crash: all of this does. */
+/** The durable state of a server, which survives a crash. */
 final class ServerState {
 
   final BinaryLog log;
@@ -25,7 +25,7 @@ final class ServerState {
   /** The accounts that cannot connect. */
   final Set<Account> lockedAccounts = EnumSet.noneOf(Account.class);
 
-  /** What is committed ({@code gtid_executed}). */
+  /** The committed transactions ({@code gtid_executed}). */
   GtidSet executed = GtidSet.EMPTY;
 
   /** The log is committed up to here. */
@@ -43,13 +43,13 @@ final class ServerState {
   /** The latest {@code CLONE INSTANCE}. */
   @Nullable CloneStatus cloneStatus;
 
-  /** For whom it takes no writes, while it does not know whether that one has taken over. */
+  /** The switchover for which it is read-only, until it learns the outcome. */
   @Nullable Handover handover;
 
-  /** Whether it waits for a copy of another server, which will take the place of all this. */
+  /** Whether it waits for a clone that will replace this state. */
   boolean rebuilding;
 
-  /** Whether those who change who leads count it in. */
+  /** Whether it is a member of the replica set, and so follows a new primary. */
   boolean member = true;
 
   /** {@code SOURCE_DELAY}. */
@@ -80,24 +80,24 @@ final class ServerState {
   }
 
   /**
-   * A switchover, by the candidate's number.
+   * A switchover, identified by the candidate's session.
    *
-   * @param isFinal whether the candidate may take over without asking again
+   * @param isFinal whether the candidate may take over without another request
    */
   record Handover(NodeId candidate, long session, boolean isFinal) {}
 
-  /** From whom it replicates. */
+  /** Its replication source. */
   Optional<NodeId> source() {
     return Optional.ofNullable(source);
   }
 
-  void sourceIs(@Nullable NodeId now) {
-    source = now;
+  void setSource(@Nullable NodeId newSource) {
+    source = newSource;
   }
 
   /** Sets up the whole channel, as a failover tool does. */
-  void provision(NodeId now) {
-    source = now;
+  void provision(NodeId newSource) {
+    source = newSource;
     channel = SourceChannel.complete(settings);
     position = null;
     isChannelNew = false;
@@ -116,7 +116,7 @@ final class ServerState {
     return readOnly && !isAdministratorExempt;
   }
 
-  /** The next transaction of the log is on disk. */
+  /** Marks the next transaction of the log as synced. */
   void syncNext() {
     log.commit(++syncedIndex);
   }
@@ -145,7 +145,9 @@ final class ServerState {
         : heartbeats.containsKey(Integer.valueOf(key));
   }
 
-  /** What replicas can have: the committed transactions and those that await an acknowledgment. */
+  /**
+   * The transactions that replicas may have: committed ones and those that await an acknowledgment.
+   */
   GtidSet synced() {
     GtidSet synced = executed;
     for (long index = committedIndex + 1; index <= syncedIndex; index++) {
@@ -156,7 +158,7 @@ final class ServerState {
 
   /**
    * Whether a replica's rows differ in a way that its missing transactions do not explain. It is
-   * false if some of those are purged, because it cannot be told then.
+   * false if some of those are purged, because that makes it undecidable.
    */
   boolean differsFrom(ServerState replica) {
     Set<String> inFlight = new HashSet<>(); // never iterated
@@ -182,7 +184,7 @@ final class ServerState {
         : OptionalLong.of(log.at(committedIndex).wallNanos());
   }
 
-  /** Binary log and tables agree after a crash: what the log has is committed (manual 5.4.4). */
+  /** Crash recovery, which commits every transaction in the surviving log (manual 5.4.4). */
   void recover(long survivingIndex) {
     isAdministratorExempt = false;
     log.truncate(Math.max(survivingIndex, syncedIndex));
@@ -194,11 +196,11 @@ final class ServerState {
     }
   }
 
-  /** Takes a copy of another server in the place of all that it had. */
+  /** Replaces all data with a clone. */
   void replaceBy(ReplicaMessage.CloneData copy) {
     table.replace(copy.rows());
     executed = copy.executed();
-    log.restart(copy.executed());
+    log.reset(copy.executed());
     committedIndex = log.lastIndex();
     syncedIndex = committedIndex;
     heartbeats.clear();

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of {@code SHOW PROCESSLIST}.
  *
- * @param host of the client; empty for the server's own threads
- * @param nanos since the statement began or the connection became idle
- * @param statement what a client's thread is running
+ * @param host the client's host; empty for the server's own threads
+ * @param nanos the time since the statement began or the connection became idle
+ * @param statement the operation that a client's thread is running
  * @param sql the text of an administrator's statement; empty for other threads
  */
 public record ServerThread(

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What {@code SHOW} statements report. It changes nothing, and is valid until the next input. */
+/** A read-only view for {@code SHOW} statements, valid until the next input. */
 public final class ServerView {
 
   /** A statement that waits for the row lock of the {@linkplain #lockHolder open transaction}. */
@@ -101,7 +101,7 @@ public final class ServerView {
     return Collections.unmodifiableSortedMap(state.heartbeats);
   }
 
-  /** {@code Retrieved_Gtid_Set}: what was received since the relay log was last deleted. */
+  /** {@code Retrieved_Gtid_Set}: the transactions received since the relay log was last deleted. */
   public GtidSet received() {
     return applier.relayed();
   }
@@ -212,8 +212,9 @@ public final class ServerView {
                         it.sql())));
   }
 
-  private ServerThread systemThread(long id, ServerThread.State doing, long sinceNanos) {
-    return new ServerThread(id, ServerThread.SYSTEM_USER, "", doing, localNanos - sinceNanos, null);
+  private ServerThread systemThread(long id, ServerThread.State threadState, long sinceNanos) {
+    return new ServerThread(
+        id, ServerThread.SYSTEM_USER, "", threadState, localNanos - sinceNanos, null);
   }
 
   /** The idle connection whose transaction holds the metadata lock, and any row locks. */

@@ -18,7 +18,7 @@ final class SessionRule {
 
   private static final int KEPT_RESULTS = 64;
 
-  /** A statement, by its number in this life of the process. */
+  /** A statement and its sequence number in this process. */
   private record Session(long number, Connection connection, AdminStatement statement) {}
 
   private final ServerContext context;
@@ -29,7 +29,7 @@ final class SessionRule {
   private final TreeMap<Long, StatementResult> results = new TreeMap<>();
   private long statements;
 
-  /** Where the latest heartbeat is in the log. */
+  /** The log index of the latest heartbeat. */
   private long heartbeatIndex;
 
   SessionRule(
@@ -57,8 +57,8 @@ final class SessionRule {
   void onHeartbeat(int serverId) {
     if (!state.readOnly && !state.rebuilding && heartbeatIndex <= state.committedIndex) {
       String key = Integer.toString(serverId);
-      Kind kind = commits.isThere(Target.HEARTBEAT, key) ? Kind.UPDATE : Kind.INSERT;
-      commits.onAdministered(new RowChange(kind, key, "", Target.HEARTBEAT), null, error -> {});
+      Kind kind = commits.exists(Target.HEARTBEAT, key) ? Kind.UPDATE : Kind.INSERT;
+      commits.onAdminWrite(new RowChange(kind, key, "", Target.HEARTBEAT), null, error -> {});
       heartbeatIndex = state.log.lastIndex();
     }
   }
@@ -84,7 +84,7 @@ final class SessionRule {
     } else if (statement instanceof Write write) {
       write(session, write);
     } else {
-      commits.onAdministered(RowChange.ALTER, null, ending(session, 0));
+      commits.onAdminWrite(RowChange.ALTER, null, completion(session, 0));
     }
   }
 
@@ -93,8 +93,8 @@ final class SessionRule {
     if (commits.isLogged(gtid)) {
       succeed(session, 0);
     } else {
-      context.note(new ReplicaEvent.DataEdited(context.self));
-      commits.onAdministered(RowChange.EMPTY, gtid, ending(session, 0));
+      context.record(new ReplicaEvent.DataEdited(context.self));
+      commits.onAdminWrite(RowChange.EMPTY, gtid, completion(session, 0));
     }
   }
 
@@ -116,11 +116,11 @@ final class SessionRule {
       locks.await(session.connection().id, key, () -> run(session), error -> fail(session, error));
       return;
     }
-    boolean isThere = commits.isThere(Target.KV, key);
+    boolean exists = commits.exists(Target.KV, key);
     Verb verb = write.verb();
-    if (verb == Verb.INSERT && isThere) {
+    if (verb == Verb.INSERT && exists) {
       fail(session, SqlError.duplicateEntry(key));
-    } else if (!isThere && (verb == Verb.UPDATE || verb == Verb.DELETE)) {
+    } else if (!exists && (verb == Verb.UPDATE || verb == Verb.DELETE)) {
       succeed(session, 0);
     } else if (verb != Verb.DELETE && commits.hasValue(key, write.value())) {
       // Row-based logging writes nothing for an unchanged row, although REPLACE counts it.
@@ -129,9 +129,9 @@ final class SessionRule {
       RowChange change =
           verb == Verb.DELETE
               ? new RowChange(Kind.DELETE, key, null)
-              : new RowChange(isThere ? Kind.UPDATE : Kind.INSERT, key, write.value());
-      context.note(new ReplicaEvent.DataEdited(context.self));
-      change(session, List.of(change), write.isLogged(), verb == Verb.REPLACE && isThere ? 2 : 1);
+              : new RowChange(exists ? Kind.UPDATE : Kind.INSERT, key, write.value());
+      context.record(new ReplicaEvent.DataEdited(context.self));
+      change(session, List.of(change), write.isLogged(), verb == Verb.REPLACE && exists ? 2 : 1);
     }
   }
 
@@ -140,7 +140,7 @@ final class SessionRule {
         state.heartbeats.keySet().stream()
             .filter(id -> (id == delete.serverId()) != delete.isOthers())
             .map(String::valueOf)
-            .filter(key -> commits.isThere(Target.HEARTBEAT, key))
+            .filter(key -> commits.exists(Target.HEARTBEAT, key))
             .map(key -> new RowChange(Kind.DELETE, key, null, Target.HEARTBEAT))
             .toList();
     change(session, changes, delete.isLogged(), changes.size());
@@ -154,12 +154,12 @@ final class SessionRule {
       return;
     }
     for (int i = 0; i < changes.size(); i++) {
-      Consumer<SqlError> done = i == changes.size() - 1 ? ending(session, rows) : error -> {};
-      commits.onAdministered(changes.get(i), null, done);
+      Consumer<SqlError> done = i == changes.size() - 1 ? completion(session, rows) : error -> {};
+      commits.onAdminWrite(changes.get(i), null, done);
     }
   }
 
-  private Consumer<SqlError> ending(Session session, int rows) {
+  private Consumer<SqlError> completion(Session session, int rows) {
     return error -> end(session, new StatementResult(error.code() == 0 ? rows : 0, error));
   }
 
@@ -178,7 +178,7 @@ final class SessionRule {
       results.pollFirstEntry();
     }
     if (session.statement() instanceof AlterTable) {
-      context.note(new ReplicaEvent.AlterEnded(context.self, result.error()));
+      context.record(new ReplicaEvent.AlterEnded(context.self, result.error()));
     }
   }
 }

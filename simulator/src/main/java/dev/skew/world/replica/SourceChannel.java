@@ -19,7 +19,7 @@ public record SourceChannel(
     boolean usesTls,
     long retryNanos) {
 
-  /** That of a new server, and after {@code RESET REPLICA ALL}. */
+  /** The channel of a new server, and after {@code RESET REPLICA ALL}. */
   static final SourceChannel UNSET =
       new SourceChannel("", false, false, false, false, SimTime.MINUTE);
 

@@ -28,18 +28,18 @@ record SourceRule(
       state.position = applier.executedPosition();
     }
     if (applier.isRunning() && !context.settings.server().managedConfiguration()) {
-      takeover.abandon();
+      takeover.abort();
       receiver.stop();
-      applier.forgetReadPosition();
+      applier.resetReadPosition();
     } else {
       discard();
     }
     state.channel = change.channel();
     state.isChannelNew |= former == null && !context.settings.server().legacyProtocol();
     if (change.source() != null) {
-      state.sourceIs(source);
+      state.setSource(source);
       state.member = true;
-      context.note(new ReplicaEvent.Followed(context.self, change.source(), former));
+      context.record(new ReplicaEvent.Followed(context.self, change.source(), former));
     }
   }
 
@@ -53,13 +53,13 @@ record SourceRule(
       state.removeSource();
       if (hadSource) {
         state.delayNanos = 0;
-        context.note(new ReplicaEvent.SourceReset(context.self));
+        context.record(new ReplicaEvent.SourceReset(context.self));
       }
     }
   }
 
   private void discard() {
-    takeover.abandon();
+    takeover.abort();
     receiver.stop();
     applier.stop();
     applier.discardRelay();

@@ -3,7 +3,7 @@ package dev.skew.world.replica;
 import dev.skew.kernel.SimTime;
 
 /**
- * An error in the server's own numbers and words.
+ * A MySQL error with its code and message.
  *
  * @param code 0 for none
  */
@@ -39,7 +39,7 @@ public record SqlError(int code, String text) {
     return new SqlError(1062, "Duplicate entry '" + key + "' for key 'kv.PRIMARY'");
   }
 
-  /** A row event that its table contradicts, in the words of MySQL 8.0.33. */
+  /** A row event that conflicts with its table, worded as in MySQL 8.0.33. */
   static SqlError rowEvent(RowChange change, LogPosition end) {
     boolean isKv = change.target() == RowChange.Target.KV;
     String table = isKv ? "kv" : "heartbeat";
@@ -138,12 +138,12 @@ public record SqlError(int code, String text) {
             .formatted(from.fileName(), from.offset(), from.offset() + 19));
   }
 
-  /** A file that a replica asks for by name and position is purged. */
+  /** The file that a replica requests by name and position is purged. */
   static SqlError fileGone() {
     return fatal("Could not find first log file name in binary log index file");
   }
 
-  /** {@code ER_SOURCE_HAS_PURGED_REQUIRED_GTIDS}: the same for a replica that asks by GTID. */
+  /** {@code ER_SOURCE_HAS_PURGED_REQUIRED_GTIDS}: the same for a request by GTID. */
   static SqlError purged(GtidSet sent, GtidSet purged) {
     return fatal(
         "Cannot replicate because the source purged required binary logs. Replicate the missing"
@@ -229,13 +229,13 @@ public record SqlError(int code, String text) {
   }
 
   /**
-   * {@code ER_SERVER_SOURCE_FATAL_ERROR_READING_BINLOG}, which since MySQL 8.0 holds the old number
-   * in its text alone.
+   * {@code ER_SERVER_SOURCE_FATAL_ERROR_READING_BINLOG}; since MySQL 8.0, the old code 1236 appears
+   * only in its text.
    */
-  private static SqlError fatal(String what) {
+  private static SqlError fatal(String message) {
     return new SqlError(
         13114,
-        "Got fatal error 1236 from source when reading data from binary log: '" + what + "'");
+        "Got fatal error 1236 from source when reading data from binary log: '" + message + "'");
   }
 
   /** As a client prints it. */

@@ -38,8 +38,8 @@ final class StatementRule {
   }
 
   /**
-   * A new connection is accepted after the input that is already queued. So a client that has given
-   * up on a frozen server never sends its statement, and takes no connection.
+   * A new connection is accepted after the input that is already queued, so a client that timed out
+   * on a frozen server never sends its statement and uses no connection.
    */
   void onRequest(NodeId client, ClientRequest request) {
     if (context.settings.server().legacyProtocol() || context.connections.hasIdle(client)) {
@@ -60,7 +60,8 @@ final class StatementRule {
   private void begin(NodeId client, ClientRequest request) {
     Connection connection = context.connections.begin(client, request);
     if (connection == null) {
-      context.refuse(client, request.id(), context.connections.refusal(Account.APP, client.name()));
+      context.reject(
+          client, request.id(), context.connections.connectError(Account.APP, client.name()));
       return;
     }
     context.counters.add(ServerCounter.BYTES_RECEIVED, request.sizeBytes());
@@ -72,7 +73,7 @@ final class StatementRule {
           false,
           context.variable(ServerVariable.LOCK_WAIT_TIMEOUT),
           () -> execute(connection, client, request),
-          error -> context.refuse(client, request.id(), error));
+          error -> context.reject(client, request.id(), error));
     } else {
       execute(connection, client, request);
     }
@@ -100,7 +101,7 @@ final class StatementRule {
           connection.id,
           key,
           () -> write(connection, client, request),
-          error -> context.refuse(client, request.id(), error));
+          error -> context.reject(client, request.id(), error));
     } else {
       write(connection, client, request);
     }

@@ -5,14 +5,14 @@ import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a replica becomes the primary, as MySQL Shell 8.0's ReplicaSet does it.
+ * Promotes a replica to primary, as MySQL Shell 8.0's ReplicaSet does.
  *
- * <p>{@code setPrimaryInstance()}: the candidate catches up twice while the primary takes writes,
- * so that little is left for the time in which nobody does; then the primary takes no more, the
- * candidate executes the rest and takes writes, and all others follow. {@code
- * forcePrimaryInstance()}: the candidate executes what it has received and takes writes. The former
- * primary is neither asked nor told: what it had not sent is not here, and if it lives it goes on
- * taking writes. Each wait has an end, at which everything is as before.
+ * <p>With {@code setPrimaryInstance()}, the candidate catches up twice while the primary accepts
+ * writes, to keep the write outage short. The primary then becomes read-only, the candidate
+ * executes the rest and takes over, and all others follow it. With {@code forcePrimaryInstance()},
+ * the candidate executes its relay log and takes over without involving the old primary, whose
+ * unsent transactions are missing and which keeps accepting writes if it is alive. A timeout in any
+ * phase rolls the promotion back.
  */
 final class TakeoverRule {
 
@@ -20,13 +20,13 @@ final class TakeoverRule {
     NONE,
     /** The candidate executes its backlog. */
     SYNCHRONIZING,
-    /** It executes what was committed meanwhile. */
+    /** It executes the transactions committed meanwhile. */
     PRE_SYNCHRONIZING,
-    /** The primary takes no more writes, and the candidate executes the last ones. */
+    /** The primary is read-only, and the candidate executes the last writes. */
     LOCKED,
-    /** It makes sure that the primary has not given up on it meanwhile, and will not. */
+    /** It confirms that the primary has not aborted the switchover, and will not. */
     CONFIRMING,
-    /** The candidate executes what it has received. */
+    /** The candidate executes its relay log. */
     DRAINING;
 
     boolean locksThePrimary() {
@@ -43,8 +43,8 @@ final class TakeoverRule {
   private Phase phase = Phase.NONE;
   private long session;
 
-  /** What the primary had when it was asked in this phase; null before it has answered. */
-  private @Nullable GtidSet wanted;
+  /** The primary's executed set in this phase; null until it responds. */
+  private @Nullable GtidSet awaited;
 
   TakeoverRule(
       ServerContext context,
@@ -63,23 +63,23 @@ final class TakeoverRule {
     if (state.source().isEmpty()) {
       return;
     }
-    abandon();
+    abort();
     enter(isForced ? Phase.DRAINING : Phase.SYNCHRONIZING);
     proceed();
   }
 
-  /** The primary says what it has, or had when it took its last write. */
-  void onAnswer(long number, GtidSet executed) {
+  /** Handles the primary's report of its executed set. */
+  void onExecuted(long number, GtidSet executed) {
     if (number == session && phase != Phase.NONE) {
-      wanted = executed;
+      awaited = executed;
       proceed();
     }
   }
 
-  /** A primary that has made way may ask long after: what became of the switchover? */
+  /** A demoted primary may repeat its response much later, to learn the outcome. */
   void onDemoted(NodeId from, ReplicaMessage.Demoted demoted) {
     if (phase.locksThePrimary() && demoted.session() == session) {
-      onAnswer(session, demoted.executed());
+      onExecuted(session, demoted.executed());
     } else if (state.source().filter(from::equals).isPresent()) {
       context.send(from, new ReplicaMessage.Reinstate(demoted.session()));
     } else if (state.source().isEmpty() && !state.readOnly) {
@@ -87,9 +87,9 @@ final class TakeoverRule {
     }
   }
 
-  /** The applier has committed: perhaps this is all that was waited for. */
+  /** Advances to the next phase if the awaited transactions are executed. */
   void proceed() {
-    if (!hasWhatItWaitsFor()) {
+    if (!isCaughtUp()) {
       return;
     }
     switch (phase) {
@@ -102,10 +102,10 @@ final class TakeoverRule {
     }
   }
 
-  private boolean hasWhatItWaitsFor() {
+  private boolean isCaughtUp() {
     return phase == Phase.DRAINING
         ? applier.isDrained()
-        : wanted != null && state.executed.containsAll(wanted);
+        : awaited != null && state.executed.containsAll(awaited);
   }
 
   void onTimeout(long number) {
@@ -115,13 +115,13 @@ final class TakeoverRule {
     Reason reason =
         phase == Phase.DRAINING
             ? SwitchoverError.RELAY_LOG_TIMEOUT.with()
-            : wanted == null
+            : awaited == null
                 ? SwitchoverError.PRIMARY_TIMEOUT.with()
                 : SwitchoverError.CATCH_UP_TIMEOUT.with();
     fail(reason);
   }
 
-  /** The server gets other data: it is no candidate any more. */
+  /** Fails a promotion when the candidate is rebuilt. */
   void onRebuild() {
     if (phase != Phase.NONE) {
       fail(SwitchoverError.CANDIDATE_REBUILDING.with());
@@ -129,22 +129,22 @@ final class TakeoverRule {
   }
 
   private void fail(Reason reason) {
-    abandon();
-    context.note(new ReplicaEvent.TakeoverFailed(context.self, reason));
+    abort();
+    context.record(new ReplicaEvent.TakeoverFailed(context.self, reason));
   }
 
-  /** What was begun is undone, for it failed or somebody wants something else. */
-  void abandon() {
+  /** Rolls back a promotion that has failed or was superseded. */
+  void abort() {
     if (phase.locksThePrimary()) {
       context.send(state.source().orElse(null), new ReplicaMessage.Reinstate(session));
     }
     phase = Phase.NONE;
-    wanted = null;
+    awaited = null;
   }
 
   private void enter(Phase next) {
     phase = next;
-    wanted = null;
+    awaited = null;
     session = context.nextSession();
     if (next.locksThePrimary()) {
       boolean isFinal = next == Phase.CONFIRMING;
@@ -157,7 +157,7 @@ final class TakeoverRule {
 
   private void takeOver(boolean isForced) {
     phase = Phase.NONE;
-    wanted = null;
+    awaited = null;
     receiver.stop();
     applier.stop();
     applier.discardRelay();
@@ -166,7 +166,7 @@ final class TakeoverRule {
     state.readOnly = false;
     state.configuration.persistReadOnly(false);
     semiSync.onRoleChanged(true);
-    context.note(new ReplicaEvent.Promoted(context.self, isForced, state.executed));
+    context.record(new ReplicaEvent.Promoted(context.self, isForced, state.executed));
     for (NodeId member : context.members) {
       if (!member.equals(context.self)) {
         context.send(member, new ReplicaMessage.FollowMe(session, isForced));

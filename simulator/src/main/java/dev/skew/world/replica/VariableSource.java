@@ -1,6 +1,6 @@
 package dev.skew.world.replica;
 
-/** Where the current value of a variable comes from, as {@code variables_info} names it. */
+/** The source of a variable's current value, as {@code variables_info} names it. */
 public enum VariableSource {
   COMPILED,
   /** The option file. */

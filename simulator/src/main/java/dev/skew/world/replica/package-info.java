@@ -1,18 +1,17 @@
 /**
- * Asynchronous and semisynchronous replication of one primary, as MySQL 8.0 does it: a binary log,
- * a receiver and an applier thread, global transaction identifiers.
+ * Asynchronous and semisynchronous single-primary replication as in MySQL 8.0: a binary log,
+ * receiver and applier threads, and global transaction identifiers.
  *
- * <p>{@link dev.skew.world.replica.MysqlNode} is one server, whichever part it plays: inputs go in,
- * effects come out, one file for each rule. {@link dev.skew.world.replica.ReplicaSettings} says how
- * it is set up; {@link dev.skew.world.replica.ReplicaInput} and {@link
- * dev.skew.world.replica.ReplicaEffect} are all it has to do with the world; {@link
- * dev.skew.world.replica.ReplicaMessage} is what servers say to each other, {@link
- * dev.skew.world.replica.ReplicaOrder} what an operator types, {@link
- * dev.skew.world.replica.ReplicaEvent} what is put on record, {@link
- * dev.skew.world.replica.ReplicaStatus} what {@code SHOW REPLICA STATUS} shows.
+ * <p>{@link dev.skew.world.replica.MysqlNode} is one server in any role, configured by {@link
+ * dev.skew.world.replica.ReplicaSettings}, with one file per rule. It turns each {@link
+ * dev.skew.world.replica.ReplicaInput} into a list of {@link dev.skew.world.replica.ReplicaEffect}.
+ * Servers exchange {@link dev.skew.world.replica.ReplicaMessage}, accept {@link
+ * dev.skew.world.replica.ReplicaOrder} from operators and record {@link
+ * dev.skew.world.replica.ReplicaEvent}. {@link dev.skew.world.replica.ReplicaStatus} is the output
+ * of {@code SHOW REPLICA STATUS}.
  *
  * <p>"Manual" in a comment is the MySQL 8.0 Reference Manual. Imports kernel, topology, clock,
- * network and kv. No Pekko, no I/O, no clock of the machine.
+ * network and kv. Uses no Pekko, I/O or system clock.
  */
 @NullMarked
 package dev.skew.world.replica;

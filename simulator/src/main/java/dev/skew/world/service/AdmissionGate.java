@@ -1,12 +1,12 @@
 package dev.skew.world.service;
 
-/** Lets a share of the users in, always the same ones, so that those who are in can work. */
+/** Admits a stable fraction of the users, so that the admitted ones can complete their work. */
 final class AdmissionGate {
 
   private AdmissionGate() {}
 
-  /** Whether a user belongs to the share that is let in; whoever is in stays in as it grows. */
-  static boolean admits(double share, String user) {
-    return share >= 1 || Digests.unit(user) < share;
+  /** Whether a user is admitted; an admitted user stays admitted as the fraction grows. */
+  static boolean admits(double fraction, String user) {
+    return fraction >= 1 || Digests.unit(user) < fraction;
   }
 }

@@ -3,14 +3,15 @@ package dev.skew.world.service;
 import dev.skew.kernel.RandomSource;
 
 /**
- * When a caller tries again: exponential backoff with the jitter that M. Brooker's "Exponential
- * Backoff And Jitter" (AWS Architecture Blog, 2015) calls full.
+ * A retry policy: exponential backoff with full jitter (M. Brooker, "Exponential Backoff And
+ * Jitter", AWS Architecture Blog, 2015).
  *
- * @param retries after the first attempt
- * @param baseNanos upper bound of the pause before the first retry, doubled before each further one
- * @param capNanos where the doubling ends
- * @param jitter whether the pause is drawn from zero to its bound; without, callers that failed
- *     together come back together
+ * @param retries the maximum retries after the first attempt
+ * @param baseNanos the upper bound of the pause before the first retry, doubled for each further
+ *     one
+ * @param capNanos the maximum of that bound
+ * @param jitter whether the pause is drawn from zero to its bound; without it, callers that fail
+ *     together retry together
  */
 public record Backoff(int retries, long baseNanos, long capNanos, boolean jitter) {
 
@@ -22,7 +23,7 @@ public record Backoff(int retries, long baseNanos, long capNanos, boolean jitter
     }
   }
 
-  /** Whether there may be another attempt after so many. */
+  /** Whether another attempt is allowed after the given number. */
   boolean allowsAnother(int attempts) {
     return attempts <= retries;
   }
@@ -30,11 +31,11 @@ public record Backoff(int retries, long baseNanos, long capNanos, boolean jitter
   /**
    * The pause before the next attempt.
    *
-   * @param attempts that have failed, from 1
+   * @param attempts the failed attempts so far, from 1
    */
   long pauseNanos(int attempts, RandomSource random) {
     int doublings = Math.min(attempts - 1, 30);
-    // A product that overflows is past any cap.
+    // Compares before shifting, to avoid an overflow.
     long grown = baseNanos > capNanos >> doublings ? capNanos : baseNanos << doublings;
     long bound = Math.min(capNanos, grown);
     return jitter && bound > 0 ? random.nextLong(bound + 1) : bound;

@@ -2,29 +2,29 @@ package dev.skew.world.service;
 
 import dev.skew.world.meter.Histogram;
 
-/** What an instance has counted of its calls to one dependency since its process started. */
+/** An instance's counters for the calls to one dependency, since its process started. */
 @SuppressWarnings("EnumOrdinal") // the ordinal never leaves this object
 public final class CallCounters {
 
-  /** What is counted. */
+  /** The available counters. */
   public enum Counter {
-    /** Attempts that left, the first ones and the others. */
+    /** Attempts sent, including retries. */
     ATTEMPTS,
     RETRIES,
     RETRIES_SUCCEEDED,
-    /** Retries that the budget did not pay for. */
+    /** Retries that the budget denied. */
     RETRIES_OVER_BUDGET,
-    /** Calls that had been tried as often as is allowed. */
+    /** Calls that reached the retry limit. */
     RETRIES_EXHAUSTED,
     SUCCEEDED,
     FAILED,
-    /** Of those that failed, the attempts that nobody answered in time. */
+    /** Failed attempts that timed out. */
     TIMED_OUT,
-    /** Calls that the breaker did not let out. */
+    /** Calls that the circuit breaker rejected. */
     NOT_PERMITTED,
-    /** Calls for which the bulkhead had no room. */
+    /** Calls that the bulkhead rejected. */
     OVER_BULKHEAD,
-    /** Answers, those included that came too late for anybody to wait for them. */
+    /** Replies, including those that arrived after the timeout. */
     REPLIES
   }
 
@@ -39,7 +39,7 @@ public final class CallCounters {
     values[counter.ordinal()]++;
   }
 
-  /** How long attempts took, in seconds; one that timed out took all of its time. */
+  /** The durations of attempts, in seconds; one that timed out counts its whole timeout. */
   public Histogram durations() {
     return durations;
   }

@@ -1,10 +1,10 @@
 package dev.skew.world.service;
 
 /**
- * Stops calling what fails: resilience4j's count-based circuit breaker ({@code
- * CircuitBreakerStateMachine}, version 2). Closed, it opens when of the last calls at least a share
- * failed; open, it lets nothing through for a while; half-open, it lets a few through and closes or
- * opens again by their results. A result counts for the state in which it comes.
+ * The count-based circuit breaker of resilience4j ({@code CircuitBreakerStateMachine}, version 2).
+ * It opens when the failure rate of recent calls reaches a threshold, rejects calls while open, and
+ * then permits a few trial calls, whose results close or reopen it. A result counts for the state
+ * in which it arrives.
  */
 public final class CircuitBreaker {
 
@@ -23,7 +23,7 @@ public final class CircuitBreaker {
     this.failures = new boolean[settings.window()];
   }
 
-  /** What a breaker does at the moment. */
+  /** The current state of a breaker. */
   public enum State {
     CLOSED("closed"),
     OPEN("open"),
@@ -35,29 +35,29 @@ public final class CircuitBreaker {
       this.label = label;
     }
 
-    /** The name as traces write it. */
+    /** The name in traces. */
     public String label() {
       return label;
     }
   }
 
-  /** Who decides: resilience4j's normal states, {@code DISABLED} and {@code FORCED_OPEN}. */
+  /** The control mode: resilience4j's normal states, {@code DISABLED} or {@code FORCED_OPEN}. */
   public enum Mode {
     AUTO,
-    /** Everything passes and nothing is counted. */
+    /** All calls pass and none is counted. */
     DISABLED,
-    /** Nothing passes, until somebody says otherwise. */
+    /** All calls are rejected until the mode changes. */
     FORCED_OPEN
   }
 
   /**
-   * When a breaker opens and closes.
+   * The thresholds of a breaker.
    *
-   * @param window of how many of the last calls the share of failures is taken
-   * @param minimumCalls before there are so many, it stays closed
-   * @param failureShare from which on it opens
-   * @param openNanos for how long it stays open
-   * @param trials calls that it lets through when half-open
+   * @param window the number of recent calls over which the failure rate is computed
+   * @param minimumCalls the number of calls below which it stays closed
+   * @param failureShare the failure rate at which it opens
+   * @param openNanos how long it stays open
+   * @param trials the calls that it permits when half-open
    */
   public record Settings(
       Mode mode, int window, int minimumCalls, double failureShare, long openNanos, int trials) {
@@ -72,7 +72,7 @@ public final class CircuitBreaker {
             "window, minimum calls, trials and open time must be positive, got %d, %d, %d and %d ns"
                 .formatted(window, minimumCalls, trials, openNanos));
       }
-      // More calls than the window holds are never seen (CircuitBreakerConfig does the same).
+      // The window never holds more calls (CircuitBreakerConfig does the same).
       minimumCalls = Math.min(minimumCalls, window);
       if (!(failureShare > 0 && failureShare <= 1)) {
         throw new IllegalArgumentException("share must be in (0, 1], got " + failureShare);
@@ -88,31 +88,30 @@ public final class CircuitBreaker {
     return state;
   }
 
-  /** Who decides at the moment. */
   public Mode mode() {
     return settings.mode();
   }
 
-  /** How many calls the present window holds. */
+  /** The number of calls in the current window. */
   public int recorded() {
     return recorded;
   }
 
-  /** How many of them failed. */
+  /** The number of failed calls in the current window. */
   public int failed() {
     return failed;
   }
 
-  /** The share that failed, -1 before there are enough calls to speak of one. */
+  /** The failure rate, or -1 below the minimum number of calls. */
   public double failureShare() {
     return recorded < neededCalls() ? -1 : (double) failed / recorded;
   }
 
-  /** A new configuration; one that says the same leaves the breaker as it is. */
-  void configure(Settings now) {
-    if (!now.equals(settings)) {
-      settings = now;
-      enter(initial(now));
+  /** Applies new settings, which reset the breaker unless they are equal. */
+  void configure(Settings newSettings) {
+    if (!newSettings.equals(settings)) {
+      settings = newSettings;
+      enter(initial(newSettings));
     }
   }
 
@@ -120,7 +119,7 @@ public final class CircuitBreaker {
     return settings.mode() == Mode.FORCED_OPEN ? State.OPEN : State.CLOSED;
   }
 
-  /** Whether a call may go out now. */
+  /** Whether a call is permitted now. */
   boolean tryAcquire(long nowNanos) {
     if (settings.mode() != Mode.AUTO) {
       return settings.mode() == Mode.DISABLED;
@@ -136,12 +135,12 @@ public final class CircuitBreaker {
     return state == State.CLOSED;
   }
 
-  /** A call whose result will never be known gives its place back. */
+  /** Releases the permit of a call whose result will never be known. */
   void release() {
     permitted = Math.max(0, permitted - 1);
   }
 
-  /** A call has ended. */
+  /** Records the result of a call. */
   void record(long nowNanos, boolean failure) {
     if (settings.mode() != Mode.AUTO || state == State.OPEN) {
       return;
@@ -155,10 +154,10 @@ public final class CircuitBreaker {
     failures[next] = failure;
     failed += failure ? 1 : 0;
     next = (next + 1) % size;
-    judge(nowNanos);
+    evaluate(nowNanos);
   }
 
-  private void judge(long nowNanos) {
+  private void evaluate(long nowNanos) {
     if (recorded < neededCalls()) {
       return;
     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One instance's way to a service that it depends on, and all that guards it. */
+/** An instance's client for one dependency, with its retries, breaker, bulkhead and cache. */
 public final class Dependency {
 
   private static final String TIMEOUT = "timeout";
@@ -32,10 +32,10 @@ public final class Dependency {
   private final CallCounters counters = new CallCounters();
   private final ProxyCounters proxy = new ProxyCounters();
   private final OutlierDetector outliers;
-  private int turn;
+  private int roundRobinIndex;
 
   /**
-   * @param callIds gives ids that are unique over all dependencies of the instance
+   * @param callIds supplies ids that are unique across all dependencies of the instance
    */
   Dependency(ServiceContext context, EdgeSettings settings, LongSupplier callIds) {
     this.context = context;
@@ -87,29 +87,29 @@ public final class Dependency {
     return cache.size();
   }
 
-  /** How many attempts wait for an answer. */
+  /** The number of attempts in flight. */
   public int underWay() {
     return attempts.size();
   }
 
-  /** Whether an attempt waits for an answer from this instance. */
+  /** Whether an attempt to this instance is in flight. */
   public boolean isWaitingFor(NodeId instance) {
     return attempts.values().stream().anyMatch(attempt -> attempt.to.equals(instance));
   }
 
-  void configure(EdgeSettings now) {
-    settings = now;
+  void configure(EdgeSettings newSettings) {
+    settings = newSettings;
     CircuitBreaker.State before = breaker.state();
-    breaker.configure(now.breaker());
-    noteBreaker(before);
-    budget.configure(now.budget());
-    cache.configure(now.cache());
+    breaker.configure(newSettings.breaker());
+    recordBreakerChange(before);
+    budget.configure(newSettings.budget());
+    cache.configure(newSettings.cache());
   }
 
   /**
-   * Gets a job what it needs of this service.
+   * Calls the dependency on behalf of a job.
    *
-   * @param done told once how it went, perhaps at once
+   * @param done called once with the result, possibly immediately
    */
   void call(Job job, Consumer<Status> done) {
     if (cache.hits(context.nowNanos(), job.request())) {
@@ -122,7 +122,7 @@ public final class Dependency {
     call.attempt();
   }
 
-  /** Whether the reply belongs to one of this dependency's attempts; later ones are not known. */
+  /** Handles a reply, and returns whether it matched an attempt in flight. */
   boolean onReply(ServiceMessage.Reply reply) {
     Attempt attempt = attempts.remove(reply.id());
     if (attempt == null) {
@@ -133,7 +133,7 @@ public final class Dependency {
     return true;
   }
 
-  /** Everything that an instance was asked is lost with its connection. */
+  /** Fails all attempts to an instance whose connection was lost. */
   void onPeerLost(NodeId peer) {
     List<Attempt> lost = new ArrayList<>(attempts.values());
     for (Attempt attempt : lost) {
@@ -144,9 +144,9 @@ public final class Dependency {
     }
   }
 
-  /** Whom to ask; nobody where choosing fails. */
-  private Optional<NodeId> target(ServiceRequest request) {
-    if (isStateful()) { // what an instance keeps is nowhere else, cordoned or not
+  /** Picks the instance to call; empty if the selection panics. */
+  private Optional<NodeId> pickInstance(ServiceRequest request) {
+    if (isStateful()) { // only the owner has the key's state, even if cordoned
       List<NodeId> owners = instances();
       return Optional.of(owners.get(Digests.slot(request.key(), owners.size())));
     }
@@ -156,8 +156,8 @@ public final class Dependency {
     if (context.service().latencyClock() != LatencyClock.NONE) {
       return scores.choose(instances);
     }
-    turn = (turn + 1) % instances.size();
-    return Optional.of(instances.get(turn));
+    roundRobinIndex = (roundRobinIndex + 1) % instances.size();
+    return Optional.of(instances.get(roundRobinIndex));
   }
 
   private boolean isStateful() {
@@ -169,31 +169,31 @@ public final class Dependency {
     return false;
   }
 
-  private void noteBreaker(CircuitBreaker.State before) {
+  private void recordBreakerChange(CircuitBreaker.State before) {
     if (breaker.state() != before) {
-      context.note(new BreakerChanged(context.self, settings.name(), before, breaker.state()));
+      context.record(new BreakerChanged(context.self, settings.name(), before, breaker.state()));
     }
   }
 
-  /** An answer that the caller cannot use is no failure of the one who gave it. */
+  /** An invalid response does not count as a failure of the callee. */
   private static boolean isFailure(Status status) {
     return status != Status.OK && status != Status.INVALID;
   }
 
-  private boolean mayPass() {
+  private boolean tryAcquirePermit() {
     CircuitBreaker.State before = breaker.state();
     boolean passes = breaker.tryAcquire(context.nowNanos());
-    noteBreaker(before);
+    recordBreakerChange(before);
     return passes;
   }
 
   private void record(boolean failure) {
     CircuitBreaker.State before = breaker.state();
     breaker.record(context.nowNanos(), failure);
-    noteBreaker(before);
+    recordBreakerChange(before);
   }
 
-  /** A call over all of its attempts. */
+  /** A call with all of its attempts. */
   private final class LogicalCall implements Job.Call {
 
     private final Job job;
@@ -203,9 +203,9 @@ public final class Dependency {
     private @Nullable ServiceTimer pause;
     private long sentNanos;
     private boolean sent;
-    private final long begunNanos = context.nowNanos();
+    private final long startNanos = context.nowNanos();
 
-    /** What the proxy responds if no further attempt is made; null before the first has ended. */
+    /** The proxy's response if no further attempt is made; null until the first has ended. */
     private @Nullable Status response;
 
     private boolean isAnswered;
@@ -219,34 +219,34 @@ public final class Dependency {
     void attempt() {
       count++;
       if (job.isExpired(context.nowNanos())) {
-        conclude(Status.EXPIRED);
+        complete(Status.EXPIRED);
       } else if (settings.bulkhead() > 0 && attempts.size() >= settings.bulkhead()) {
         counters.increment(Counter.OVER_BULKHEAD);
         supersede(Status.OVERLOADED);
-        withheld("bulkhead");
-      } else if (!mayPass()) {
+        failLocally("bulkhead");
+      } else if (!tryAcquirePermit()) {
         counters.increment(Counter.NOT_PERMITTED);
-        withheld("breaker");
+        failLocally("breaker");
       } else {
-        Optional<NodeId> to = target(job.request());
-        to.ifPresentOrElse(this::send, this::panicked);
+        Optional<NodeId> to = pickInstance(job.request());
+        to.ifPresentOrElse(this::send, this::onPanic);
       }
     }
 
     /** The panic is recovered, and the request fails. */
-    private void panicked() {
+    private void onPanic() {
       breaker.release();
-      withheld("panic");
+      failLocally("panic");
     }
 
-    /** Not worth a retry: what stands in the way is on this side and still will. */
-    private void withheld(String reason) {
-      note(reason);
-      conclude(Status.ERROR);
+    /** Fails the call without a retry, because the cause is local and would persist. */
+    private void failLocally(String reason) {
+      recordWithheld(reason);
+      complete(Status.ERROR);
     }
 
-    private void note(String reason) {
-      context.note(new CallWithheld(context.self, settings.name(), job.request().id(), reason));
+    private void recordWithheld(String reason) {
+      context.record(new CallWithheld(context.self, settings.name(), job.request().id(), reason));
     }
 
     private void send(NodeId to) {
@@ -261,9 +261,10 @@ public final class Dependency {
       long remaining = Math.min(settings.timeoutNanos(), job.deadlineNanos - context.nowNanos());
       attempts.put(
           current,
-          new Attempt(current, to, this, waitFor(current, remaining), context.latencyReading()));
-      context.note(new AttemptSent(context.self, settings.name(), job.request().id(), count));
-      context.ask(
+          new Attempt(
+              current, to, this, startTimeout(current, remaining), context.readLatencyClock()));
+      context.record(new AttemptSent(context.self, settings.name(), job.request().id(), count));
+      context.send(
           to,
           new ServiceMessage.Call(
               current,
@@ -272,7 +273,7 @@ public final class Dependency {
               context.graph().propagation().deadlines() ? remaining : 0));
     }
 
-    private ServiceTimer waitFor(long id, long nanos) {
+    private ServiceTimer startTimeout(long id, long nanos) {
       return context.after(nanos, () -> onTimeout(id));
     }
 
@@ -280,15 +281,15 @@ public final class Dependency {
       Attempt attempt = attempts.remove(id);
       if (attempt != null) {
         if (context.graph().propagation().cancellation()) {
-          context.ask(attempt.to, new ServiceMessage.Cancel(id));
+          context.send(attempt.to, new ServiceMessage.Cancel(id));
         }
         attempt.end(Status.ERROR, TIMEOUT);
       }
     }
 
-    void ended(Attempt attempt, Status status, String outcome) {
+    void onAttemptEnded(Attempt attempt, Status status, String outcome) {
       attempt.timer.cancel();
-      count(status, outcome);
+      countOutcome(status, outcome);
       isTimedOut = outcome.equals(TIMEOUT);
       isAnswered = !isTimedOut && !outcome.equals(UNREACHABLE);
       response = isAnswered ? status : isTimedOut ? Status.EXPIRED : Status.OVERLOADED;
@@ -297,17 +298,17 @@ public final class Dependency {
       }
       measure(attempt, status == Status.OK);
       long request = job.request().id();
-      context.note(new AttemptEnded(context.self, settings.name(), request, count, outcome));
+      context.record(new AttemptEnded(context.self, settings.name(), request, count, outcome));
       record(isFailure(status));
       if (!status.isRetryable()) {
-        conclude(status);
+        complete(status);
       } else if (!settings.retry().allowsAnother(count)) {
         counters.increment(Counter.RETRIES_EXHAUSTED);
-        conclude(status);
+        complete(status);
       } else if (!budget.tryWithdraw(context.nowNanos())) {
         counters.increment(Counter.RETRIES_OVER_BUDGET);
-        note("budget");
-        conclude(status);
+        recordWithheld("budget");
+        complete(status);
       } else {
         pause =
             context.after(
@@ -315,7 +316,7 @@ public final class Dependency {
       }
     }
 
-    private void count(Status status, String outcome) {
+    private void countOutcome(Status status, String outcome) {
       counters.durations().observeNanos(context.nowNanos() - sentNanos);
       if (isFailure(status)) {
         counters.increment(Counter.FAILED);
@@ -330,11 +331,12 @@ public final class Dependency {
       }
     }
 
-    /** One that failed counts as one that took all of its time. */
+    /** A failed attempt counts as its whole timeout. */
     private void measure(Attempt attempt, boolean succeeded) {
       if (context.service().latencyClock() != LatencyClock.NONE) {
-        long taken = succeeded ? context.latencyReading() - attempt.begun : settings.timeoutNanos();
-        scores.measured(attempt.to, taken);
+        long latencyNanos =
+            succeeded ? context.readLatencyClock() - attempt.startNanos : settings.timeoutNanos();
+        scores.record(attempt.to, latencyNanos);
       }
     }
 
@@ -352,19 +354,19 @@ public final class Dependency {
     private void countResponse(Status last) {
       proxy.countResponse(last);
       if (isAnswered) {
-        proxy.time(context.nowNanos() - begunNanos);
+        proxy.time(context.nowNanos() - startNanos);
       } else if (isTimedOut) {
         proxy.countTimeout();
       }
     }
 
-    private void conclude(Status status) {
+    private void complete(Status status) {
       if (response != null) {
         countResponse(response);
       }
       job.outstanding = null;
-      if (sent) { // what never left has changed nothing
-        cache.learn(context.nowNanos(), job.request(), status == Status.OK);
+      if (sent) { // an unsent call does not affect the cache
+        cache.onResult(context.nowNanos(), job.request(), status == Status.OK);
       }
       done.accept(status);
     }
@@ -377,21 +379,22 @@ public final class Dependency {
       Attempt attempt = attempts.remove(current);
       if (attempt != null) {
         attempt.timer.cancel();
-        context.ask(attempt.to, new ServiceMessage.Cancel(current));
+        context.send(attempt.to, new ServiceMessage.Cancel(current));
         breaker.release();
       }
     }
   }
 
   /**
-   * One attempt that waits for its answer.
+   * An attempt in flight.
    *
-   * @param begun what the clock said with which its latency is measured
+   * @param startNanos the latency clock's reading at its start
    */
-  private record Attempt(long id, NodeId to, LogicalCall call, ServiceTimer timer, long begun) {
+  private record Attempt(
+      long id, NodeId to, LogicalCall call, ServiceTimer timer, long startNanos) {
 
     void end(Status status, String outcome) {
-      call.ended(this, status, outcome);
+      call.onAttemptEnded(this, status, outcome);
     }
   }
 

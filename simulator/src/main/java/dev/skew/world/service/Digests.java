@@ -1,6 +1,6 @@
 package dev.skew.world.service;
 
-/** Places in the unit interval and on shards, by name. */
+/** Hashes names to the unit interval and to shards. */
 final class Digests {
 
   private Digests() {}

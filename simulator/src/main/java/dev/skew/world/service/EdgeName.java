@@ -5,7 +5,7 @@ public final class EdgeName {
 
   private final String from;
   private final String to;
-  private final String text; // each call is traced with it
+  private final String text; // cached, because every call traces it
 
   public EdgeName(String from, String to) {
     this.from = from;

@@ -5,10 +5,10 @@ import dev.skew.kernel.SimTime;
 /**
  * How one service calls another.
  *
- * @param share of the caller's requests that need the callee
+ * @param share the fraction of the caller's requests that need the callee
  * @param optional whether a request succeeds without it
- * @param timeoutNanos after which an attempt is given up
- * @param bulkhead most calls of one instance under way at a time, 0 for no limit
+ * @param timeoutNanos the timeout of an attempt
+ * @param bulkhead the maximum concurrent calls per instance; 0 for no limit
  */
 public record EdgeSettings(
     EdgeName name,
@@ -22,7 +22,7 @@ public record EdgeSettings(
     ReadCache.Settings cache,
     OutlierDetector.Settings outliers) {
 
-  /** Longer than any run, and short enough for sums of many. */
+  /** Longer than any run, but small enough that sums do not overflow. */
   public static final long NO_TIMEOUT_NANOS = 365 * 24 * 60 * SimTime.MINUTE;
 
   public EdgeSettings {

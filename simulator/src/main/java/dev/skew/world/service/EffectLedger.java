@@ -2,7 +2,7 @@ package dev.skew.world.service;
 
 import java.util.BitSet;
 
-/** Which requests' writes have taken effect at an instance; on its disk, so a crash leaves it. */
+/** The requests whose writes have taken effect at an instance; durable across crashes. */
 public final class EffectLedger {
 
   private final BitSet applied = new BitSet(); // requests are numbered in sequence

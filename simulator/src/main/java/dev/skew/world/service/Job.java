@@ -3,36 +3,36 @@ package dev.skew.world.service;
 import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** A call that an instance has taken in, from its arrival to its answer. */
+/** A call that an instance has received, from its arrival to its response. */
 final class Job {
 
-  /** Who asked, null for load that comes from somewhere else. */
+  /** The caller, or null for external load. */
   final @Nullable NodeId caller;
 
   final ServiceMessage.Call call;
   final long arrivedNanos;
 
-  /** When nobody waits for it any more, as far as the caller has said. */
+  /** The propagated deadline, or {@link Long#MAX_VALUE} for none. */
   final long deadlineNanos;
 
   /** How long it may wait in the queue. */
-  final long patienceNanos;
+  final long maxWaitNanos;
 
-  /** Which dependency is next. */
+  /** The index of the next dependency. */
   int step;
 
-  /** The call to a dependency that is under way. */
+  /** The dependency call in flight. */
   @Nullable Call outstanding;
 
   boolean cancelled;
 
-  Job(@Nullable NodeId caller, ServiceMessage.Call call, long arrivedNanos, long patienceNanos) {
+  Job(@Nullable NodeId caller, ServiceMessage.Call call, long arrivedNanos, long maxWaitNanos) {
     this.caller = caller;
     this.call = call;
     this.arrivedNanos = arrivedNanos;
     this.deadlineNanos =
         call.remainingNanos() == 0 ? Long.MAX_VALUE : arrivedNanos + call.remainingNanos();
-    this.patienceNanos = patienceNanos;
+    this.maxWaitNanos = maxWaitNanos;
   }
 
   ServiceRequest request() {
@@ -44,13 +44,13 @@ final class Job {
   }
 
   boolean hasWaitedTooLong(long nowNanos) {
-    return nowNanos - arrivedNanos > patienceNanos;
+    return nowNanos - arrivedNanos > maxWaitNanos;
   }
 
-  /** A call to a dependency, over all of its attempts. */
+  /** A call to a dependency, with all of its attempts. */
   interface Call {
 
-    /** Nobody wants the answer any more. */
+    /** Cancels the call. */
     void abandon();
   }
 }

@@ -1,11 +1,11 @@
 package dev.skew.world.service;
 
-/** With which clock a caller measures how long its callees take. */
+/** The clock with which a caller measures the latency of its callees. */
 public enum LatencyClock {
-  /** Nothing is measured; instances are asked in turn. */
+  /** No measurement; instances are called round-robin. */
   NONE,
-  /** The time of day, which may be set, or repeat a second. */
+  /** The wall clock, which can be stepped or repeat a second. */
   WALL,
-  /** What counts on, whatever the time of day does. */
+  /** The monotonic clock. */
   MONOTONIC
 }

@@ -9,14 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses among the instances of a service those that have answered fast, as resolvers choose among
- * name servers: a bound is drawn below the longest smoothed latency, and whoever is within it may
- * be asked.
+ * Prefers the faster instances of a service, as resolvers do with name servers: it draws a bound up
+ * to the highest smoothed latency and picks an instance within it.
  *
- * <p>Drawing takes for granted that a latency is not negative. One that was measured over a clock
- * that went back is, and where all are there is no bound to draw: the choice panics, and as nobody
- * is asked any more nothing is measured that could mend it (Cloudflare's RRDNS on 2017-01-01; Go's
- * {@code rand.Int63n} panics for n <= 0).
+ * <p>The draw assumes that latencies are not negative, which fails if the clock goes back. If all
+ * are negative, the selection panics, and without further calls no measurement can repair it
+ * (Cloudflare's RRDNS on 2017-01-01; Go's {@code rand.Int63n} panics for n <= 0).
  */
 final class LatencyScores {
 
@@ -30,15 +28,15 @@ final class LatencyScores {
     this.random = random;
   }
 
-  void measured(NodeId instance, long nanos) {
+  void record(NodeId instance, long nanos) {
     Long before = smoothed.get(instance);
     smoothed.put(instance, before == null ? nanos : before + (nanos - before) / GAIN);
   }
 
   /**
-   * Whom to ask; nobody where the choice panics.
+   * Picks an instance; empty if the selection panics.
    *
-   * @param instances at least one; those of whom nothing is known come first
+   * @param instances at least one; unmeasured ones come first
    */
   Optional<NodeId> choose(List<NodeId> instances) {
     long longest = Long.MIN_VALUE;
@@ -52,10 +50,10 @@ final class LatencyScores {
     if (longest < 0) {
       return Optional.empty();
     }
-    return Optional.of(drawn(instances, random.nextLong(longest + 1)));
+    return Optional.of(pickWithin(instances, random.nextLong(longest + 1)));
   }
 
-  private NodeId drawn(List<NodeId> instances, long bound) {
+  private NodeId pickWithin(List<NodeId> instances, long bound) {
     List<NodeId> within = new ArrayList<>();
     NodeId fastest = instances.get(0);
     for (NodeId instance : instances) {

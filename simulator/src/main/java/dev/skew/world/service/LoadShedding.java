@@ -1,13 +1,13 @@
 package dev.skew.world.service;
 
 /**
- * What an instance turns away although its queue has room.
+ * The policy by which an instance rejects requests although its queue has room.
  *
- * @param limit with {@link Policy#QUEUE_LENGTH}, how many may wait
+ * @param limit with {@link Policy#QUEUE_LENGTH}, the queue length at which shedding starts
  * @param targetNanos with {@link Policy#CODEL}, how long a request may wait while there is a
  *     standing queue
- * @param intervalNanos with {@link Policy#CODEL}, how long a request may wait otherwise, and after
- *     how long without an empty queue the queue counts as standing
+ * @param intervalNanos with {@link Policy#CODEL}, how long a request may wait otherwise, and the
+ *     time without an empty queue after which it counts as standing
  */
 public record LoadShedding(Policy policy, int limit, long targetNanos, long intervalNanos) {
 
@@ -24,10 +24,10 @@ public record LoadShedding(Policy policy, int limit, long targetNanos, long inte
     }
   }
 
-  /** By what load is shed. */
+  /** The criterion for shedding. */
   public enum Policy {
     NONE,
-    /** Requests that are not critical, once so many wait. */
+    /** Non-critical requests, once the queue has reached the limit. */
     QUEUE_LENGTH,
     /**
      * Requests that have waited too long, by the controlled delay that B. Maurer, "Fail at Scale",
@@ -38,11 +38,11 @@ public record LoadShedding(Policy policy, int limit, long targetNanos, long inte
     NON_CRITICAL
   }
 
-  /** Whether a request is turned away on arrival. */
-  boolean refuses(ServiceRequest request, int waiting) {
+  /** Whether a request is rejected on arrival. */
+  boolean rejects(ServiceRequest request, int queueLength) {
     return switch (policy) {
       case NONE, CODEL -> false;
-      case QUEUE_LENGTH -> !request.critical() && waiting >= limit;
+      case QUEUE_LENGTH -> !request.critical() && queueLength >= limit;
       case NON_CRITICAL -> !request.critical();
     };
   }
@@ -50,9 +50,9 @@ public record LoadShedding(Policy policy, int limit, long targetNanos, long inte
   /**
    * How long a request that arrives now may wait.
    *
-   * @param sinceEmptyNanos how long ago the queue was empty last
+   * @param sinceEmptyNanos the time since the queue was last empty
    */
-  long patienceNanos(long sinceEmptyNanos) {
+  long maxWaitNanos(long sinceEmptyNanos) {
     if (policy != Policy.CODEL) {
       return Long.MAX_VALUE;
     }

@@ -28,7 +28,7 @@ public final class OutlierDetector {
    * When to eject an instance.
    *
    * @param baseNanos the length of a first ejection; repeated ones last a multiple of it
-   * @param maxShare of the instances that may be ejected at once; one always may be
+   * @param maxShare the fraction of instances that may be ejected at once; one always may be
    */
   public record Settings(boolean enabled, int consecutiveErrors, long baseNanos, double maxShare) {
 

@@ -31,7 +31,7 @@ public final class ProxyCounters {
     return BOUNDS_MILLIS.clone();
   }
 
-  /** Final responses, including those that the proxy makes up when no attempt was answered. */
+  /** Final responses, including those that the proxy generates when no attempt was answered. */
   public long responses(Status status) {
     return responses[status.ordinal()];
   }
@@ -61,7 +61,7 @@ public final class ProxyCounters {
     return totalMillis;
   }
 
-  /** An unusable answer is a 200 like any other. */
+  /** An invalid response still counts as a 200. */
   void countResponse(Status status) {
     responses[(status == Status.INVALID ? Status.OK : status).ordinal()]++;
   }

@@ -4,8 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A read-through cache of one instance in front of one dependency. It keeps no values, only which
- * keys it has and since when.
+ * An instance's read-through cache for one dependency. It stores only keys and their fill times.
  */
 public final class ReadCache {
 
@@ -16,21 +15,21 @@ public final class ReadCache {
     this.settings = settings;
   }
 
-  /** What a cache is used for. */
+  /** How the cache serves reads. */
   public enum Mode {
     OFF,
-    /** A read is answered from it while the entry lives; another asks the dependency. */
+    /** Serves an entry until it expires, and otherwise calls the dependency. */
     READ_THROUGH,
-    /** A read is answered from it whatever the entry's age: stale rather than not at all. */
+    /** Serves an entry of any age, preferring stale data to none. */
     SERVE_STALE
   }
 
   /**
-   * How a cache works.
+   * The configuration of a cache.
    *
-   * @param ttlNanos how long an entry lives
-   * @param capacity entries; the oldest makes room
-   * @param deleteOnError whether a failed read deletes the entry, taking the failure for a bad
+   * @param ttlNanos the lifetime of an entry
+   * @param capacity the maximum number of entries; the oldest is evicted
+   * @param deleteOnError whether a failed read deletes the entry, mistaking the failure for a bad
    *     value (Facebook, September 23, 2010)
    */
   public record Settings(Mode mode, long ttlNanos, int capacity, boolean deleteOnError) {
@@ -46,8 +45,8 @@ public final class ReadCache {
     }
   }
 
-  void configure(Settings now) {
-    settings = now;
+  void configure(Settings newSettings) {
+    settings = newSettings;
   }
 
   boolean hits(long nowNanos, ServiceRequest request) {
@@ -59,14 +58,14 @@ public final class ReadCache {
         && (settings.mode() == Mode.SERVE_STALE || nowNanos - since < settings.ttlNanos());
   }
 
-  /** The dependency has answered. */
-  void learn(long nowNanos, ServiceRequest request, boolean good) {
+  /** Updates the cache with the result of a call. */
+  void onResult(long nowNanos, ServiceRequest request, boolean succeeded) {
     if (settings.mode() == Mode.OFF) {
       return;
     }
-    if (request.write() || (!good && settings.deleteOnError())) {
+    if (request.write() || (!succeeded && settings.deleteOnError())) {
       filled.remove(request.key());
-    } else if (good) {
+    } else if (succeeded) {
       filled.remove(request.key());
       if (filled.size() >= settings.capacity()) {
         filled.remove(filled.keySet().iterator().next());

@@ -1,13 +1,13 @@
 package dev.skew.world.service;
 
 /**
- * How many retries a caller may send, as a share of its requests: Finagle's {@code RetryBudget}
- * (twitter/finagle, since 6.31). Each request deposits a share of a token, each retry takes a whole
- * one; deposits expire after a time to live, and a reserve lets those with few requests retry too.
+ * Limits retries to a fraction of requests, as Finagle's {@code RetryBudget} does (twitter/finagle,
+ * since 6.31). Each request deposits a fraction of a token and each retry withdraws a whole one.
+ * Deposits expire, and a reserve lets low-traffic callers retry too.
  */
 public final class RetryBudget {
 
-  /** Into so many slices Finagle's {@code WindowedAdder} cuts the time to live. */
+  /** The number of slices of the time to live in Finagle's {@code WindowedAdder}. */
   private static final int SLICES = 10;
 
   private final double[] balances = new double[SLICES];
@@ -19,10 +19,10 @@ public final class RetryBudget {
   }
 
   /**
-   * A budget.
+   * The configuration of a budget.
    *
-   * @param share retries per request: 0.2 lets 20 % of the requests be retried
-   * @param minPerSecond retries that are allowed however few requests there are
+   * @param share retries per request: 0.2 lets 20% of the requests be retried
+   * @param minPerSecond the retry rate that is allowed regardless of traffic
    * @param ttlNanos how long a deposit counts
    */
   public record Settings(boolean enabled, double share, double minPerSecond, long ttlNanos) {
@@ -40,11 +40,11 @@ public final class RetryBudget {
     }
   }
 
-  void configure(Settings now) {
-    settings = now;
+  void configure(Settings newSettings) {
+    settings = newSettings;
   }
 
-  /** A first attempt goes out. */
+  /** Records a first attempt. */
   void deposit(long nowNanos) {
     expire(nowNanos);
     balances[(int) (slice % SLICES)] += settings.share();
@@ -71,7 +71,7 @@ public final class RetryBudget {
     return sum;
   }
 
-  /** What was paid in, and what was taken out, is forgotten a slice at a time. */
+  /** Expires deposits and withdrawals, one slice at a time. */
   private void expire(long nowNanos) {
     long now = nowNanos / (settings.ttlNanos() / SLICES);
     long first = Math.max(slice + 1, now - SLICES + 1);

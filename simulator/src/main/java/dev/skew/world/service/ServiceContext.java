@@ -6,7 +6,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the parts of an instance share: who they are, what time it is, and what is to be done. */
+/** The state that all parts of an instance share: identity, clock and pending effects. */
 final class ServiceContext {
 
   final NodeId self;
@@ -31,7 +31,7 @@ final class ServiceContext {
   }
 
   List<ServiceEffect> takeEffects() {
-    if (effects.isEmpty()) { // as when a timer runs out that was cancelled
+    if (effects.isEmpty()) { // for example, after a cancelled timer
       return List.of();
     }
     List<ServiceEffect> taken = effects;
@@ -39,17 +39,17 @@ final class ServiceContext {
     return taken;
   }
 
-  void configure(ServiceGraph now) {
-    graph = now;
-    service = now.serviceOf(self);
+  void configure(ServiceGraph newGraph) {
+    graph = newGraph;
+    service = newGraph.serviceOf(self);
   }
 
   long nowNanos() {
     return nowNanos;
   }
 
-  /** The clock with which the service measures latencies, 0 where it does not. */
-  long latencyReading() {
+  /** Reads the service's latency clock; 0 if it has none. */
+  long readLatencyClock() {
     return switch (service.latencyClock()) {
       case NONE -> 0;
       case WALL -> clock.wallNanos(nowNanos);
@@ -65,31 +65,31 @@ final class ServiceContext {
     return service;
   }
 
-  void ask(NodeId to, ServiceMessage message) {
+  void send(NodeId to, ServiceMessage message) {
     effects.add(new ServiceEffect.Ask(to, message));
   }
 
-  /** Answers a job, unless it is load that nobody asked for. */
-  void answer(Job job, Status status) {
+  /** Responds to a job's caller; external load is only counted. */
+  void respond(Job job, Status status) {
     if (job.caller != null) {
-      counters.answered(status, nowNanos - job.arrivedNanos);
+      counters.onResponse(status, nowNanos - job.arrivedNanos);
       ServiceMessage.Reply reply = new ServiceMessage.Reply(job.call.id(), status);
       effects.add(new ServiceEffect.Answer(job.caller, reply));
     } else {
-      counters.answeredExternally(status, nowNanos - job.arrivedNanos);
+      counters.onExternalResponse(status, nowNanos - job.arrivedNanos);
     }
   }
 
-  void note(ServiceEvent event) {
+  void record(ServiceEvent event) {
     effects.add(new ServiceEffect.Note(event));
   }
 
-  /** Has something done once what was written is on disk, or something else when it cannot be. */
+  /** Writes to disk, then runs {@code done}, or {@code failed} if the disk is full. */
   void save(Runnable done, Runnable failed) {
     effects.add(new ServiceEffect.Save(new ServiceTimer(done), new ServiceTimer(failed)));
   }
 
-  /** Has something done later. */
+  /** Schedules an action. */
   ServiceTimer after(long nanos, Runnable action) {
     ServiceTimer timer = new ServiceTimer(action);
     effects.add(new ServiceEffect.SetTimer(timer, nanos));

@@ -2,7 +2,7 @@ package dev.skew.world.service;
 
 import dev.skew.world.meter.Histogram;
 
-/** What an instance has counted of the calls that it got since its process started. */
+/** An instance's counters for incoming calls, since its process started. */
 @SuppressWarnings("EnumOrdinal") // the ordinal never leaves this object
 public final class ServiceCounters {
 
@@ -18,19 +18,19 @@ public final class ServiceCounters {
     }
   }
 
-  /** Calls that their callers made for the first time. */
+  /** Calls that were first attempts. */
   public long firstAttempts() {
     return firstAttempts;
   }
 
-  /** Calls that somebody tries once more, as they say themselves. */
+  /** Calls that their callers marked as retries. */
   public long retries() {
     return retries;
   }
 
   /**
-   * From a call's arrival to an answer with a status, in seconds. An answer that the caller cannot
-   * use is one like any other to who gave it, and counts as {@link Status#OK}.
+   * The time from a call's arrival to its response, in seconds. The callee cannot recognize an
+   * invalid response, so that counts as {@link Status#OK}.
    */
   public Histogram durations(Status status) {
     return durations[status.ordinal()];
@@ -46,16 +46,16 @@ public final class ServiceCounters {
     return external;
   }
 
-  void askedExternally() {
+  void onExternalRequest() {
     external++;
   }
 
-  void answeredExternally(Status status, long tookNanos) {
+  void onExternalResponse(Status status, long elapsedNanos) {
     proxy.countResponse(status);
-    proxy.time(tookNanos);
+    proxy.time(elapsedNanos);
   }
 
-  void asked(boolean isRetry) {
+  void onRequest(boolean isRetry) {
     if (isRetry) {
       retries++;
     } else {
@@ -63,15 +63,15 @@ public final class ServiceCounters {
     }
   }
 
-  void answered(Status status, long tookNanos) {
-    Status said = status == Status.INVALID ? Status.OK : status;
-    durations[said.ordinal()].observeNanos(tookNanos);
+  void onResponse(Status status, long elapsedNanos) {
+    Status reported = status == Status.INVALID ? Status.OK : status;
+    durations[reported.ordinal()].observeNanos(elapsedNanos);
     proxy.countResponse(status);
-    proxy.time(tookNanos);
+    proxy.time(elapsedNanos);
   }
 
-  void canceled(long tookNanos) {
+  void onCanceled(long elapsedNanos) {
     proxy.countReset();
-    proxy.time(tookNanos);
+    proxy.time(elapsedNanos);
   }
 }

@@ -2,26 +2,26 @@ package dev.skew.world.service;
 
 import dev.skew.world.topology.NodeId;
 
-/** What an instance of a service wants done, in the order of the list. */
+/** An action that a service instance requests. Effects must be executed in list order. */
 public sealed interface ServiceEffect {
 
-  /** Ask an instance of another service, or take a call back. */
+  /** Send a call or a cancellation to an instance of another service. */
   record Ask(NodeId to, ServiceMessage message) implements ServiceEffect {}
 
-  /** Answer a caller. */
+  /** Respond to a caller. */
   record Answer(NodeId to, ServiceMessage.Reply reply) implements ServiceEffect {}
 
-  /** Start a timer by the node's own clock. */
+  /** Start a timer on the node's clock. */
   record SetTimer(ServiceTimer timer, long localNanos) implements ServiceEffect {}
 
   /**
    * Write to the disk.
    *
-   * @param done due when it is there
-   * @param failed due at once when there is no room
+   * @param done fires when the write is durable
+   * @param failed fires immediately if the disk is full
    */
   record Save(ServiceTimer done, ServiceTimer failed) implements ServiceEffect {}
 
-  /** Put an event on the trace. */
+  /** Add an event to the trace. */
   record Note(ServiceEvent event) implements ServiceEffect {}
 }

@@ -4,17 +4,17 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
 
-/** What an instance of a service puts on record. */
+/** An event that a service instance records. */
 public sealed interface ServiceEvent extends TraceEvent {
 
   /** The instance that recorded it. */
   NodeId node();
 
   /**
-   * An attempt of a call left for an instance of the callee.
+   * An attempt was sent to an instance of the callee.
    *
    * @param edge caller and callee, as {@code svc-order:database}
-   * @param request the user's request on whose behalf it is
+   * @param request the originating user request
    * @param attempt from 1
    */
   record AttemptSent(NodeId node, EdgeName edge, long request, int attempt)
@@ -33,7 +33,7 @@ public sealed interface ServiceEvent extends TraceEvent {
   }
 
   /**
-   * The caller knows how an attempt ended, or has given it up.
+   * An attempt has completed or timed out.
    *
    * @param attempt from 1
    * @param outcome a {@link Status}, {@code timeout} or {@code unreachable}
@@ -54,9 +54,9 @@ public sealed interface ServiceEvent extends TraceEvent {
   }
 
   /**
-   * A call was not even tried.
+   * The caller did not send an attempt.
    *
-   * @param reason {@code breaker}, {@code bulkhead} or {@code budget}
+   * @param reason {@code breaker}, {@code bulkhead}, {@code budget} or {@code panic}
    */
   record CallWithheld(NodeId node, EdgeName edge, long request, String reason)
       implements ServiceEvent {
@@ -74,7 +74,7 @@ public sealed interface ServiceEvent extends TraceEvent {
   }
 
   /**
-   * A call was turned away by the one who was asked.
+   * The callee rejected a call.
    *
    * @param reason {@code gate}, {@code shed}, {@code queue-full} or {@code expired}
    */
@@ -94,7 +94,7 @@ public sealed interface ServiceEvent extends TraceEvent {
   }
 
   /**
-   * An instance has done its own part of the work for a request, whoever still waits for it.
+   * An instance has finished its own work for a request, even if the caller has given up.
    *
    * @param workNanos how long a worker was busy with it
    */
@@ -127,7 +127,7 @@ public sealed interface ServiceEvent extends TraceEvent {
     }
   }
 
-  /** A circuit breaker has another state now. */
+  /** A circuit breaker changed its state. */
   record BreakerChanged(
       NodeId node, EdgeName edge, CircuitBreaker.State from, CircuitBreaker.State to)
       implements ServiceEvent {

@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Which services there are, who calls whom and how: the configuration of every instance, as one
- * value that a control plane replaces as a whole.
+ * The services and their calls: the configuration of all instances, as one value that a control
+ * plane replaces atomically.
  *
- * @param services the first is the one that users ask
- * @param instances of each service, at least one, in their order
- * @param admitted share of the users who are let in
- * @param cordoned instances that no caller chooses while there are others; never iterated
+ * @param services the first is the entry service
+ * @param instances the ordered instances of each service, at least one
+ * @param admitted the fraction of users that is admitted
+ * @param cordoned instances that callers avoid while there are others; never iterated
  */
 public record ServiceGraph(
     List<ServiceSettings> services,
@@ -44,15 +44,15 @@ public record ServiceGraph(
   }
 
   /**
-   * What a caller tells a callee about its own patience.
+   * The signals that a caller propagates to its callee.
    *
-   * @param deadlines whether a call carries how much time is left (gRPC deadline propagation), so
-   *     that nobody begins with what nobody waits for
-   * @param cancellation whether a caller that gives up says so
+   * @param deadlines whether a call carries its remaining time (gRPC deadline propagation), so that
+   *     expired work is not started
+   * @param cancellation whether a caller that gives up cancels its call
    */
   public record Propagation(boolean deadlines, boolean cancellation) {}
 
-  /** The service that users ask. */
+  /** The service that users call. */
   public String entry() {
     return services.get(0).name();
   }
@@ -71,7 +71,7 @@ public record ServiceGraph(
     return instances.getOrDefault(service, List.of());
   }
 
-  /** Those of them that a caller may choose; all where none is left. */
+  /** The instances that are not cordoned, or all if every one is. */
   public List<NodeId> balancedInstancesOf(String service) {
     List<NodeId> all = instancesOf(service);
     if (cordoned.isEmpty()) {
@@ -81,15 +81,12 @@ public record ServiceGraph(
     return left.isEmpty() ? all : left;
   }
 
-  /** What a service calls, in the order in which it does. */
+  /** A service's outgoing edges, in call order. */
   public List<EdgeSettings> edgesFrom(String service) {
     return edges.stream().filter(edge -> edge.name().from().equals(service)).toList();
   }
 
-  /**
-   * Whether requests end at a service: at those that keep state, or, where there are none, at those
-   * that call no others.
-   */
+  /** Whether a service is the bottom tier: stateful or, if no service is, without dependencies. */
   public boolean isBottom(String service) {
     boolean anyStateful = false;
     for (ServiceSettings each : services) {
@@ -101,7 +98,7 @@ public record ServiceGraph(
     return !anyStateful && edges.stream().noneMatch(edge -> edge.name().from().equals(service));
   }
 
-  /** The same with one service changed. */
+  /** A copy with one service changed. */
   public ServiceGraph withService(String name, UnaryOperator<ServiceSettings> change) {
     List<ServiceSettings> changed = new ArrayList<>();
     for (ServiceSettings service : services) {
@@ -110,7 +107,7 @@ public record ServiceGraph(
     return new ServiceGraph(changed, edges, instances, propagation, admitted, cordoned);
   }
 
-  /** The same with one edge changed. */
+  /** A copy with one edge changed. */
   public ServiceGraph withEdge(EdgeName name, UnaryOperator<EdgeSettings> change) {
     List<EdgeSettings> changed = new ArrayList<>();
     for (EdgeSettings edge : edges) {

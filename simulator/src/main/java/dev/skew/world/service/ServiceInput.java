@@ -2,16 +2,16 @@ package dev.skew.world.service;
 
 import dev.skew.world.topology.NodeId;
 
-/** What can happen to an instance of a service. */
+/** An input to a service instance. */
 public sealed interface ServiceInput {
 
-  /** The process has started; comes first, once. */
+  /** The process has started; always the first input, and sent once. */
   record Started() implements ServiceInput {}
 
-  /** A caller or a callee says something. */
+  /** A message from a caller or a callee. */
   record Received(NodeId from, ServiceMessage message) implements ServiceInput {}
 
-  /** A timer of {@link ServiceEffect.SetTimer} has run out. */
+  /** A timer of {@link ServiceEffect.SetTimer} has expired. */
   record TimerFired(ServiceTimer timer) implements ServiceInput {}
 
   /** The connection to an instance that was called broke, or none could be opened. */

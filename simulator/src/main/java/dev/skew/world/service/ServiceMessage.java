@@ -3,18 +3,18 @@ package dev.skew.world.service;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.network.WireMessage;
 
-/** What callers and instances of services say to each other. */
+/** A message between a caller and a service instance. */
 public sealed interface ServiceMessage extends WireMessage {
 
-  /** The call's, unique per caller. */
+  /** The id of the call, unique per caller. */
   long id();
 
   /**
    * A call.
    *
    * @param attempt from 1
-   * @param remainingNanos how much time is left for it, as gRPC's {@code grpc-timeout} header tells
-   *     it; 0 where deadlines are not propagated
+   * @param remainingNanos the remaining time, as in gRPC's {@code grpc-timeout} header; 0 if
+   *     deadlines are not propagated
    */
   record Call(long id, ServiceRequest request, int attempt, long remainingNanos)
       implements ServiceMessage {
@@ -36,7 +36,7 @@ public sealed interface ServiceMessage extends WireMessage {
     }
   }
 
-  /** The answer to a {@link Call}. */
+  /** The response to a {@link Call}. */
   record Reply(long id, Status status) implements ServiceMessage {
 
     @Override
@@ -55,7 +55,7 @@ public sealed interface ServiceMessage extends WireMessage {
     }
   }
 
-  /** The caller has given up and says so, as a reset of an HTTP/2 stream does. */
+  /** The caller cancels a call, like an HTTP/2 stream reset. */
   record Cancel(long id) implements ServiceMessage {
 
     @Override

@@ -14,13 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One instance of a service. Inputs in, effects out.
+ * One instance of a service, as a state machine from inputs to effects.
  *
- * <p>As in the quorum store the tables inside are mutable, but nothing gets in or out except
- * through {@link #on}; time, chance and configuration are given to it. A request is taken in hand,
- * worked on, and kept in hand while its dependencies are asked one after the other; its place is
- * free again when it has been answered. That its caller has given up in the meantime changes
- * nothing of this, unless deadlines or cancellation say so.
+ * <p>Its state is mutable, but all I/O goes through {@link #on}; time, randomness and configuration
+ * are injected. A request holds a concurrency slot during its own work and its sequential
+ * dependency calls, until it is answered. This continues after its caller gives up, unless
+ * deadlines or cancellation are propagated.
  */
 public final class ServiceNode {
 
@@ -28,28 +27,28 @@ public final class ServiceNode {
 
   private final ServiceContext context;
   private final EffectLedger ledger;
-  private final Intake intake;
+  private final RequestAdmission admission;
   private final List<Dependency> dependencies = new ArrayList<>();
-  private final Map<CallKey, Job> inHand = new LinkedHashMap<>();
+  private final Map<CallKey, Job> activeJobs = new LinkedHashMap<>();
   private long lastCall;
-  private boolean overloaded;
+  private boolean hasExternalLoad;
   private boolean started;
 
-  /** A call as the one who is asked knows it. */
+  /** Identifies a call at the callee. */
   private record CallKey(NodeId caller, long call) {}
 
   /**
-   * A new life of an instance.
+   * Creates a new incarnation of an instance.
    *
-   * @param ledger what earlier lives have left on the disk
-   * @param clock the machine's, for what the service measures itself
-   * @param random this life's own stream
+   * @param ledger the durable state of earlier incarnations
+   * @param clock the machine's clock, for the service's own measurements
+   * @param random this incarnation's own stream
    */
   public ServiceNode(
       NodeId self, ServiceGraph graph, EffectLedger ledger, NodeClock clock, RandomSource random) {
     this.context = new ServiceContext(self, graph, clock, random);
     this.ledger = ledger;
-    this.intake = new Intake(context, this::take);
+    this.admission = new RequestAdmission(context, this::startJob);
     for (EdgeSettings edge : graph.edgesFrom(context.service().name())) {
       dependencies.add(new Dependency(context, edge, () -> ++lastCall));
     }
@@ -60,22 +59,22 @@ public final class ServiceNode {
     return context.service().name();
   }
 
-  /** How many requests wait; what an exporter shows. */
+  /** The number of queued requests. */
   public int queueLength() {
-    return intake.waiting();
+    return admission.queueLength();
   }
 
-  /** How many requests are in hand; what an exporter shows. */
+  /** The number of requests in progress. */
   public int inHand() {
-    return intake.inHand();
+    return admission.active();
   }
 
-  /** What was asked of this process and answered; what an exporter shows. */
+  /** The counters of this process's incoming calls. */
   public ServiceCounters counters() {
     return context.counters;
   }
 
-  /** The services that it calls; what an exporter shows. */
+  /** The services that it calls. */
   public List<Dependency> dependencies() {
     return Collections.unmodifiableList(dependencies);
   }
@@ -85,7 +84,7 @@ public final class ServiceNode {
     return context.graph().serviceOf(instance).name();
   }
 
-  /** What the breaker of each dependency does. */
+  /** The state of each dependency's circuit breaker. */
   public Map<EdgeName, CircuitBreaker.State> breakers() {
     Map<EdgeName, CircuitBreaker.State> states = new LinkedHashMap<>();
     for (Dependency each : dependencies) {
@@ -95,9 +94,9 @@ public final class ServiceNode {
   }
 
   /**
-   * Takes one input in.
+   * Processes one input.
    *
-   * @return what is to be done now, in this order
+   * @return the effects to execute, in order
    */
   public List<ServiceEffect> on(long nowNanos, ServiceInput input) {
     context.begin(nowNanos);
@@ -110,9 +109,9 @@ public final class ServiceNode {
     } else if (input instanceof ServiceInput.Configured configured) {
       configure(configured.graph());
     } else if (input instanceof ServiceInput.Started) {
-      check(!started, "%s was started twice in one life", context.self);
+      check(!started, "%s was started twice in one incarnation", context.self);
       started = true;
-      overload();
+      startExternalLoad();
     } else {
       throw new AssertionError("unknown input " + input);
     }
@@ -121,7 +120,7 @@ public final class ServiceNode {
 
   private void onMessage(NodeId from, ServiceMessage message) {
     if (message instanceof ServiceMessage.Call call) {
-      intake.arrive(from, call);
+      admission.onCall(from, call);
     } else if (message instanceof ServiceMessage.Reply reply) {
       onReply(from, reply);
     } else if (message instanceof ServiceMessage.Cancel cancel) {
@@ -129,31 +128,32 @@ public final class ServiceNode {
     }
   }
 
-  /** One that comes too late finds nobody; it has arrived all the same. */
+  /** A late reply matches no attempt, but is still counted. */
   private void onReply(NodeId from, ServiceMessage.Reply reply) {
     for (Dependency each : dependencies) {
       if (each.onReply(reply)) {
         return;
       }
     }
-    String late = serviceOf(from);
+    String callee = serviceOf(from);
     for (Dependency each : dependencies) {
-      if (each.settings().name().to().equals(late)) {
+      if (each.settings().name().to().equals(callee)) {
         each.counters().increment(CallCounters.Counter.REPLIES);
       }
     }
   }
 
   private void onCancel(NodeId caller, ServiceMessage.Cancel cancel) {
-    if (!context.graph().propagation().cancellation() || intake.withdraw(caller, cancel.id())) {
+    if (!context.graph().propagation().cancellation()
+        || admission.cancelQueued(caller, cancel.id())) {
       return;
     }
-    Job job = inHand.get(new CallKey(caller, cancel.id()));
+    Job job = activeJobs.get(new CallKey(caller, cancel.id()));
     if (job == null) {
       return;
     }
     if (!job.cancelled) {
-      context.counters.canceled(context.nowNanos() - job.arrivedNanos);
+      context.counters.onCanceled(context.nowNanos() - job.arrivedNanos);
     }
     job.cancelled = true;
     Job.Call outstanding = job.outstanding;
@@ -171,67 +171,67 @@ public final class ServiceNode {
     for (int i = 0; i < edges.size(); i++) {
       dependencies.get(i).configure(edges.get(i));
     }
-    overload();
+    startExternalLoad();
   }
 
-  /** A place is free for a job: it is worked on, or known to be done. */
-  private void take(Job job) {
+  /** Starts a job that has got a slot, skipping the work of a duplicate write. */
+  private void startJob(Job job) {
     if (job.caller != null) {
-      inHand.put(new CallKey(job.caller, job.call.id()), job);
+      activeJobs.put(new CallKey(job.caller, job.call.id()), job);
     }
-    if (isDoneBefore(job)) {
-      // Not at once: a queue full of such jobs would be a stack as deep.
+    if (isDuplicateWrite(job)) {
+      // Deferred, because a queue full of such jobs would recurse as deep.
       context.after(0, () -> finish(job, Status.OK));
       return;
     }
     Trouble trouble = context.service().trouble();
-    double drawn = context.service().work().sampleNanos(context.random.nextDouble());
-    long workNanos = Math.round(drawn * trouble.slowness());
-    context.after(workNanos, () -> worked(job, workNanos));
+    double sampledNanos = context.service().work().sampleNanos(context.random.nextDouble());
+    long workNanos = Math.round(sampledNanos * trouble.slowness());
+    context.after(workNanos, () -> onWorkDone(job, workNanos));
   }
 
-  private boolean isDoneBefore(Job job) {
+  private boolean isDuplicateWrite(Job job) {
     return context.service().stateful()
         && context.service().idempotent()
         && job.request().write()
         && ledger.has(job.request().id());
   }
 
-  /** The work runs to its end whoever has given up: a query is not called back. */
-  private void worked(Job job, long workNanos) {
-    context.note(new WorkDone(context.self, service(), job.request().id(), workNanos));
+  /** Work runs to completion even if the caller has given up, like an uncancellable query. */
+  private void onWorkDone(Job job, long workNanos) {
+    context.record(new WorkDone(context.self, service(), job.request().id(), workNanos));
     Trouble trouble = context.service().trouble();
     if (trouble.failShare() > 0 && context.random.nextBoolean(trouble.failShare())) {
       finish(job, trouble.failsAs());
       return;
     }
     if (context.service().stateful() && job.request().write() && job.caller != null) {
-      context.save(() -> saved(job), () -> finish(job, Status.ERROR));
+      context.save(() -> onSaved(job), () -> finish(job, Status.ERROR));
     } else {
       proceed(job);
     }
   }
 
-  private void saved(Job job) {
+  private void onSaved(Job job) {
     apply(job.request().id());
     proceed(job);
   }
 
-  /** Two attempts may have been worked on side by side: a unique key lets one of them commit. */
+  /** Two attempts may have run concurrently; a unique key lets only one of them commit. */
   private void apply(long request) {
     if (context.service().idempotent() && ledger.has(request)) {
       return;
     }
     ledger.add(request);
-    context.note(new EffectApplied(context.self, service(), request));
+    context.record(new EffectApplied(context.self, service(), request));
   }
 
-  /** Asks the next dependency that the request needs, or answers when there is none. */
+  /** Calls the next dependency that the request needs, or responds if there is none. */
   private void proceed(Job job) {
     while (!job.cancelled && job.caller != null && job.step < dependencies.size()) {
       Dependency next = dependencies.get(job.step++);
-      double share = next.settings().share();
-      if (share >= 1 || context.random.nextBoolean(share)) {
+      double fraction = next.settings().share();
+      if (fraction >= 1 || context.random.nextBoolean(fraction)) {
         next.call(job, status -> onDependency(job, next.settings(), status));
         return;
       }
@@ -249,40 +249,40 @@ public final class ServiceNode {
 
   private void finish(Job job, Status status) {
     if (!job.cancelled) {
-      context.answer(job, status);
+      context.respond(job, status);
     }
     close(job);
   }
 
   private void close(Job job) {
     if (job.caller != null) {
-      inHand.remove(new CallKey(job.caller, job.call.id()));
+      activeJobs.remove(new CallKey(job.caller, job.call.id()));
     }
-    intake.finished();
+    admission.onJobFinished();
   }
 
-  /** Load from somewhere else: a batch job, a neighbour, a query that somebody runs by hand. */
-  private void overload() {
+  /** Starts external load, such as a batch job, a noisy neighbor or an ad hoc query. */
+  private void startExternalLoad() {
     double rate = context.service().trouble().extraPerSecond();
-    if (!overloaded && rate > 0) {
-      overloaded = true;
-      scheduleExtra(rate);
+    if (!hasExternalLoad && rate > 0) {
+      hasExternalLoad = true;
+      scheduleExternalRequest(rate);
     }
   }
 
-  private void scheduleExtra(double ratePerSecond) {
+  private void scheduleExternalRequest(double ratePerSecond) {
     int instances = context.graph().instancesOf(service()).size();
     double gap = context.random.nextExponential() * NANOS_PER_SECOND * instances / ratePerSecond;
-    context.after((long) gap, this::onExtra);
+    context.after((long) gap, this::onExternalRequest);
   }
 
-  private void onExtra() {
+  private void onExternalRequest() {
     double rate = context.service().trouble().extraPerSecond();
-    overloaded = rate > 0;
-    if (overloaded) {
+    hasExternalLoad = rate > 0;
+    if (hasExternalLoad) {
       ServiceRequest extra = new ServiceRequest(-1, "", "", false, false);
-      intake.arrive(null, new ServiceMessage.Call(++lastCall, extra, 1, 0));
-      scheduleExtra(rate);
+      admission.onCall(null, new ServiceMessage.Call(++lastCall, extra, 1, 0));
+      scheduleExternalRequest(rate);
     }
   }
 

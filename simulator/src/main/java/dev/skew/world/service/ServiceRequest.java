@@ -1,13 +1,12 @@
 package dev.skew.world.service;
 
 /**
- * What a user wants, as every call on its behalf carries it along: the headers of a request.
+ * The headers of a user's request, which every call on its behalf carries.
  *
- * @param id of the user's request, the same in every attempt of every layer: request id and
- *     idempotency key in one
- * @param user who asks; an {@link AdmissionGate} lets users in, not requests
- * @param key what it is about: shards and caches go by it
- * @param write whether it has an effect
- * @param critical whether it is among those that matter most
+ * @param id the request id and idempotency key, the same in every attempt at every layer
+ * @param user the user, which is the unit that an {@link AdmissionGate} admits
+ * @param key the key for sharding and caching
+ * @param write whether it has a side effect
+ * @param critical whether it has high priority
  */
 public record ServiceRequest(long id, String user, String key, boolean write, boolean critical) {}

@@ -3,15 +3,15 @@ package dev.skew.world.service;
 import dev.skew.world.network.Latency;
 
 /**
- * How one service works.
+ * The configuration of one service.
  *
- * @param concurrency requests that an instance has in hand at a time, those that wait for a
- *     dependency included (the threads of a servlet container)
- * @param queueLimit requests that may wait for a place; more are refused
- * @param work how long its own part of a request keeps it busy
- * @param stateful whether writes take effect here; callers then ask the instance that has the key
- * @param idempotent whether it remembers which writes have taken effect, and does none twice
- * @param latencyClock whether it asks fast instances more often, and how it knows them
+ * @param concurrency the maximum requests in progress per instance, including those that wait for a
+ *     dependency (the threads of a servlet container)
+ * @param queueLimit the maximum queued requests; more are rejected
+ * @param work the duration of its own work per request
+ * @param stateful whether writes take effect here; callers then route by key
+ * @param idempotent whether it deduplicates writes
+ * @param latencyClock the clock by which it prefers fast instances, if any
  */
 public record ServiceSettings(
     String name,

@@ -2,7 +2,7 @@ package dev.skew.world.service;
 
 import org.jspecify.annotations.Nullable;
 
-/** What an instance does when its time has come, unless its process dies before. */
+/** An action that an instance has scheduled, which is lost if its process dies. */
 public final class ServiceTimer {
 
   private @Nullable Runnable action;
@@ -11,7 +11,7 @@ public final class ServiceTimer {
     this.action = action;
   }
 
-  /** The timer itself still runs out, and then does nothing. */
+  /** The timer still expires, but then does nothing. */
   void cancel() {
     action = null;
   }

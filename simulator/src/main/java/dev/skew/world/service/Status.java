@@ -1,15 +1,15 @@
 package dev.skew.world.service;
 
-/** How a call ended, as the one who was asked says. */
+/** The outcome of a call, as the callee reports it. */
 public enum Status {
   OK("ok", false),
-  /** It failed; a write may have had its effect (HTTP 500). */
+  /** It failed, but a write may have taken effect (HTTP 500). */
   ERROR("error", true),
-  /** It was turned away before any work was done (HTTP 503). */
+  /** It was rejected before any work was done (HTTP 503). */
   OVERLOADED("overloaded", true),
-  /** Its deadline had passed before anybody began with it (gRPC's DEADLINE_EXCEEDED). */
+  /** Its deadline passed before work started (gRPC's DEADLINE_EXCEEDED). */
   EXPIRED("expired", false),
-  /** It was answered, with something that the caller cannot use. */
+  /** It returned a response that the caller cannot use. */
   INVALID("invalid", false);
 
   private final String label;
@@ -20,12 +20,12 @@ public enum Status {
     this.retryable = retryable;
   }
 
-  /** The name as traces write it. */
+  /** The name in traces. */
   public String label() {
     return label;
   }
 
-  /** Whether another attempt makes sense: Envoy's {@code retry_on: 5xx}. */
+  /** Whether it is retried, as with Envoy's {@code retry_on: 5xx}. */
   boolean isRetryable() {
     return retryable;
   }

@@ -1,12 +1,12 @@
 package dev.skew.world.service;
 
 /**
- * What faults make of a service.
+ * The faults injected into a service.
  *
- * @param slowness by which its work takes longer, 1 for none
- * @param failShare of the requests, once their work is done, that fail
- * @param failsAs how they fail: {@link Status#ERROR} or {@link Status#INVALID}
- * @param extraPerSecond requests that come on top from somewhere else, over all instances
+ * @param slowness the factor by which its work takes longer; 1 for none
+ * @param failShare the fraction of requests that fail after their work is done
+ * @param failsAs their status: {@link Status#ERROR} or {@link Status#INVALID}
+ * @param extraPerSecond the rate of external requests, across all instances
  */
 public record Trouble(double slowness, double failShare, Status failsAs, double extraPerSecond) {
 

@@ -1,11 +1,11 @@
 package dev.skew.world.topology;
 
 /**
- * Something that has an address in the sandbox: a node, a client or a service.
+ * The address of a node, client or service in a sandbox.
  *
- * @param index dense from 0 within one sandbox, in the order of the scenario: the total order used
- *     wherever nodes are sorted or an array is indexed by node
- * @param name unique within one sandbox, as {@code etcd-0}
+ * @param index dense from 0 within one sandbox, in scenario order; used to sort nodes and to index
+ *     arrays
+ * @param name unique within one sandbox, such as {@code etcd-0}
  */
 public record NodeId(int index, String name) implements Comparable<NodeId> {
 

@@ -1,9 +1,9 @@
 package dev.skew.world.topology;
 
 /**
- * A place; links between two regions have the quality that the scenario gives the pair.
+ * A location; the scenario sets the link quality for each pair of regions.
  *
- * @param name as {@code eu-west}
+ * @param name such as {@code eu-west}
  */
 public record Region(String name) implements Comparable<Region> {
 

@@ -1,6 +1,4 @@
-/**
- * Who is there: names, roles and regions of everything that has an address. Imports only kernel.
- */
+/** The names, roles and regions of everything that has an address. Imports only kernel. */
 @NullMarked
 package dev.skew.world.topology;
 

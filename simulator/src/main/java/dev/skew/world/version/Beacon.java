@@ -1,12 +1,12 @@
 package dev.skew.world.version;
 
 /**
- * What a node tells a random peer now and then. Its size does not depend on how many nodes there
- * are.
+ * A version announcement that a node periodically sends to a random peer; its size is independent
+ * of the cluster size.
  *
  * @param running the version of the sender's process
- * @param newest the newest revision it has heard of
- * @param stateHash over the rows that both sender and receiver keep
+ * @param newest the newest revision that the sender knows of
+ * @param stateHash the hash of the rows that both sender and receiver replicate
  */
 public record Beacon(Version running, Revision newest, long stateHash) {
 

@@ -3,14 +3,13 @@ package dev.skew.world.version;
 import dev.skew.kernel.SimTime;
 
 /**
- * How versions spread by themselves.
+ * How versions spread by gossip.
  *
- * @param intervalNanos from one beacon round of a node to its next, 0 for no beacons
- * @param fanout how many peers a round reaches
- * @param adoptWithinNanos a node that has heard of a newer revision restarts with it after a delay
- *     drawn from zero to this. Nobody counts how many are down at once: with the delays drawn, of n
- *     nodes about n times (down and boot) over this are (as systemd's RandomizedDelaySec and
- *     Puppet's splay spread restarts).
+ * @param intervalNanos the interval between a node's beacon rounds; 0 disables beacons
+ * @param fanout the number of peers per round
+ * @param adoptWithinNanos the maximum of the random delay before a node restarts with a newer
+ *     revision, like systemd's RandomizedDelaySec and Puppet's splay. Restarts are not coordinated,
+ *     so about n * (downtime + boot time) / this of n nodes are down at once.
  */
 public record BeaconSettings(long intervalNanos, int fanout, long adoptWithinNanos) {
 

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * In which order nodes come to run another version: step after step, each begun only when all nodes
- * of the one before are up again.
+ * The order in which nodes are upgraded; each step starts once all nodes of the previous one are up
+ * again.
  *
- * @param steps none of them empty, and no node in two of them
+ * @param steps non-empty and without common nodes
  */
 public record DeployPlan(List<Step> steps) {
 
@@ -16,7 +16,7 @@ public record DeployPlan(List<Step> steps) {
     steps = List.copyOf(steps);
   }
 
-  /** A node and what it is to run. */
+  /** A node and its target version. */
   public record Change(NodeId node, Version to) {}
 
   /** Nodes that are restarted together. */
@@ -30,16 +30,16 @@ public record DeployPlan(List<Step> steps) {
     }
   }
 
-  /** All of them together. */
+  /** Restarts all nodes together. */
   public static DeployPlan atOnce(List<Change> changes) {
     return new DeployPlan(changes.isEmpty() ? List.of() : List.of(new Step(changes)));
   }
 
   /**
-   * Some of them together, and only when these are up the others, one after the other (Cassandra's
-   * rolling restart; {@code maxUnavailable: 1}).
+   * Restarts the canaries together, then the other nodes one at a time (Cassandra's rolling
+   * restart; {@code maxUnavailable: 1}).
    *
-   * @param canaries how many from the front of the list go first; 0 for none
+   * @param canaries the number of nodes from the front of the list that go first; 0 for none
    */
   public static DeployPlan canary(List<Change> changes, int canaries) {
     List<Step> steps = new ArrayList<>();

@@ -1,9 +1,9 @@
 package dev.skew.world.version;
 
 /**
- * In what a version differs from others that it may have to live with.
+ * The properties of a version that affect its compatibility with others.
  *
- * @param encoding in which it sends rows; it reads this one and all before it, and no later one (as
+ * @param encoding the encoding in which it sends rows; it reads this and all earlier ones (like
  *     Cassandra's messaging and sstable versions)
  */
 public record Release(Version version, RowHash rowHash, int encoding) {
@@ -17,7 +17,7 @@ public record Release(Version version, RowHash rowHash, int encoding) {
     }
   }
 
-  /** A release like any other. */
+  /** A release with the default hash and encoding. */
   public static Release plain(Version version) {
     return new Release(version, RowHash.MURMUR3, 1);
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Which releases there are; where nobody said, every version is one, and all are alike. */
+/** The known releases; without a list, every version is a release with the default properties. */
 public final class Releases {
 
   public static final Releases ALIKE = new Releases(List.of());
@@ -15,7 +15,7 @@ public final class Releases {
   private final TreeMap<Version, Release> byVersion = new TreeMap<>();
 
   /**
-   * @param releases all there are, or none for {@link #ALIKE}
+   * @param releases all releases, or none for {@link #ALIKE}
    */
   public Releases(Collection<Release> releases) {
     for (Release release : releases) {
@@ -25,13 +25,13 @@ public final class Releases {
     }
   }
 
-  /** What a version is like. */
+  /** The properties of a version. */
   public Release of(Version version) {
     Release release = byVersion.get(version);
     return release == null ? Release.plain(version) : release;
   }
 
-  /** Why there is no such release; empty when there is. */
+  /** The error message for an unknown version; empty for a known one. */
   public Optional<String> refusal(Version version) {
     return byVersion.isEmpty() || byVersion.containsKey(version)
         ? Optional.empty()
@@ -45,7 +45,7 @@ public final class Releases {
         : Optional.ofNullable(byVersion.higherEntry(version)).map(Map.Entry::getKey);
   }
 
-  /** All there are, the oldest first, as in a sentence. */
+  /** All versions, oldest first and comma-separated. */
   public String names() {
     return byVersion.keySet().stream().map(Version::toString).collect(Collectors.joining(", "));
   }

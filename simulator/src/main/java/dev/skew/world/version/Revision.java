@@ -3,17 +3,14 @@ package dev.skew.world.version;
 import java.util.Comparator;
 
 /**
- * What a deploy wants to run everywhere, ordered by the deploy's number and not by the version: a
- * rollback is the older version in the newer revision (as Kubernetes numbers the revisions of a
- * Deployment, where {@code rollout undo} makes another one).
+ * The version that a deploy rolls out, ordered by deploy number and not by version. A rollback is
+ * an older version in a newer revision, as with {@code rollout undo} on a Kubernetes Deployment.
  *
- * @param deploy counts the deploys of a cluster from 1; 0 is what a node started with
+ * @param deploy the cluster's deploy number, from 1; 0 for a node's initial version
  */
 public record Revision(int deploy, Version version) implements Comparable<Revision> {
 
-  /**
-   * Of two versions in one deploy, as a rollback of a mix has, the later: all must choose alike.
-   */
+  /** If a deploy has two versions, as a mixed rollback does, all nodes pick the later one. */
   private static final Comparator<Revision> BY_DEPLOY =
       Comparator.comparingInt(Revision::deploy).thenComparing(Revision::version);
 
@@ -23,7 +20,7 @@ public record Revision(int deploy, Version version) implements Comparable<Revisi
     }
   }
 
-  /** What a node has before any deploy. */
+  /** A node's revision before any deploy. */
   public static Revision initial(Version version) {
     return new Revision(0, version);
   }

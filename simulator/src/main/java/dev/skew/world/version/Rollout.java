@@ -1,12 +1,12 @@
 package dev.skew.world.version;
 
 /**
- * What one node knows of what is to run. Every beacon tells the newest revision its sender has
- * heard of, so that a revision spreads as a simple epidemic does (Demers et al., PODC 1987, section
- * 1.3): everybody knows it after O(log n) rounds, whatever is lost on the way.
+ * One node's view of a rollout. Every beacon carries the newest revision that its sender knows of,
+ * so a revision spreads as a simple epidemic (Demers et al., PODC 1987, section 1.3) and reaches
+ * all nodes in O(log n) rounds despite message loss.
  *
- * @param running what this node's process was started with
- * @param newest what it has heard of, {@code running} or newer
+ * @param running the revision that this node's process was started with
+ * @param newest the newest known revision, at least {@code running}
  */
 public record Rollout(Revision running, Revision newest) {
 
@@ -17,24 +17,24 @@ public record Rollout(Revision running, Revision newest) {
     }
   }
 
-  /** Of a process that has just started. */
+  /** The state of a process that has just started. */
   public static Rollout of(Revision running) {
     return new Rollout(running, running);
   }
 
-  /** Takes in what a peer has heard of. */
-  public Rollout heard(Revision theirs) {
+  /** Merges a peer's newest revision. */
+  public Rollout merge(Revision theirs) {
     return theirs.isNewerThan(newest) ? new Rollout(running, theirs) : this;
   }
 
-  /** Whether a peer that told this much is to be answered. */
-  public boolean knowsMoreThan(Revision theirs) {
+  /** Whether a peer with this revision is outdated and needs a reply. */
+  public boolean isAheadOf(Revision theirs) {
     return newest.isNewerThan(theirs);
   }
 
   /**
-   * Whether another version is to be adopted. A newer revision of the running version is not: so a
-   * node that was about to adopt what has been rolled back since stays as it is.
+   * Whether the node must adopt another version. A newer revision of the running version does not
+   * count, so a rollback cancels a pending adoption.
    */
   public boolean isBehind() {
     return !newest.version().equals(running.version());

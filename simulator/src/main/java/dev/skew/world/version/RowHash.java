@@ -1,6 +1,6 @@
 package dev.skew.world.version;
 
-/** With which function a release hashes the rows that its hash trees are made of. */
+/** The function with which a release hashes rows for its Merkle trees. */
 public enum RowHash {
   /** The finalizer of MurmurHash3, 64 bits (Appleby 2011). */
   MURMUR3("murmur3", 33, 0xff51afd7ed558ccdL, 33, 0xc4ceb9fe1a85ec53L, 33),
@@ -29,7 +29,7 @@ public enum RowHash {
     this.lastShift = lastShift;
   }
 
-  /** The name as scenarios write it. */
+  /** The name in scenario files. */
   public String label() {
     return label;
   }

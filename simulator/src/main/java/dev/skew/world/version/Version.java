@@ -4,19 +4,17 @@ import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A release of a node's software, as {@code v2.1.0}; ordered as Semantic Versioning 2.0.0 has it.
- */
+/** A software version such as {@code v2.1.0}, ordered as in Semantic Versioning 2.0.0. */
 public record Version(int major, int minor, int patch) implements Comparable<Version> {
 
   public static final int MAX_PART = 9_999;
 
-  /** What a version looks like; the letter may be left out. */
+  /** The syntax of a version; the {@code v} is optional. */
   public static final String PATTERN = "^v?[0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4}$";
 
   private static final Pattern PARTS = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
 
-  private static final Comparator<Version> BY_AGE =
+  private static final Comparator<Version> ORDER =
       Comparator.comparingInt(Version::major)
           .thenComparingInt(Version::minor)
           .thenComparingInt(Version::patch);
@@ -34,9 +32,9 @@ public record Version(int major, int minor, int patch) implements Comparable<Ver
   }
 
   /**
-   * Reads a version.
+   * Parses a version.
    *
-   * @throws IllegalArgumentException with what was expected and what was found
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Version parse(String text) {
     Matcher parts = PARTS.matcher(text);
@@ -58,7 +56,7 @@ public record Version(int major, int minor, int patch) implements Comparable<Ver
 
   @Override
   public int compareTo(Version other) {
-    return BY_AGE.compare(this, other);
+    return ORDER.compare(this, other);
   }
 
   @Override

@@ -1,11 +1,10 @@
 /**
- * Versions of software, and how a new one comes to nodes.
+ * Software versions and their rollout, as plain values without nodes or clocks.
  *
- * <p>{@link dev.skew.world.version.Version} is what a node runs, {@link
- * dev.skew.world.version.Releases} in what versions differ, {@link
- * dev.skew.world.version.DeployPlan} in which order and at what pace nodes come to run another one,
- * {@link dev.skew.world.version.Rollout} how they come to it by themselves, from beacons: values,
- * without a node or a clock.
+ * <p>{@link dev.skew.world.version.Version} identifies a release, {@link
+ * dev.skew.world.version.Releases} describes how releases differ, {@link
+ * dev.skew.world.version.DeployPlan} orders the restarts of a deploy, and {@link
+ * dev.skew.world.version.Rollout} tracks a rollout by beacons.
  *
  * <p>Imports kernel and topology.
  */

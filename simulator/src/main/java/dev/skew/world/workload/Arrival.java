@@ -1,17 +1,17 @@
 package dev.skew.world.workload;
 
-/** When a client's operations begin. */
+/** The arrival process of a client's operations. */
 public sealed interface Arrival {
 
-  /** How many sessions the client runs side by side. */
+  /** The number of concurrent sessions. */
   int sessions();
 
   /**
-   * Operations begin at random instants (a Poisson process), whether or not earlier ones have been
-   * answered: the load of many independent users, which does not slow down when the store does.
+   * Operations arrive as a Poisson process, regardless of earlier responses. This models many
+   * independent users, whose load does not drop when the store slows down.
    *
-   * @param ratePerSecond operations a second, all sessions together
-   * @param sessions operations are dealt to the sessions in turn
+   * @param ratePerSecond operations per second across all sessions
+   * @param sessions the sessions to which operations are assigned round-robin
    */
   record OpenLoop(double ratePerSecond, int sessions) implements Arrival {
 
@@ -27,11 +27,11 @@ public sealed interface Arrival {
   }
 
   /**
-   * Every session has at most one operation under way and begins the next after the answer.
+   * Each session has at most one operation in flight and starts the next after the response.
    *
    * @param concurrency number of sessions
-   * @param thinkNanos mean of the exponential pause between an answer and the next operation
-   * @param paceNanos least time between the beginnings of two operations of a session
+   * @param thinkNanos mean of the exponential pause between a response and the next operation
+   * @param paceNanos minimum time between the starts of two operations of a session
    */
   record ClosedLoop(int concurrency, long thinkNanos, long paceNanos) implements Arrival {
 

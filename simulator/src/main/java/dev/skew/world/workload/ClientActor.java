@@ -7,20 +7,20 @@ import dev.skew.world.topology.NodeId;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** A client process with all of its sessions: a shell around {@link ClientDriver}. */
+/** The actor of a client process with all of its sessions, which wraps a {@link ClientDriver}. */
 public final class ClientActor {
 
-  /** What a client can be told. */
+  /** A message to a client. */
   public sealed interface Command {}
 
   /**
-   * A node's answer, delivered by the network.
+   * A node's response, delivered by the network.
    *
-   * @param requestId by which the client itself knows the request; the response has the network's
+   * @param requestId the client's own id of the request; the response carries the network's
    */
   public record Deliver(long requestId, ClientResponse response) implements Command {}
 
-  /** The connection to a node broke, as the client's kernel tells it. */
+  /** The client's kernel reports that the connection to a node broke. */
   public record Disconnect(NodeId node) implements Command {}
 
   /** For clients that fail over: the connection to a node was closed. */
@@ -29,17 +29,17 @@ public final class ClientActor {
   /** For clients that fail over: a request found no connection, and has not left the machine. */
   public record Unsent(long requestId) implements Command {}
 
-  /** Puts load on the store, from now on. */
+  /** Starts the load. */
   public record Start() implements Command {}
 
-  /** Begins nothing more; what is under way runs to its end. */
+  /** Stops starting operations; those in flight complete. */
   public record Stop() implements Command {}
 
-  /** Begins nothing while it is on, and goes on as its starts and stops say when it is off. */
+  /** Suspends the load while it is on; afterwards the last start or stop applies. */
   public record Silence(boolean on) implements Command {}
 
   /**
-   * Multiplies the load that the profile gives.
+   * Multiplies the profile's load.
    *
    * @param factor 1 restores the profile's load
    */
@@ -53,9 +53,9 @@ public final class ClientActor {
   }
 
   /**
-   * Multiplies the time-out of every attempt that begins from now on.
+   * Multiplies the timeout of all later attempts.
    *
-   * @param factor 1 restores the profile's time-out
+   * @param factor 1 restores the profile's timeout
    */
   public record StretchTimeouts(double factor) implements Command {
 
@@ -68,7 +68,7 @@ public final class ClientActor {
 
   private record Begin(int session) implements Command {}
 
-  private record GiveUp(long requestId) implements Command {}
+  private record Timeout(long requestId) implements Command {}
 
   private record Retry(PendingOperation operation) implements Command {}
 
@@ -96,8 +96,8 @@ public final class ClientActor {
       driver.onUnsent(message.requestId());
     } else if (command instanceof Begin message) {
       driver.onBegin(message.session());
-    } else if (command instanceof GiveUp message) {
-      driver.onGiveUp(message.requestId());
+    } else if (command instanceof Timeout message) {
+      driver.onTimeout(message.requestId());
     } else if (command instanceof Retry message) {
       driver.onRetry(message.operation());
     } else if (command instanceof Resend message) {
@@ -107,18 +107,18 @@ public final class ClientActor {
     } else if (command instanceof Stop) {
       driver.stop();
     } else if (command instanceof Silence message) {
-      driver.silence(message.on());
+      driver.setSuspended(message.on());
     } else if (command instanceof ScaleLoad message) {
       driver.scaleLoad(message.factor());
     } else if (command instanceof StretchTimeouts message) {
-      driver.stretchTimeouts(message.factor());
+      driver.scaleTimeouts(message.factor());
     } else {
-      throw new AssertionError("no client understands " + command);
+      throw new AssertionError("unknown command " + command);
     }
     return Behaviors.same();
   }
 
-  /** Timers kept in the event queue itself: two per operation are too many for an actor's own. */
+  /** Timers in the event queue itself, because actor timers are too costly at two per operation. */
   private record QueueTimers(ClientSetup setup, EventTarget self) implements ClientTimers {
 
     @Override
@@ -132,8 +132,8 @@ public final class ClientActor {
     }
 
     @Override
-    public long giveUpAt(long dueNanos, long requestId) {
-      return setup.queue().schedule(dueNanos, self, new GiveUp(requestId));
+    public long timeOutAt(long dueNanos, long requestId) {
+      return setup.queue().schedule(dueNanos, self, new Timeout(requestId));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.skew.world.workload;
 
 import dev.skew.world.meter.Histogram;
 
-/** What a client process has counted of its own requests; attempts count one by one. */
+/** A client process's counters for its own requests; each attempt counts separately. */
 public final class ClientCounters {
 
   private final Histogram answered = Histogram.ofRequests();
@@ -15,22 +15,22 @@ public final class ClientCounters {
   private long timeoutNanos;
   private long retainedBytes;
 
-  /** Requests that asked for something for the first time. */
+  /** Requests that were first attempts. */
   public long firstAttempts() {
     return firstAttempts;
   }
 
-  /** Requests that tried something once more. */
+  /** Requests that were retries. */
   public long retries() {
     return retries;
   }
 
-  /** Answers, those included that came after the client had given up. */
+  /** Responses, including those that arrived after the timeout. */
   public long replies() {
     return replies;
   }
 
-  /** How long answers took that came in time, in seconds. */
+  /** The latency of the responses that arrived in time, in seconds. */
   public Histogram answered() {
     return answered;
   }
@@ -40,28 +40,28 @@ public final class ClientCounters {
     return served;
   }
 
-  /** The answers that the client library reports as errors. */
+  /** The responses that the client library reports as errors. */
   public Histogram failed() {
     return failed;
   }
 
-  /** How long the client waited for those that did not, in seconds. */
+  /** How long the client waited for the requests that timed out, in seconds. */
   public Histogram timedOut() {
     return timedOut;
   }
 
-  /** How long the client waits for an answer at present, 0 before it has asked. */
+  /** The client's current timeout, or 0 before its first request. */
   public long timeoutNanos() {
     return timeoutNanos;
   }
 
   /**
-   * A request was sent.
+   * Records a request.
    *
-   * @param waitsNanos after which it will be given up
+   * @param requestTimeoutNanos its timeout
    */
-  void onSent(boolean isRetry, long waitsNanos) {
-    timeoutNanos = waitsNanos;
+  void onSent(boolean isRetry, long requestTimeoutNanos) {
+    timeoutNanos = requestTimeoutNanos;
     if (isRetry) {
       retries++;
     } else {
@@ -69,9 +69,9 @@ public final class ClientCounters {
     }
   }
 
-  void onAnswer(long tookNanos, boolean isFailure) {
-    answered.observeNanos(tookNanos);
-    (isFailure ? failed : served).observeNanos(tookNanos);
+  void onResponse(long latencyNanos, boolean isFailure) {
+    answered.observeNanos(latencyNanos);
+    (isFailure ? failed : served).observeNanos(latencyNanos);
   }
 
   void onReply() {

@@ -12,21 +12,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a client process does: begins operations, sends, waits, gives up, tries again. */
+/** The logic of a client process: it starts operations, sends requests, times out and retries. */
 final class ClientDriver {
 
-  /** Late answers are recognised for the last so many requests that timed out. */
-  private static final int REMEMBERED_TIMEOUTS = 10_000;
+  /** The number of timed-out requests for which late responses are recognized. */
+  private static final int MAX_TRACKED_TIMEOUTS = 10_000;
 
   private static final int TIMEOUT_BYTES = 250;
 
-  /** What even a refusal by this machine takes; without it a closed loop would stop the clock. */
+  /** The minimum duration of a local rejection; without it, a closed loop would stop the clock. */
   private static final long LOOPBACK_NANOS = 100_000;
 
   /** clientv3's pause before it repeats a request. */
   private static final long REPEAT_NANOS = 25_000_000;
 
-  /** How often a request that waits for a connection looks for one. */
+  /** How often a request without a connection checks for one. */
   private static final long WAIT_FOR_READY_NANOS = 100_000_000;
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -47,9 +47,9 @@ final class ClientDriver {
   private long nextRequestId = 1;
   private int nextSession;
   private double loadFactor = 1;
-  private double patience = 1;
+  private double timeoutFactor = 1;
   private boolean started;
-  private boolean silenced;
+  private boolean suspended;
   private boolean running;
 
   ClientDriver(ClientSetup setup, ClientTimers timers) {
@@ -69,21 +69,21 @@ final class ClientDriver {
     Arrays.setAll(sessions, number -> new Session());
   }
 
-  /** Puts load on the store from now on, unless it is silenced. */
+  /** Starts the load, unless it is suspended. */
   void start() {
     started = true;
     resume();
   }
 
-  /** Begins nothing more; what is under way runs to its end. */
+  /** Stops starting operations; those in flight complete. */
   void stop() {
     started = false;
     halt();
   }
 
-  /** Whatever its own start and stop say, it begins nothing until it is let speak again. */
-  void silence(boolean on) {
-    silenced = on;
+  /** Suspends or resumes the load, independently of start and stop. */
+  void setSuspended(boolean on) {
+    suspended = on;
     if (on) {
       halt();
     } else {
@@ -92,7 +92,7 @@ final class ClientDriver {
   }
 
   private void resume() {
-    if (running || !started || silenced) {
+    if (running || !started || suspended) {
       return;
     }
     running = true;
@@ -100,7 +100,7 @@ final class ClientDriver {
       scheduleArrival(open);
     } else if (setup.profile().arrival() instanceof Arrival.ClosedLoop closed) {
       for (int i = 0; i < sessions.length; i++) {
-        // Sessions that began together would stay in step for ever.
+        // Staggers the sessions, which would otherwise stay synchronized.
         double offset = arrivals.nextDouble() * Math.max(closed.paceNanos(), closed.thinkNanos());
         if (!sessions[i].busy) {
           long due = timers.nowNanos() + (long) (offset / loadFactor);
@@ -117,22 +117,22 @@ final class ClientDriver {
     }
   }
 
-  /** Multiplies the rate that the profile gives; 1 restores it. */
+  /** Multiplies the profile's rate; 1 restores it. */
   void scaleLoad(double factor) {
     loadFactor = factor;
     if (running && setup.profile().arrival() instanceof Arrival.OpenLoop open) {
-      // The process has no memory, so that a fresh draw is as good as the one dropped.
+      // The process is memoryless, so a new draw can replace the cancelled one.
       sessions[0].cancelBegin(timers);
       scheduleArrival(open);
     }
   }
 
-  /** Multiplies the time-out of attempts that begin from now on; 1 restores the policy's. */
-  void stretchTimeouts(double factor) {
-    patience = factor;
+  /** Multiplies the timeout of all later attempts; 1 restores the policy's. */
+  void scaleTimeouts(double factor) {
+    timeoutFactor = factor;
   }
 
-  /** The instant to begin an operation has come. */
+  /** Starts the operation that is due. */
   void onBegin(int sessionNumber) {
     if (!running) {
       return;
@@ -149,7 +149,7 @@ final class ClientDriver {
 
   void onResponse(long requestId, ClientResponse response) {
     setup.counters().onReply();
-    if (repeats(pending.get(requestId), response.error())) {
+    if (resendIfRetryable(pending.get(requestId), response.error())) {
       return;
     }
     PendingOperation operation = pending.remove(requestId);
@@ -171,17 +171,17 @@ final class ClientDriver {
     stopWaiting(operation);
     timers.cancel(operation.timeoutHandle);
     boolean isFailure = failover != null && failover.isFailure(response.error());
-    setup.counters().onAnswer(timers.nowNanos() - operation.sentNanos, isFailure);
+    setup.counters().onResponse(timers.nowNanos() - operation.sentNanos, isFailure);
     if (!response.context().isEmpty()) {
-      remember(operation.invocation, response.context());
+      saveContext(operation.invocation, response.context());
     }
-    conclude(operation, completion);
+    complete(operation, completion);
   }
 
-  /** Nobody answered an attempt in time. */
-  void onGiveUp(long requestId) {
+  /** Handles the timeout of an attempt. */
+  void onTimeout(long requestId) {
     PendingOperation operation = pending.remove(requestId);
-    // An answer of the same instant may have come first.
+    // A response at the same virtual time may have come first.
     if (operation != null) {
       if (operation.isWaiting) {
         stopWaiting(operation);
@@ -189,19 +189,19 @@ final class ClientDriver {
         setup.port().cancel(operation.node, requestId);
       }
       setup.counters().timedOut().observeNanos(timers.nowNanos() - operation.sentNanos);
-      conclude(operation, Completion.timedOut(timers.nowNanos()));
+      complete(operation, Completion.timedOut(timers.nowNanos()));
     }
   }
 
-  /** The connection to a node broke: what was asked there and not answered never will be. */
+  /** Fails or resends the requests in flight on a broken connection. */
   void onDisconnect(NodeId node) {
     for (PendingOperation operation : pending.values()) {
       if (operation.node.equals(node)
           && !operation.isWaiting
-          && !repeats(operation, Completion.CONNECTION_LOST)) {
+          && !resendIfRetryable(operation, Completion.CONNECTION_LOST)) {
         pending.remove(operation.requestId);
         timers.cancel(operation.timeoutHandle);
-        conclude(operation, Completion.unanswered(timers.nowNanos(), Completion.CONNECTION_LOST));
+        complete(operation, Completion.unanswered(timers.nowNanos(), Completion.CONNECTION_LOST));
       }
     }
   }
@@ -223,7 +223,7 @@ final class ClientDriver {
   }
 
   /** Sends a request again within its deadline, if the client library does so after this error. */
-  private boolean repeats(@Nullable PendingOperation operation, String error) {
+  private boolean resendIfRetryable(@Nullable PendingOperation operation, String error) {
     if (connections == null
         || operation == null
         || !connections.mayRepeat(operation.invocation.operation(), error)) {
@@ -247,27 +247,27 @@ final class ClientDriver {
   }
 
   /** The node for a request; null if the client fails over and has no connection. */
-  private @Nullable NodeId choose(Operation operation, @Nullable NodeId asked) {
+  private @Nullable NodeId choose(Operation operation, @Nullable NodeId previous) {
     Connections known = connections;
     if (known != null) {
       return targets.nextReady(node -> known.isReady(node, timers.nowNanos()));
     }
-    return asked == null ? targets.next(operation) : targets.another(operation, asked);
+    return previous == null ? targets.next(operation) : targets.nextOtherThan(operation, previous);
   }
 
   void onResend(PendingOperation operation) {
-    // The attempt may have ended in the same instant.
+    // The attempt may have ended at the same virtual time.
     if (operation.isWaiting) {
       operation.isWaiting = false;
       transmit(operation, choose(operation.invocation.operation(), operation.node));
     }
   }
 
-  /** The pause before another attempt is over. */
+  /** Starts another attempt after the backoff. */
   void onRetry(PendingOperation operation) {
     setup.history().retried(timers.nowNanos(), operation.invocation, operation.attempts++);
-    // A write says what its value was made of, not what the session has seen since: else it would
-    // overwrite that, unread.
+    // A retried write keeps its original context, or it would overwrite versions that its value is
+    // not based on.
     if (!operation.invocation.operation().isWrite()) {
       operation.context = contextOf(operation.invocation);
     }
@@ -297,12 +297,12 @@ final class ClientDriver {
   }
 
   private void send(PendingOperation operation, @Nullable NodeId node) {
-    long timeoutNanos = (long) (policy.timeoutNanos() * patience);
+    long timeoutNanos = (long) (policy.timeoutNanos() * timeoutFactor);
     setup.counters().onSent(operation.attempts > 1, timeoutNanos);
     operation.sentNanos = timers.nowNanos();
     pending.put(operation.requestId, operation);
     operation.timeoutHandle =
-        timers.giveUpAt(timers.nowNanos() + timeoutNanos, operation.requestId);
+        timers.timeOutAt(timers.nowNanos() + timeoutNanos, operation.requestId);
     transmit(operation, node);
   }
 
@@ -325,16 +325,16 @@ final class ClientDriver {
             invocation);
   }
 
-  private void remember(Invocation invocation, String context) {
+  private void saveContext(Invocation invocation, String context) {
     Session session = sessions[invocation.session()];
     switch (setup.profile().context()) {
       case NONE -> {}
       case OF_KEY -> {
         long before = session.estimatedBytes();
-        session.remember(invocation.operation().keys().get(0), context);
+        session.putContext(invocation.operation().keys().get(0), context);
         setup.counters().retain(session.estimatedBytes() - before);
       }
-      case OF_SESSION -> session.rememberPosition(context);
+      case OF_SESSION -> session.advancePosition(context);
     }
   }
 
@@ -347,18 +347,18 @@ final class ClientDriver {
     };
   }
 
-  private void conclude(PendingOperation operation, Completion answer) {
-    if (answer.outcome() != Outcome.OK && operation.attempts <= policy.retries()) {
-      operation.anyAttemptUnknown |= answer.outcome() == Outcome.UNKNOWN;
+  private void complete(PendingOperation operation, Completion result) {
+    if (result.outcome() != Outcome.OK && operation.attempts <= policy.retries()) {
+      operation.anyAttemptUnknown |= result.outcome() == Outcome.UNKNOWN;
       long backoffNanos = policy.backoffNanos() << (operation.attempts - 1);
       timers.retryAt(timers.nowNanos() + backoffNanos, operation);
       return;
     }
-    Completion completion = overAllAttempts(operation, answer);
+    Completion completion = overallOutcome(operation, result);
     if (operation.attempts == 1 && completion.outcome() == Outcome.UNKNOWN) {
-      remember(operation);
+      trackTimeout(operation);
     }
-    generator.learn(operation.invocation.operation(), completion);
+    generator.onCompleted(operation.invocation.operation(), completion);
     setup.history().completed(operation.invocation, completion);
     Session session = sessions[operation.invocation.session()];
     session.busy = false;
@@ -371,7 +371,7 @@ final class ClientDriver {
     }
   }
 
-  /** A client that hands in what it has seen merges what it finds side by side (Dynamo §4.4). */
+  /** A client that sends causal contexts merges the siblings that it reads (Dynamo §4.4). */
   private boolean foundSiblings(PendingOperation operation, Completion completion) {
     return setup.profile().context() == SessionContext.OF_KEY
         && operation.invocation.operation() instanceof Operation.Get
@@ -379,17 +379,17 @@ final class ClientDriver {
         && completion.values().size() > 1;
   }
 
-  /** A refusal says nothing about an attempt before it that was never answered. */
-  private static Completion overAllAttempts(PendingOperation operation, Completion answer) {
-    if (answer.outcome() == Outcome.FAILED && operation.anyAttemptUnknown) {
+  /** A rejection does not resolve an earlier attempt with an unknown outcome. */
+  private static Completion overallOutcome(PendingOperation operation, Completion result) {
+    if (result.outcome() == Outcome.FAILED && operation.anyAttemptUnknown) {
       return new Completion(
-          answer.atNanos(), Outcome.UNKNOWN, answer.values(), answer.revision(), answer.error());
+          result.atNanos(), Outcome.UNKNOWN, result.values(), result.revision(), result.error());
     }
-    return answer;
+    return result;
   }
 
-  private void remember(PendingOperation operation) {
-    if (timedOut.size() == REMEMBERED_TIMEOUTS) {
+  private void trackTimeout(PendingOperation operation) {
+    if (timedOut.size() == MAX_TRACKED_TIMEOUTS) {
       timedOut.remove(timedOut.keySet().iterator().next());
     } else {
       setup.counters().retain(TIMEOUT_BYTES);
@@ -409,8 +409,8 @@ final class ClientDriver {
     Session session = sessions[sessionNumber];
     long paced = session.lastBeginNanos + (long) (closed.paceNanos() / loadFactor);
     boolean tookNoTime = timers.nowNanos() == session.lastBeginNanos;
-    long rested =
+    long afterThinkTime =
         timers.nowNanos() + (tookNoTime ? LOOPBACK_NANOS : 0) + (long) (thinkNanos / loadFactor);
-    session.beginHandle = timers.beginAt(Math.max(paced, rested), sessionNumber);
+    session.beginHandle = timers.beginAt(Math.max(paced, afterThinkTime), sessionNumber);
   }
 }

@@ -3,12 +3,12 @@ package dev.skew.world.workload;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.topology.NodeId;
 
-/** A client's way out to the network. */
+/** A client's interface to the network. */
 public interface ClientPort {
 
-  /** Sends an attempt of an operation; what it is about may travel along. */
+  /** Sends an attempt of an operation; the invocation provides optional request metadata. */
   void send(NodeId to, ClientRequest request, Invocation invocation);
 
-  /** Closes a request that the client has given up. */
+  /** Cancels a request that has timed out. */
   default void cancel(NodeId to, long requestId) {}
 }

@@ -5,12 +5,12 @@ import dev.skew.kernel.Seed;
 import dev.skew.world.topology.NodeId;
 
 /**
- * What a client is made of.
+ * The configuration and collaborators of a client.
  *
- * @param id the client's own address, whose name begins every value that it writes
- * @param seed the sandbox's; the client forks its own streams from it
- * @param history where everything is recorded
- * @param counters what the process itself counts
+ * @param id the client's address, whose name is the prefix of every value that it writes
+ * @param seed the sandbox's seed, from which the client forks its streams
+ * @param history records all operations
+ * @param counters the process's own counters
  */
 public record ClientSetup(
     NodeId id,

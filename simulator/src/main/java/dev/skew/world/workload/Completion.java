@@ -4,20 +4,20 @@ import dev.skew.world.kv.Outcome;
 import java.util.List;
 
 /**
- * What a client learned of an operation that it began.
+ * The result of an operation, as its client saw it.
  *
- * @param atNanos when it learned it
- * @param values what a read found: empty for an absent key, more than one for siblings
- * @param revision the store's revision, 0 where there is none
- * @param error the server's words, or the client's own for a time-out; empty when done
+ * @param atNanos when the client learned it
+ * @param values the result of a read: empty for an absent key, more than one for siblings
+ * @param revision the store's revision, or 0 if it has none
+ * @param error the server's message, or the client's for a timeout; empty on success
  */
 public record Completion(
     long atNanos, Outcome outcome, List<String> values, long revision, String error) {
 
-  /** What a client says of a request that nobody answered in time. */
+  /** The client's error for a request that timed out. */
   public static final String TIMED_OUT = "client timed out";
 
-  /** What a client says of a request whose connection broke. */
+  /** The client's error for a request whose connection broke. */
   static final String CONNECTION_LOST = "connection lost";
 
   public Completion {

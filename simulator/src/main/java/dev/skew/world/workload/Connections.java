@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The connections of a gRPC client, one for each endpoint. Their states are brought up to date when
- * a request needs one, so they cost no events.
+ * The connections of a gRPC client, one for each endpoint. Their states are updated lazily, when a
+ * request needs one, so they cost no events.
  */
 final class Connections {
 

@@ -4,24 +4,24 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** What a client knows of the store's nodes, which may be out of date. */
+/** A client's view of the store's nodes, which may be out of date. */
 public interface Endpoints {
 
-  /** Every node that takes requests, at least one, always in the same order. */
+  /** Every node that accepts requests, at least one, always in the same order. */
   List<NodeId> all();
 
-  /** The node that the client believes to lead. */
+  /** The node that the client believes to be the leader. */
   Optional<NodeId> leader();
 
   /** The nodes of the client's nearest region, at least one, always in the same order. */
   List<NodeId> nearest();
 
-  /** Present if clients that take nodes in turn skip those to which they have no connection. */
+  /** Present if round-robin clients skip the nodes to which they have no connection. */
   default Optional<Failover> failover() {
     return Optional.empty();
   }
 
-  /** Nodes that are all alike, with no leader. */
+  /** Equivalent nodes without a leader. */
   static Endpoints of(List<NodeId> nodes) {
     List<NodeId> copy = List.copyOf(nodes);
     return new Endpoints() {

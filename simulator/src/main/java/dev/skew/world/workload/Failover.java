@@ -2,14 +2,14 @@ package dev.skew.world.workload;
 
 import dev.skew.world.topology.NodeId;
 
-/** What a gRPC client that balances over its endpoints finds out about them. */
+/** The endpoint states that a load-balancing gRPC client can observe. */
 public interface Failover {
 
-  /** What becomes of a new connection. */
+  /** The result of a connection attempt. */
   enum Dial {
     READY,
 
-    /** No answer yet: the machine is unreachable, or its process does not serve. */
+    /** No response yet: the machine is unreachable, or its process is not serving. */
     PENDING,
     REFUSED
   }
@@ -19,7 +19,7 @@ public interface Failover {
   /** Whether the node's kernel acknowledges packets, as it does for a frozen process. */
   boolean isReachable(NodeId node);
 
-  /** Whether the node is shutting down, and has told its clients with {@code GOAWAY}. */
+  /** Whether the node is shutting down and has sent {@code GOAWAY}. */
   boolean isGoingAway(NodeId node);
 
   /** Whether a server's error has another code than {@code OK}, unlike a failed comparison. */

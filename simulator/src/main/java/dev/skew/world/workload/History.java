@@ -6,10 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The record of what clients asked and what they were told.
+ * The history of client operations and their results.
  *
- * <p>Everything passes through to the observers as it happens, and nothing is kept. Observers keep
- * what they need, in the form they need.
+ * <p>It stores nothing, but passes each event to its observers, which keep what they need.
  */
 public final class History {
 
@@ -17,7 +16,7 @@ public final class History {
   private long invokedCount;
   private long completedCount;
 
-  /** Adds an observer, told of everything from now on, after those added before it. */
+  /** Adds an observer of all later events; observers are called in the order of registration. */
   public void observe(HistoryObserver observer) {
     observers.add(observer);
   }
@@ -40,14 +39,14 @@ public final class History {
     }
   }
 
-  /** Records that a client asks again; {@code retry} counts from 1. */
+  /** Records a retry; {@code retry} counts from 1. */
   public void retried(long atNanos, Invocation invocation, int retry) {
     for (int i = 0; i < observers.size(); i++) {
       observers.get(i).onRetried(atNanos, invocation, retry);
     }
   }
 
-  /** Records what a client learned; once for an operation. */
+  /** Records the result of an operation, once. */
   public void completed(Invocation invocation, Completion completion) {
     check(
         completion.atNanos() >= invocation.invokedNanos(),
@@ -62,7 +61,7 @@ public final class History {
     }
   }
 
-  /** Records an answer that came after the client had given up. */
+  /** Records a response that arrived after the client had given up. */
   public void answeredLate(Invocation invocation, Completion completion) {
 
     for (int i = 0; i < observers.size(); i++) {

@@ -1,25 +1,25 @@
 package dev.skew.world.workload;
 
-/** Sees a history as it is made, in order. What it does must not reach back into the world. */
+/** Receives the events of a history in order. It must not affect the simulation. */
 public interface HistoryObserver {
 
   /** An operation began. */
   default void onInvoked(Invocation invocation) {}
 
   /**
-   * The client asks again, because an attempt failed or was not answered in time.
+   * The client retries after an attempt failed or timed out.
    *
    * @param retry from 1
    */
   default void onRetried(long atNanos, Invocation invocation, int retry) {}
 
-  /** The client has its answer, or gave up; comes at most once for an operation. */
+  /** The client has a response or gave up; called at most once per operation. */
   default void onCompleted(Invocation invocation, Completion completion) {}
 
   /**
-   * A server answered after its client had given up. The client never knew; a judge may.
+   * A server responded after its client had given up, which only checkers see.
    *
-   * @param completion what the client would have learned
+   * @param completion the result that the client would have seen
    */
   default void onLateAnswer(Invocation invocation, Completion completion) {}
 }

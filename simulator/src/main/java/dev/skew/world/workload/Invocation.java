@@ -4,12 +4,12 @@ import dev.skew.world.kv.Operation;
 import dev.skew.world.topology.NodeId;
 
 /**
- * An operation that a client began.
+ * An operation that a client started.
  *
- * @param id dense from 0 in the order in which a history's operations began
+ * @param id dense from 0, in the start order of a history's operations
  * @param session number of the session within its client, from 0
- * @param requestId the request's, unique per client; of the first attempt where there are several
- * @param node whom the client asked, first
+ * @param requestId the id of the first attempt, unique per client
+ * @param node the target of the first attempt
  */
 public record Invocation(
     long id,

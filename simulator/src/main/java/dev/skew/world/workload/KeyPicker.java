@@ -21,8 +21,8 @@ interface KeyPicker {
     return random -> random.nextInt(count);
   }
 
-  private static int nextOfHotspot(RandomSource random, int count, int hot, double share) {
-    if (hot == count || random.nextBoolean(share)) {
+  private static int nextOfHotspot(RandomSource random, int count, int hot, double hotProbability) {
+    if (hot == count || random.nextBoolean(hotProbability)) {
       return random.nextInt(hot);
     }
     return hot + random.nextInt(count - hot);

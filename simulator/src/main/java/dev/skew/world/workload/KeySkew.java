@@ -1,6 +1,6 @@
 package dev.skew.world.workload;
 
-/** How unevenly operations fall on keys. */
+/** The distribution of operations over keys. */
 public sealed interface KeySkew {
 
   /** Every key is as likely as any other. */
@@ -21,10 +21,10 @@ public sealed interface KeySkew {
   }
 
   /**
-   * A few keys take most operations; inside and outside that set choice is uniform.
+   * A few hot keys get most operations; the choice is uniform inside and outside that set.
    *
-   * @param keyShare share of the keys that are hot, at least one key is
-   * @param operationShare share of the operations that fall on them
+   * @param keyShare the fraction of the keys that are hot; at least one key is
+   * @param operationShare the fraction of the operations on hot keys
    */
   record Hotspot(double keyShare, double operationShare) implements KeySkew {
 

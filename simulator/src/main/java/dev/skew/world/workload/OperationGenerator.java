@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes up a client's operations from a random stream.
+ * Generates a client's operations from a random stream.
  *
- * <p>Every write has a value of its own, {@code client-number}, so that a value read tells which
- * write it came from. A compare-and-set expects what the client saw last under that key, and an
- * absent key when it never saw one.
+ * <p>Every write has a unique value, {@code client-number}, so that a read identifies the write
+ * that it saw. A compare-and-set expects the client's last seen value of the key, or an absent key
+ * if it has seen none.
  */
 public final class OperationGenerator {
 
@@ -63,38 +63,38 @@ public final class OperationGenerator {
     return transaction(key);
   }
 
-  /** A write that takes the place of versions that a read found side by side. */
+  /** A write that replaces the siblings that a read found. */
   Operation merge(String key) {
     return new Operation.Put(key, nextValue());
   }
 
-  /** Notes what the client learned, for the compare-and-sets to come. */
-  void learn(Operation operation, Completion completion) {
+  /** Records the values that the client saw, for later compare-and-sets. */
+  void onCompleted(Operation operation, Completion completion) {
     if (lastSeen.length == 0 || completion.outcome() == Outcome.UNKNOWN) {
       return;
     }
     List<String> values = completion.values();
     if (completion.outcome() == Outcome.FAILED) {
-      // A store may say what stood in the way of a comparison.
+      // A store may return the current value with a failed comparison.
       if (operation instanceof Operation.CompareAndSet write && !values.isEmpty()) {
-        see(write.key(), values.get(0));
+        setLastSeen(write.key(), values.get(0));
       }
     } else if (operation instanceof Operation.Get get) {
-      see(get.key(), values.isEmpty() ? null : values.get(values.size() - 1));
+      setLastSeen(get.key(), values.isEmpty() ? null : values.get(values.size() - 1));
     } else if (operation instanceof Operation.Put put) {
-      see(put.key(), put.value());
+      setLastSeen(put.key(), put.value());
     } else if (operation instanceof Operation.CompareAndSet write) {
-      see(write.key(), write.value());
+      setLastSeen(write.key(), write.value());
     } else if (operation instanceof Operation.Delete delete) {
-      see(delete.key(), null);
+      setLastSeen(delete.key(), null);
     } else if (operation instanceof Operation.Transaction transaction) {
       for (Operation.Put put : transaction.puts()) {
-        see(put.key(), put.value());
+        setLastSeen(put.key(), put.value());
       }
     }
   }
 
-  private void see(String key, @Nullable String value) {
+  private void setLastSeen(String key, @Nullable String value) {
     lastSeen[Integer.parseInt(key, keySpace.prefix().length(), key.length(), 10)] = value;
   }
 

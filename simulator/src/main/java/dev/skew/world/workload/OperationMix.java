@@ -6,13 +6,13 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * What share of the operations is of which kind, as weights that need not add up to one.
+ * The relative weights of the operation types, which need not add up to one.
  *
  * @param reads weight of the reads at each consistency
  * @param writes weight of blind writes
  * @param compareAndSets weight of writes that expect the value that the client saw last
- * @param deletes weight of removals
- * @param transactions weight of writes of two different keys at once
+ * @param deletes weight of deletes
+ * @param transactions weight of atomic writes of two different keys
  */
 public record OperationMix(
     Map<Consistency, Double> reads,
@@ -38,7 +38,7 @@ public record OperationMix(
   }
 
   /** Reads at one consistency and blind writes, nothing else. */
-  public static OperationMix readsAndWrites(Consistency consistency, double readShare) {
-    return new OperationMix(Map.of(consistency, readShare), 1 - readShare, 0, 0, 0);
+  public static OperationMix readsAndWrites(Consistency consistency, double readFraction) {
+    return new OperationMix(Map.of(consistency, readFraction), 1 - readFraction, 0, 0, 0);
   }
 }

@@ -2,30 +2,32 @@ package dev.skew.world.workload;
 
 import dev.skew.world.topology.NodeId;
 
-/** An operation under way, with the state of its present attempt. */
+/** An operation in flight, with the state of its current attempt. */
 final class PendingOperation {
 
   final Invocation invocation;
   long requestId;
 
-  /** What the session hands in with the present attempt. */
+  /** The session context of the current attempt. */
   String context;
 
-  /** Whom the present attempt asked. */
+  /** The target of the current attempt. */
   NodeId node;
 
-  /** When the present attempt was sent. */
+  /** When the current attempt was sent. */
   long sentNanos;
 
   long timeoutHandle;
 
-  /** Whether the present attempt is with no server, and waits for {@link #resendHandle}. */
+  /** Whether the current attempt is at no server, and waits for {@link #resendHandle}. */
   boolean isWaiting;
 
   long resendHandle;
   int attempts = 1;
 
-  /** Whether an earlier attempt may have been carried out: then no later one can say failed. */
+  /**
+   * Whether an earlier attempt may have taken effect, so that the operation cannot fail definitely.
+   */
   boolean anyAttemptUnknown;
 
   PendingOperation(Invocation invocation, String context) {

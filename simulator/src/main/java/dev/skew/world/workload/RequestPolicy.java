@@ -1,14 +1,14 @@
 package dev.skew.world.workload;
 
 /**
- * How a client treats each of its requests.
+ * A client's settings for each request.
  *
- * @param timeoutNanos after this long without an answer the client gives up on an attempt
- * @param retries how often it tries again after a failure or a time-out; 0 keeps every outcome
- *     honest
+ * @param timeoutNanos the timeout of an attempt
+ * @param retries the maximum retries after a failure or timeout; with 0, each outcome is that of a
+ *     single attempt
  * @param backoffNanos pause before the first retry, doubled before each further one
  * @param valueBytes size of every value
- * @param criticalShare share of the operations that count as critical
+ * @param criticalShare the fraction of the operations that are critical
  */
 public record RequestPolicy(
     long timeoutNanos, int retries, long backoffNanos, int valueBytes, double criticalShare) {

@@ -4,12 +4,12 @@ import dev.skew.world.replica.GtidSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** One of the sessions that a client runs side by side. */
+/** One of a client's concurrent sessions. */
 final class Session {
 
   static final long NONE = -1;
 
-  private static final int REMEMBERED_KEYS = 1_000;
+  private static final int MAX_KEYS = 1_000;
 
   private final Map<String, String> contexts = new LinkedHashMap<>();
 
@@ -18,29 +18,29 @@ final class Session {
   long lastBeginNanos;
   long beginHandle = NONE;
 
-  /** Whether a closed loop waits for an answer. */
+  /** Whether a closed loop waits for a response. */
   boolean busy;
 
-  /** Keeps the causal context that the store gave with a key, the latest for each. */
-  void remember(String key, String context) {
+  /** Stores the latest causal context of a key. */
+  void putContext(String key, String context) {
     contexts.remove(key);
-    if (contexts.size() == REMEMBERED_KEYS) {
+    if (contexts.size() == MAX_KEYS) {
       contexts.remove(contexts.keySet().iterator().next());
     }
     contexts.put(key, context);
   }
 
-  /** Keeps how far the session has seen; an answer that comes late takes nothing back. */
-  void rememberPosition(String position) {
+  /** Merges a log position into the session's, so that a late response cannot move it back. */
+  void advancePosition(String position) {
     seen = seen.union(GtidSet.parse(position));
   }
 
-  /** How far the session has seen, of all that it was told. */
+  /** The union of all positions that the session has seen. */
   String position() {
     return seen.toString();
   }
 
-  /** The context to hand in with the next request for a key, empty before the store gave one. */
+  /** The context for the next request for a key; empty until the store has returned one. */
   String contextOf(String key) {
     return contexts.getOrDefault(key, "");
   }

@@ -1,11 +1,11 @@
 package dev.skew.world.workload;
 
-/** What a session hands in with a request of what it has been told before. */
+/** The context from earlier responses that a session sends with a request. */
 public enum SessionContext {
-  /** Nothing. */
+  /** No context. */
   NONE,
-  /** What came with the request's key last: a causal context of the quorum store. */
+  /** The latest context of the request's key: a causal context of the quorum store. */
   OF_KEY,
-  /** What came last, whatever the key: a position in a replicated log. */
+  /** The latest context of any key: a position in a replicated log. */
   OF_SESSION
 }

@@ -12,7 +12,7 @@ final class TargetChooser {
 
   private final TargetPolicy policy;
   private final Endpoints endpoints;
-  private int turn;
+  private int cursor;
 
   TargetChooser(TargetPolicy policy, Endpoints endpoints) {
     this.policy = policy;
@@ -26,24 +26,24 @@ final class TargetChooser {
     return next(policy);
   }
 
-  /** For another attempt, preferably not whom the last one asked. */
-  NodeId another(Operation operation, NodeId asked) {
+  /** The node for a retry, preferably not that of the previous attempt. */
+  NodeId nextOtherThan(Operation operation, NodeId previous) {
     NodeId node = next(operation);
-    return node.equals(asked) ? next(operation) : node;
+    return node.equals(previous) ? next(operation) : node;
   }
 
-  /** Whether it takes several nodes in turn. */
+  /** Whether it uses several nodes round-robin. */
   boolean rotates() {
     return policy instanceof TargetPolicy.RoundRobin
         || policy instanceof TargetPolicy.NearestRegion;
   }
 
-  /** The next node in turn that is ready; null if none is. */
+  /** The next ready node in round-robin order; null if none is ready. */
   @Nullable NodeId nextReady(Predicate<NodeId> isReady) {
     List<NodeId> nodes =
         policy instanceof TargetPolicy.NearestRegion ? endpoints.nearest() : endpoints.all();
     for (int i = 0; i < nodes.size(); i++) {
-      NodeId node = inTurn(nodes);
+      NodeId node = roundRobin(nodes);
       if (isReady.test(node)) {
         return node;
       }
@@ -51,22 +51,22 @@ final class TargetChooser {
     return null;
   }
 
-  private NodeId next(TargetPolicy way) {
-    if (way instanceof TargetPolicy.Fixed fixed) {
+  private NodeId next(TargetPolicy chosenPolicy) {
+    if (chosenPolicy instanceof TargetPolicy.Fixed fixed) {
       return fixed.node();
     }
-    if (way instanceof TargetPolicy.NearestRegion) {
-      return inTurn(endpoints.nearest());
+    if (chosenPolicy instanceof TargetPolicy.NearestRegion) {
+      return roundRobin(endpoints.nearest());
     }
-    if (way instanceof TargetPolicy.Leader) {
+    if (chosenPolicy instanceof TargetPolicy.Leader) {
       Optional<NodeId> leader = endpoints.leader();
-      return leader.isPresent() ? leader.get() : inTurn(endpoints.all());
+      return leader.isPresent() ? leader.get() : roundRobin(endpoints.all());
     }
-    return inTurn(endpoints.all());
+    return roundRobin(endpoints.all());
   }
 
-  private NodeId inTurn(List<NodeId> nodes) {
-    turn = (turn + 1) & Integer.MAX_VALUE;
-    return nodes.get((turn - 1 & Integer.MAX_VALUE) % nodes.size());
+  private NodeId roundRobin(List<NodeId> nodes) {
+    cursor = (cursor + 1) & Integer.MAX_VALUE;
+    return nodes.get((cursor - 1 & Integer.MAX_VALUE) % nodes.size());
   }
 }

@@ -2,24 +2,24 @@ package dev.skew.world.workload;
 
 import dev.skew.world.topology.NodeId;
 
-/** Which node a client asks. */
+/** How a client chooses the node for a request. */
 public sealed interface TargetPolicy {
 
-  /** The node that the client believes to lead; every node in turn while it knows of none. */
+  /** The presumed leader; round-robin while the client knows of none. */
   record Leader() implements TargetPolicy {}
 
-  /** Every node in turn, as etcd's and Cassandra's clients do by default. */
+  /** Round-robin over all nodes, the default of etcd's and Cassandra's clients. */
   record RoundRobin() implements TargetPolicy {}
 
   /** Always the same node. */
   record Fixed(NodeId node) implements TargetPolicy {}
 
-  /** The nodes of the nearest region in turn. */
+  /** Round-robin over the nodes of the nearest region. */
   record NearestRegion() implements TargetPolicy {}
 
   /**
-   * Writes go to the node that the client believes to lead, reads elsewhere: what a proxy before a
-   * primary and its replicas does.
+   * Writes go to the presumed leader and reads follow another policy, as with a proxy in front of a
+   * primary and its replicas.
    */
   record SplitReads(TargetPolicy reads) implements TargetPolicy {}
 }

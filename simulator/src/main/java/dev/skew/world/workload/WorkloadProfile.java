@@ -1,16 +1,15 @@
 package dev.skew.world.workload;
 
 /**
- * How one client process behaves.
+ * The behavior of one client process.
  *
- * @param name as the scenario calls it
- * @param arrival when operations begin
- * @param keySpace which keys they touch
- * @param mix what they do
- * @param context what a session hands in with each request of what it has seen so far, so that a
- *     store which can will give it its own writes back
- * @param targetPolicy whom they ask
- * @param requests time-out, retries and sizes
+ * @param name its name in the scenario
+ * @param arrival when operations start
+ * @param keySpace the keys that they use
+ * @param mix the operation types
+ * @param context the context that a session sends with each request, for read-your-writes
+ * @param targetPolicy how nodes are chosen
+ * @param requests timeout, retries and sizes
  */
 public record WorkloadProfile(
     String name,

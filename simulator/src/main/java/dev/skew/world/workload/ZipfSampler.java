@@ -7,9 +7,9 @@ import dev.skew.kernel.RandomSource;
  * without tables: rejection-inversion (Hörmann and Derflinger, "Rejection-inversion to generate
  * variates from monotone discrete distributions", ACM TOMACS 6(3), 1996).
  *
- * <p>The integral of {@code x^-theta} is inverted at a uniform point and rounded; the little that
- * the histogram lacks under the curve is rejected. Every theta from 0 up works, 1 included, because
- * integral and inverse are written with functions that are smooth there.
+ * <p>The integral of {@code x^-theta} is inverted at a uniform point and rounded, and points
+ * between the histogram and the curve are rejected. Every theta from 0 up works, including 1,
+ * because the integral and its inverse use functions that are smooth there.
  */
 final class ZipfSampler {
 

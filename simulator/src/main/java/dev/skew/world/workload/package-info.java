@@ -1,11 +1,10 @@
 /**
- * Clients: what they ask for, how often, of whom, and the history of what they were told.
+ * Simulated clients, their workloads and the history of their operations.
  *
- * <p>A {@link dev.skew.world.workload.WorkloadProfile} says how a group of clients behaves; a
- * {@link dev.skew.world.workload.ClientActor} plays one client process with many sessions; the
- * {@link dev.skew.world.workload.History} is the only thing that judges ever see of it. Imports
- * kernel, topology, network and kv, and Pekko in {@code ClientActor} alone. Knows neither nodes'
- * insides nor checkers.
+ * <p>A {@link dev.skew.world.workload.WorkloadProfile} describes a group of clients, a {@link
+ * dev.skew.world.workload.ClientActor} runs one client process with many sessions, and checkers see
+ * only the {@link dev.skew.world.workload.History}. Imports kernel, topology, network and kv, and
+ * Pekko only in {@code ClientActor}. Does not depend on node internals or checkers.
  */
 @NullMarked
 package dev.skew.world.workload;

@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What Pekko Typed offers works unmodified, at exact instants. */
+/** Checks that Pekko Typed features work unmodified, at exact virtual times. */
 class ActorFeaturesTest {
 
   @RegisterExtension final VirtualTimeExtension time = VirtualTimeExtension.withSeed(42);
@@ -26,7 +26,7 @@ class ActorFeaturesTest {
   private final List<String> seen = new ArrayList<>();
 
   @Test
-  void timersFireAtTheirInstantsAndCanBeCancelled() {
+  void timersFireOnTimeAndCanBeCanceled() {
     time.spawn(
         Behaviors.<String>withTimers(
             timers -> {
@@ -35,7 +35,7 @@ class ActorFeaturesTest {
               timers.startSingleTimer("once", "once", Duration.ofSeconds(5));
               return Behaviors.receiveMessage(
                   message -> {
-                    note(message);
+                    log(message);
                     if (message.equals("once")) {
                       timers.cancel("rate");
                     }
@@ -50,7 +50,7 @@ class ActorFeaturesTest {
   }
 
   @Test
-  void aWatcherHearsThatItsChildStopped() {
+  void aWatcherIsNotifiedWhenItsChildStops() {
     time.spawn(
         Behaviors.<String>setup(
             context -> {
@@ -60,7 +60,7 @@ class ActorFeaturesTest {
                   .onSignal(
                       Terminated.class,
                       signal -> {
-                        note("terminated " + signal.getRef().path().name());
+                        log("terminated " + signal.getRef().path().name());
                         return Behaviors.same();
                       })
                   .build();
@@ -73,19 +73,19 @@ class ActorFeaturesTest {
   }
 
   @Test
-  void aSupervisorRestartsWhatFailed() {
+  void aSupervisorRestartsAFailedActor() {
     Behavior<String> fragile =
         Behaviors.setup(
             context -> {
-              note("begin");
+              log("begin");
               return Behaviors.receive(String.class)
                   .onMessageEquals(
                       "fail",
                       () -> {
                         throw new IllegalStateException("as told");
                       })
-                  .onAnyMessage(this::noted)
-                  .onSignal(PreRestart.class, signal -> noted("pre-restart"))
+                  .onAnyMessage(this::logAndContinue)
+                  .onSignal(PreRestart.class, signal -> logAndContinue("pre-restart"))
                   .build();
             });
     ActorRef<String> actor =
@@ -117,7 +117,7 @@ class ActorFeaturesTest {
                             "open",
                             () ->
                                 stash.unstashAll(
-                                    Behaviors.receiveMessage(message -> noted(message))))
+                                    Behaviors.receiveMessage(message -> logAndContinue(message))))
                         .onAnyMessage(
                             message -> {
                               stash.stash(message);
@@ -144,7 +144,7 @@ class ActorFeaturesTest {
                         if (message.equals("idle")) {
                           context.cancelReceiveTimeout();
                         }
-                        return noted(message);
+                        return logAndContinue(message);
                       });
                 }),
             "patient");
@@ -157,7 +157,7 @@ class ActorFeaturesTest {
   }
 
   @Test
-  void anAdapterTranslatesWhatOthersSay() {
+  void aMessageAdapterConvertsMessages() {
     ActorRef<Integer> doubling =
         time.spawn(
             Behaviors.<Integer>setup(
@@ -165,7 +165,7 @@ class ActorFeaturesTest {
                   ActorRef<String> replies =
                       context.messageAdapter(String.class, text -> 2 * text.length());
                   replies.tell("four");
-                  return Behaviors.receiveMessage(number -> noted("got " + number));
+                  return Behaviors.receiveMessage(number -> logAndContinue("got " + number));
                 }),
             "adapting");
 
@@ -177,7 +177,7 @@ class ActorFeaturesTest {
   }
 
   @Test
-  void aChildCanBeStoppedByItsParentAlone() {
+  void aParentCanStopItsChild() {
     ActorRef<String> parent =
         time.spawn(
             Behaviors.<String>setup(
@@ -198,7 +198,7 @@ class ActorFeaturesTest {
   }
 
   @Test
-  void whatIsToldInsideAStepIsHandledAfterIt() {
+  void messagesSentDuringAStepAreHandledAfterIt() {
     int depth = 100_000;
     VirtualProbe<Integer> probe = time.probe("probe");
     ActorRef<Integer> counter =
@@ -225,14 +225,14 @@ class ActorFeaturesTest {
   }
 
   @Test
-  void timersOfOneInstantFireInTheOrderInWhichTheyWereStarted() {
+  void simultaneousTimersFireInStartOrder() {
     for (int i = 0; i < 12; i++) {
       String name = "actor-" + i;
       time.spawn(
           Behaviors.<String>withTimers(
               timers -> {
                 timers.startSingleTimer("now", Duration.ofSeconds(1));
-                return Behaviors.receiveMessage(message -> noted(name));
+                return Behaviors.receiveMessage(message -> logAndContinue(name));
               }),
           name);
     }
@@ -245,7 +245,7 @@ class ActorFeaturesTest {
   }
 
   @Test
-  void theReceptionistSaysThatItIsLeftOut() {
+  void usingTheReceptionistFailsTheRun() {
     ServiceKey<String> key = ServiceKey.create(String.class, "service");
     ActorRef<String> actor =
         time.spawn(
@@ -276,20 +276,20 @@ class ActorFeaturesTest {
               .onMessageEquals(
                   "stop",
                   () -> {
-                    note("stopping");
+                    log("stopping");
                     return Behaviors.stopped();
                   })
-              .onSignal(PostStop.class, signal -> noted("post-stop"))
+              .onSignal(PostStop.class, signal -> logAndContinue("post-stop"))
               .build();
         });
   }
 
-  private <T> Behavior<T> noted(String message) {
-    note(message);
+  private <T> Behavior<T> logAndContinue(String message) {
+    log(message);
     return Behaviors.same();
   }
 
-  private void note(String message) {
+  private void log(String message) {
     seen.add(message + "@" + time.now().toSeconds());
   }
 }

@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** The same history in all systems of one JVM, and in every other JVM. */
+/** Checks that a seed produces the same trace in every actor system and JVM. */
 class ActorsDeterminismTest {
 
   private static final int ACTORS = 20;
@@ -29,7 +29,7 @@ class ActorsDeterminismTest {
   private static final String HASH_OF_SEED_42 = "42f10c28cafc70a5";
 
   @Test
-  void systemsOfOneJvmTellOneHistory() {
+  void systemsInOneJvmProduceTheSameTrace() {
     Set<String> hashes = new TreeSet<>();
 
     for (int i = 0; i < (Soak.ENABLED ? 10 : 2); i++) {
@@ -40,7 +40,7 @@ class ActorsDeterminismTest {
   }
 
   @Test
-  void anotherSeedTellsAnotherHistory() {
+  void aDifferentSeedProducesADifferentTrace() {
     assertThat(run(43, (atNanos, event) -> {})).isNotEqualTo(HASH_OF_SEED_42);
   }
 
@@ -49,7 +49,9 @@ class ActorsDeterminismTest {
     assertThat(Divergence.between(listener -> run(42, listener)).map(Divergence::report)).isEmpty();
   }
 
-  /** Timers, spawning, watching, failing with backoff, and messages to everybody. */
+  /**
+   * Exercises timers, spawning, watching, restarts with backoff and messages between all actors.
+   */
   private static String run(long seed, TraceListener listener) {
     EventQueue queue = new EventQueue();
     Trace trace = new Trace(queue);
@@ -61,7 +63,7 @@ class ActorsDeterminismTest {
       for (int i = 0; i < ACTORS; i++) {
         RandomSource random = new Seed(seed).fork("test", "actor-" + i).random();
         Behavior<String> restarting =
-            Behaviors.supervise(restless(random, peers))
+            Behaviors.supervise(randomActor(random, peers))
                 .onFailure(
                     IllegalStateException.class,
                     SupervisorStrategy.restartWithBackoff(
@@ -74,7 +76,7 @@ class ActorsDeterminismTest {
     return trace.hash();
   }
 
-  private static Behavior<String> restless(RandomSource random, List<ActorRef<String>> peers) {
+  private static Behavior<String> randomActor(RandomSource random, List<ActorRef<String>> peers) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(

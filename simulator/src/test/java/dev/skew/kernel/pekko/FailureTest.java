@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** Nothing that breaks determinism, and nothing that fails, goes unnoticed. */
+/** Checks that failures and sources of nondeterminism fail the run. */
 class FailureTest {
 
   private final EventQueue queue = new EventQueue();
@@ -25,10 +25,10 @@ class FailureTest {
   @Test
   void aTellFromAForeignThreadEndsTheRun() throws InterruptedException {
     ActorRef<String> actor = system.spawn(Behaviors.ignore(), "quiet");
-    Thread stranger = new Thread(() -> actor.tell("hello"), "stranger");
+    Thread foreignThread = new Thread(() -> actor.tell("hello"), "stranger");
 
-    stranger.start();
-    stranger.join();
+    foreignThread.start();
+    foreignThread.join();
 
     assertThatThrownBy(() -> system.runUntil(1))
         .isInstanceOf(RunFailedException.class)
@@ -59,7 +59,7 @@ class FailureTest {
   }
 
   @Test
-  void anAskInsideAnActorIsRefusedWhereItIsAsked() {
+  void anAskInsideAnActorIsRejectedAtTheCallSite() {
     ActorRef<ActorRef<String>> silent = system.spawn(Behaviors.ignore(), "silent");
     system.spawn(
         Behaviors.<String>setup(
@@ -111,8 +111,8 @@ class FailureTest {
   }
 
   @Test
-  void aFailureThatTheParentWatchesIsTheParentsBusiness() {
-    AtomicReference<String> told = new AtomicReference<>("");
+  void aWatchingParentHandlesItsChildsFailure() {
+    AtomicReference<String> failureMessage = new AtomicReference<>("");
     system.spawn(
         Behaviors.<String>setup(
             context -> {
@@ -123,7 +123,7 @@ class FailureTest {
                   .onSignal(
                       ChildFailed.class,
                       signal -> {
-                        told.set(signal.getCause().getMessage());
+                        failureMessage.set(signal.getCause().getMessage());
                         return Behaviors.same();
                       })
                   .build();
@@ -132,11 +132,11 @@ class FailureTest {
 
     system.runUntil(1);
 
-    assertThat(told.get()).isEqualTo("broken by go");
+    assertThat(failureMessage.get()).isEqualTo("broken by go");
   }
 
   @Test
-  void aSupervisorMayStopWhatFailed() {
+  void aSupervisorMayStopAFailedActor() {
     ActorRef<String> actor =
         system.spawn(
             Behaviors.supervise(failing())
@@ -149,7 +149,7 @@ class FailureTest {
   }
 
   @Test
-  void noSupervisorThatStopsAnswersForABrokenInvariant() {
+  void aStoppingSupervisorDoesNotHideAnInvariantViolation() {
     Behavior<String> broken =
         Behaviors.receiveMessage(
             message -> {

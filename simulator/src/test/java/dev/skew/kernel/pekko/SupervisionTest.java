@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Supervisors do in virtual time what they do elsewhere, but hide no broken invariant. */
+/** Checks that supervisors work as usual in virtual time, but do not hide invariant violations. */
 class SupervisionTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -41,7 +41,7 @@ class SupervisionTest {
 
   @ParameterizedTest
   @MethodSource("strategies")
-  void noSupervisorAnswersForABrokenInvariant(SupervisorStrategy strategy) {
+  void noSupervisorHidesAnInvariantViolation(SupervisorStrategy strategy) {
     ActorRef<String> actor = system.spawn(supervised(strategy), "fragile");
 
     actor.tell("break");
@@ -55,7 +55,7 @@ class SupervisionTest {
 
   @ParameterizedTest
   @MethodSource("strategies")
-  void noSupervisorAnswersForOneInAMessageThatTheQueueHandsOver(SupervisorStrategy strategy) {
+  void noSupervisorHidesAViolationInADirectlyDeliveredMessage(SupervisorStrategy strategy) {
     ActorRef<String> actor = system.spawn(supervised(strategy), "fragile");
     queue.schedule(5, system.target(actor), "hello");
     queue.schedule(7, system.target(actor), "break");
@@ -68,7 +68,7 @@ class SupervisionTest {
 
   @ParameterizedTest
   @MethodSource("strategies")
-  void aSupervisorHigherUpDoesNotAnswerForOneEither(SupervisorStrategy strategy) {
+  void anOuterSupervisorDoesNotHideAViolation(SupervisorStrategy strategy) {
     Behavior<String> twice =
         Behaviors.supervise(supervised(strategy))
             .onFailure(Error.class, SupervisorStrategy.restart());
@@ -123,7 +123,7 @@ class SupervisionTest {
   }
 
   @Test
-  void anActorThatIsSupervisedOnlyLaterIsLookedAtToo() {
+  void aSupervisorAddedLaterDoesNotHideAViolation() {
     Behavior<String> plain =
         Behaviors.receiveMessage(message -> supervised(SupervisorStrategy.restart()));
     ActorRef<String> actor = system.spawn(plain, "late");
@@ -137,7 +137,7 @@ class SupervisionTest {
   }
 
   @Test
-  void whateverElseFailsIsTheSupervisorsBusiness() {
+  void supervisorsHandleAllOtherFailures() {
     ActorRef<String> restarted =
         system.spawn(supervised(SupervisorStrategy.restart()), "restarted");
     ActorRef<String> resumed = system.spawn(supervised(SupervisorStrategy.resume()), "resumed");
@@ -152,7 +152,7 @@ class SupervisionTest {
   }
 
   @Test
-  void aWindowOfRestartsIsRefusedWithItsRemedy() {
+  void aRestartWindowIsRejectedWithAnAlternative() {
     ActorRef<String> actor =
         system.spawn(
             supervised(SupervisorStrategy.restart().withLimit(3, Duration.ofMinutes(1))),
@@ -189,7 +189,7 @@ class SupervisionTest {
   }
 
   @Test
-  void theRandomPartOfABackoffFollowsFromTheSeed() {
+  void backoffJitterIsDeterminedByTheSeed() {
     List<Long> restarts = new ArrayList<>();
     for (long seed : List.of(1L, 1L, 2L, 3L)) {
       restarts.add(restartedAtNanos(seed));
@@ -200,14 +200,16 @@ class SupervisionTest {
     assertThat(Set.copyOf(restarts)).hasSize(3);
   }
 
-  /** When an actor is back that failed at time 0 under a backoff of one second and a half. */
+  /**
+   * Returns the restart time of an actor that fails at time 0, with a backoff of 1 to 1.5 seconds.
+   */
   private static long restartedAtNanos(long seed) {
     EventQueue queue = new EventQueue();
-    List<Long> begun = new ArrayList<>();
+    List<Long> startTimes = new ArrayList<>();
     Behavior<String> failing =
         Behaviors.setup(
             context -> {
-              begun.add(queue.nowNanos());
+              startTimes.add(queue.nowNanos());
               return Behaviors.receiveMessage(
                   message -> {
                     throw new IllegalStateException("as told");
@@ -225,14 +227,14 @@ class SupervisionTest {
           .tell("fail");
       system.runUntil(SimTime.MINUTE);
     }
-    return begun.get(1);
+    return startTimes.get(1);
   }
 
   private Behavior<String> supervised(SupervisorStrategy strategy) {
-    return Behaviors.supervise(begun()).onFailure(Throwable.class, strategy);
+    return Behaviors.supervise(loggingStarts()).onFailure(Throwable.class, strategy);
   }
 
-  private Behavior<String> begun() {
+  private Behavior<String> loggingStarts() {
     return Behaviors.setup(
         context -> {
           seen.add("begin");

@@ -19,7 +19,7 @@ class VirtualActorSystemTest {
   private final List<String> seen = new ArrayList<>();
 
   @Test
-  void deliversAScheduledMessageAtItsInstant() {
+  void deliversAScheduledMessageOnTime() {
     try (VirtualActorSystem system = VirtualActorSystem.create(queue, trace, "test")) {
       ActorRef<String> actor = system.spawn(recorder(), "recorder");
       queue.schedule(1_500, system.target(actor), "hello");
@@ -32,7 +32,7 @@ class VirtualActorSystemTest {
   }
 
   @Test
-  void firesTimersAtTheirInstantAndRecordsThem() {
+  void firesTimersOnTimeAndTracesThem() {
     try (VirtualActorSystem system = VirtualActorSystem.create(queue, trace, "test")) {
       List<String> fired = new ArrayList<>();
       trace.listen((at, event) -> fired.add(at + " " + event));

@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The example of docs/virtual-time.md, which must stay what stands there. */
+/** Runs the example in docs/virtual-time.md and checks that the document matches it. */
 class VirtualTimeExampleTest {
 
   private static final Path DOCUMENT = Path.of("../docs/virtual-time.md");
@@ -66,7 +66,7 @@ class VirtualTimeExampleTest {
   // example ends
 
   @Test
-  void theDocumentShowsThisVeryCode() throws Exception {
+  void theDocumentContainsThisExample() throws Exception {
     String source = Files.readString(SOURCE);
     String begin = "  // example begins\n";
     String code =

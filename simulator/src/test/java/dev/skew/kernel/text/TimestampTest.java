@@ -49,7 +49,7 @@ class TimestampTest {
         "1709649120000",
         "1709649120000000000"
       })
-  void usualSpellingsGiveTheSameInstant(String text) {
+  void commonFormatsParseToTheSameTime(String text) {
     assertThat(Timestamp.parse(text).orElseThrow().toInstant()).isEqualTo("2024-03-05T14:32:00Z");
   }
 
@@ -63,7 +63,7 @@ class TimestampTest {
     "3/25/24 2pm UTC, 2024-03-25T14:00:00Z",
     "2024-07-05 7:32 PT, 2024-07-05T14:32:00Z"
   })
-  void noonOrderAndSummerTimeAreRight(String text, String instant) {
+  void handlesMeridiemDateOrderAndDaylightSavingTime(String text, String instant) {
     assertThat(Timestamp.parse(text).orElseThrow().toInstant()).isEqualTo(instant);
   }
 
@@ -78,7 +78,7 @@ class TimestampTest {
     "2024-03-10 02:30 ET, does not exist",
     "2024-11-03 01:30 ET, occurs twice"
   })
-  void nothingIsGuessed(String text, String reason) {
+  void rejectsIncompleteOrAmbiguousTimestamps(String text, String reason) {
     assertThatThrownBy(Timestamp.parse(text).orElseThrow()::toInstant).hasMessageContaining(reason);
   }
 
@@ -90,7 +90,7 @@ class TimestampTest {
     "14:32 UTC - down, 14:32 UTC",
     "14:32 -10% traffic, 14:32"
   })
-  void aPrefixLeavesTheMessageAlone(String text, String prefix) {
+  void aPrefixDoesNotConsumeTheMessage(String text, String prefix) {
     assertThat(text.substring(0, Timestamp.prefix(text).orElseThrow().end())).isEqualTo(prefix);
   }
 }

@@ -99,7 +99,7 @@ class GrafanaRulesTest {
   @Test
   void alertHasTheFolderAndTheComparedValue() {
     AlertTransition alert =
-        bench(rule("mean", threshold("gt", "5")), RISING).step(Phases.NONE, 75).get(0);
+        fixture(rule("mean", threshold("gt", "5")), RISING).step(Phases.NONE, 75).get(0);
 
     assertThat(alert.labels().get("grafana_folder")).isEqualTo("Storage");
     assertThat(alert.annotations()).containsEntry("summary", "a: 6");
@@ -107,10 +107,10 @@ class GrafanaRulesTest {
 
   @Test
   void classicConditionIsOneAlertForAllSeries() {
-    AlertBench bench =
-        bench(rule("last", classic("diff", "gt", "3")), RISING).with("lag{node='b'}", RISING);
+    AlertFixture fixture =
+        fixture(rule("last", classic("diff", "gt", "3")), RISING).with("lag{node='b'}", RISING);
 
-    assertThat(bench.transitionsUntil(75))
+    assertThat(fixture.transitionsUntil(75))
         .containsExactly("30s Late{grafana_folder=\"Storage\"} inactive -> firing");
   }
 
@@ -160,12 +160,12 @@ class GrafanaRulesTest {
 
   /** The seconds at which the alert starts or stops firing. */
   private static List<Long> changes(String text, String values) {
-    return bench(text, values).replay(Phases.NONE, 75).stream()
+    return fixture(text, values).replay(Phases.NONE, 75).stream()
         .map(each -> each.atMillis() / 1000)
         .toList();
   }
 
-  private static AlertBench bench(String text, String values) {
-    return new AlertBench(AlertBench.groups(text)).with("lag{node='a'}", values);
+  private static AlertFixture fixture(String text, String values) {
+    return new AlertFixture(AlertFixture.groups(text)).with("lag{node='a'}", values);
   }
 }

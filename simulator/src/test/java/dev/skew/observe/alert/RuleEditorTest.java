@@ -63,7 +63,7 @@ class RuleEditorTest {
   }
 
   @Test
-  void changingAnAnchorLeavesItsUsersAsTheyWere() throws Exception {
+  void changingAnAnchorLeavesItsAliasesUnchanged() throws Exception {
     RuleEditor editor = edit(ANCHORS, 0, 30_000);
 
     assertThat(editor.alerts())

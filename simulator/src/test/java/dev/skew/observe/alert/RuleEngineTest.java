@@ -9,27 +9,28 @@ class RuleEngineTest {
 
   @Test
   void firesAtTheFirstEvaluationWithoutFor() {
-    AlertBench bench = AlertBench.of("- {alert: A, expr: x > 0}").with("x{job=\"a\"}", "0 1 1 0 0");
+    AlertFixture fixture =
+        AlertFixture.of("- {alert: A, expr: x > 0}").with("x{job=\"a\"}", "0 1 1 0 0");
 
-    assertThat(bench.transitionsUntil(60))
+    assertThat(fixture.transitionsUntil(60))
         .containsExactly(
             "15s A{job=\"a\"} inactive -> firing", "45s A{job=\"a\"} firing -> inactive");
   }
 
   @Test
   void roundsForUpToWholeIntervals() {
-    AlertBench bench = AlertBench.of("- {alert: A, expr: x > 0, for: 20s}").with("x", "1x10");
+    AlertFixture fixture = AlertFixture.of("- {alert: A, expr: x > 0, for: 20s}").with("x", "1x10");
 
-    assertThat(bench.transitionsUntil(120))
+    assertThat(fixture.transitionsUntil(120))
         .containsExactly("0s A inactive -> pending", "30s A pending -> firing");
   }
 
   @Test
-  void forgetsAPendingAlertAtItsFirstGap() {
-    AlertBench bench =
-        AlertBench.of("- {alert: A, expr: x > 0, for: 30s}").with("x", "1 1 0 1 1 1 1");
+  void resetsAPendingAlertAtItsFirstGap() {
+    AlertFixture fixture =
+        AlertFixture.of("- {alert: A, expr: x > 0, for: 30s}").with("x", "1 1 0 1 1 1 1");
 
-    assertThat(bench.transitionsUntil(90))
+    assertThat(fixture.transitionsUntil(90))
         .containsExactly(
             "0s A inactive -> pending",
             "30s A pending -> inactive",
@@ -39,28 +40,29 @@ class RuleEngineTest {
 
   @Test
   void keepsFiringFromTheFirstEvaluationThatMissedTheSeries() {
-    AlertBench bench =
-        AlertBench.of("- {alert: A, expr: x > 0, keep_firing_for: 30s}").with("x", "1 0 1 0 0 0 0");
+    AlertFixture fixture =
+        AlertFixture.of("- {alert: A, expr: x > 0, keep_firing_for: 30s}")
+            .with("x", "1 0 1 0 0 0 0");
 
-    assertThat(bench.transitionsUntil(90))
+    assertThat(fixture.transitionsUntil(90))
         .containsExactly("0s A inactive -> firing", "75s A firing -> inactive");
   }
 
   @Test
   void firesForEveryElementWhateverItsValue() {
-    AlertBench bench = AlertBench.of("- {alert: A, expr: x}").with("x", "0 NaN stale");
+    AlertFixture fixture = AlertFixture.of("- {alert: A, expr: x}").with("x", "0 NaN stale");
 
-    assertThat(bench.transitionsUntil(60))
+    assertThat(fixture.transitionsUntil(60))
         .containsExactly("0s A inactive -> firing", "30s A firing -> inactive");
   }
 
   @Test
-  void neverFiresWhereALabelHoldsTheValue() {
-    AlertBench bench =
-        AlertBench.of("- {alert: A, expr: x, for: 15s, labels: {v: \"{{ $value }}\"}}")
+  void neverFiresIfALabelContainsTheValue() {
+    AlertFixture fixture =
+        AlertFixture.of("- {alert: A, expr: x, for: 15s, labels: {v: \"{{ $value }}\"}}")
             .with("x", "1+1x4");
 
-    assertThat(bench.transitionsUntil(30))
+    assertThat(fixture.transitionsUntil(30))
         .containsExactly(
             "0s A{v=\"1\"} inactive -> pending",
             "15s A{v=\"1\"} pending -> inactive",
@@ -70,26 +72,26 @@ class RuleEngineTest {
   }
 
   @Test
-  void writesItsStateAsSeriesThatEndWithIt() {
-    AlertBench bench =
-        AlertBench.of("- {alert: A, expr: x > 0, for: 15s, labels: {team: t}}")
+  void writesAlertsSeriesUntilTheAlertEnds() {
+    AlertFixture fixture =
+        AlertFixture.of("- {alert: A, expr: x > 0, for: 15s, labels: {team: t}}")
             .with("x", "0 1 1 0");
 
-    bench.transitionsUntil(45);
+    fixture.transitionsUntil(45);
 
-    assertThat(bench.query("ALERTS", 15))
+    assertThat(fixture.query("ALERTS", 15))
         .containsExactly("ALERTS{alertname=\"A\", alertstate=\"pending\", team=\"t\"} 1.0");
-    assertThat(bench.query("ALERTS", 30))
+    assertThat(fixture.query("ALERTS", 30))
         .containsExactly("ALERTS{alertname=\"A\", alertstate=\"firing\", team=\"t\"} 1.0");
-    assertThat(bench.query("ALERTS_FOR_STATE", 30))
+    assertThat(fixture.query("ALERTS_FOR_STATE", 30))
         .containsExactly("ALERTS_FOR_STATE{alertname=\"A\", team=\"t\"} 15.0");
-    assertThat(bench.query("{__name__=~\"ALERTS.*\"}", 45)).isEmpty();
+    assertThat(fixture.query("{__name__=~\"ALERTS.*\"}", 45)).isEmpty();
   }
 
   @Test
-  void laterRulesReadWhatEarlierOnesHaveJustRecorded() {
-    AlertBench bench =
-        AlertBench.of(
+  void laterRulesReadTheOutputOfEarlierOnes() {
+    AlertFixture fixture =
+        AlertFixture.of(
                 """
                 - {record: "job:x:sum", expr: sum by (job) (x), labels: {kind: total}}
                 - {alert: A, expr: "job:x:sum > 2"}
@@ -98,20 +100,20 @@ class RuleEngineTest {
             .with("x{job=\"a\",i=\"1\"}", "1 2")
             .with("x{job=\"a\",i=\"2\"}", "1 2");
 
-    assertThat(bench.transitionsUntil(15))
+    assertThat(fixture.transitionsUntil(15))
         .containsExactly(
             "15s A{job=\"a\", kind=\"total\"} inactive -> firing",
             "15s B{alertstate=\"firing\", job=\"a\", kind=\"total\"} inactive -> firing");
   }
 
   @Test
-  void leavesAlertsAsTheyAreWhenAQueryFails() {
-    AlertBench bench =
-        AlertBench.of("- {alert: A, expr: x * on (job) y}")
+  void leavesAlertsUnchangedWhenAQueryFails() {
+    AlertFixture fixture =
+        AlertFixture.of("- {alert: A, expr: x * on (job) y}")
             .with("x{job=\"a\"}", "1x5")
             .with("y{job=\"a\",i=\"1\"}", "1x5")
             .with("y{job=\"a\",i=\"2\"}", "_ 1 1 stale");
-    RuleEngine engine = bench.engine();
+    RuleEngine engine = fixture.engine();
     engine.evaluate(0);
 
     List<AlertTransition> transitions = engine.evaluate(15_000);
@@ -125,12 +127,12 @@ class RuleEngineTest {
   }
 
   @Test
-  void refusesTwoSeriesThatLabelsMakeOne() {
-    AlertBench bench =
-        AlertBench.of("- {alert: A, expr: x, labels: {i: same}}")
+  void rejectsDuplicateLabelSetsAfterApplyingLabels() {
+    AlertFixture fixture =
+        AlertFixture.of("- {alert: A, expr: x, labels: {i: same}}")
             .with("x{i=\"1\"}", "1")
             .with("x{i=\"2\"}", "1");
-    RuleEngine engine = bench.engine();
+    RuleEngine engine = fixture.engine();
 
     assertThat(engine.evaluate(0)).isEmpty();
     assertThat(engine.statuses().get(0).error())
@@ -139,14 +141,14 @@ class RuleEngineTest {
 
   @Test
   void dropsAllAlertsOfARuleThatExceedsTheLimit() {
-    AlertBench bench =
-        new AlertBench(
-                AlertBench.groups(
+    AlertFixture fixture =
+        new AlertFixture(
+                AlertFixture.groups(
                     "groups: [{name: g, limit: 1, rules: [{alert: A, expr: x > 0}]}]"))
             .with("x{i=\"1\"}", "1 1 1")
             .with("x{i=\"2\"}", "0 1 0");
 
-    assertThat(bench.transitionsUntil(30))
+    assertThat(fixture.transitionsUntil(30))
         .containsExactly(
             "0s A{i=\"1\"} inactive -> firing",
             "15s A{i=\"1\"} firing -> inactive",
@@ -154,21 +156,21 @@ class RuleEngineTest {
   }
 
   @Test
-  void looksIntoThePastByTheOffsetOfItsGroup() {
-    AlertBench bench =
-        new AlertBench(
-                AlertBench.groups(
+  void appliesTheQueryOffsetOfItsGroup() {
+    AlertFixture fixture =
+        new AlertFixture(
+                AlertFixture.groups(
                     "groups: [{name: g, query_offset: 30s, rules: [{alert: A, expr: x > 0}]}]"))
             .with("x", "0 1 1 0");
 
-    assertThat(bench.transitionsUntil(90))
+    assertThat(fixture.transitionsUntil(90))
         .containsExactly("45s A inactive -> firing", "75s A firing -> inactive");
-    assertThat(bench.query("ALERTS", 15)).hasSize(1);
+    assertThat(fixture.query("ALERTS", 15)).hasSize(1);
   }
 
   @Test
-  void skipsTheEvaluationsThatNobodyAskedForInTime() {
-    RuleEngine engine = AlertBench.of("- {alert: A, expr: x}").with("x", "1x9").engine();
+  void skipsMissedEvaluations() {
+    RuleEngine engine = AlertFixture.of("- {alert: A, expr: x}").with("x", "1x9").engine();
 
     List<AlertTransition> transitions = engine.evaluate(40_000);
 

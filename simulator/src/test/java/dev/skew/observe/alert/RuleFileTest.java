@@ -58,7 +58,7 @@ class RuleFileTest {
   }
 
   @Test
-  void namesEveryProblemWithItsPlace() {
+  void reportsEveryProblemWithItsPosition() {
     assertThat(
             problems(
                 """
@@ -112,7 +112,7 @@ class RuleFileTest {
   }
 
   @Test
-  void findsThePlaceInsideTextsOfEveryStyle() {
+  void locatesErrorsInEveryScalarStyle() {
     assertThat(
             problems(
                 """
@@ -139,7 +139,7 @@ class RuleFileTest {
   }
 
   @Test
-  void takesInTheEntriesOfAnotherMap() throws BadFileException {
+  void supportsMergeKeys() throws BadFileException {
     RuleFile file =
         read(
             """
@@ -159,7 +159,7 @@ class RuleFileTest {
   }
 
   @Test
-  void refusesWhatIsNoRuleFile() {
+  void rejectsYamlThatIsNotARuleFile() {
     assertThat(problems("name: x\n"))
         .containsExactly("rules.yml:1:1: name: unknown key; expected one of groups");
     assertThat(problems("groups: 5\n"))

@@ -76,11 +76,11 @@ class RuleFormatsTest {
   }
 
   @Test
-  void unrenderedHelmTemplateNamesTheRemedy() {
+  void unrenderedHelmTemplateSuggestsTheFix() {
     assertThatThrownBy(() -> read("{{- if .Values.on }}\n" + RESOURCE + "{{- end }}\n"))
-        .hasMessage("r.yml:1:1: " + HelmTemplate.REMEDY);
+        .hasMessage("r.yml:1:1: " + HelmTemplate.RENDER_HINT);
     assertThatThrownBy(() -> read(RESOURCE.replace("\"5\"", "\"{{ .Values.shard }}\"")))
-        .hasMessageEndingWith(HelmTemplate.REMEDY);
+        .hasMessageEndingWith(HelmTemplate.RENDER_HINT);
   }
 
   @ParameterizedTest
@@ -142,8 +142,8 @@ class RuleFormatsTest {
 
   @Test
   void vmalertFunctionsAreExpandedAndItsStateIsKeptAsText() {
-    AlertBench bench =
-        AlertBench.of(
+    AlertFixture fixture =
+        AlertFixture.of(
             """
             - alert: A
               expr: vector(1)
@@ -151,7 +151,7 @@ class RuleFormatsTest {
                 <<: [{a: '{{ "a b/c:d" | pathEscape }}'}, {a: lost, b: '{{ $activeAt }}'}]
             """);
 
-    assertThat(bench.step(Phases.NONE, 0).get(0).annotations())
+    assertThat(fixture.step(Phases.NONE, 0).get(0).annotations())
         .isEqualTo(Map.of("a", "a%20b%2Fc:d", "b", "{{ $activeAt }}"));
   }
 

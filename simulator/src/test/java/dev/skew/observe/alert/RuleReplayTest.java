@@ -13,7 +13,7 @@ class RuleReplayTest {
 
   private static final int SAMPLES = 120;
 
-  /** Each of these reads what others write, in an order that the two ways must not confuse. */
+  /** Rules that read each other's output, in an order that both evaluation methods must respect. */
   private static final String RULES =
       """
       groups:
@@ -44,8 +44,8 @@ class RuleReplayTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})
-  void findsTheTransitionsThatStepsFind(long seed) {
-    List<RuleGroup> groups = AlertBench.groups(RULES);
+  void matchesStepByStepEvaluation(long seed) {
+    List<RuleGroup> groups = AlertFixture.groups(RULES);
     Phases phases = seed % 4 == 0 ? Phases.NONE : Phases.spread(new Seed(seed));
 
     List<AlertTransition> replayed = input(groups, seed).replay(phases, 1800);
@@ -56,24 +56,25 @@ class RuleReplayTest {
   }
 
   @Test
-  void coversMoreStepsThanOneQueryMayHave() {
-    List<RuleGroup> groups = AlertBench.groups("groups: [{name: g, rules: [{alert: A, expr: x}]}]");
-    AlertBench bench = new AlertBench(groups).with("x", "_x12000 1 stale");
+  void splitsLongRangesIntoSeveralQueries() {
+    List<RuleGroup> groups =
+        AlertFixture.groups("groups: [{name: g, rules: [{alert: A, expr: x}]}]");
+    AlertFixture fixture = new AlertFixture(groups).with("x", "_x12000 1 stale");
 
-    List<AlertTransition> transitions = bench.replay(Phases.NONE, 12_100 * 15);
+    List<AlertTransition> transitions = fixture.replay(Phases.NONE, 12_100 * 15);
 
     assertThat(transitions)
         .extracting(AlertTransition::atMillis)
         .containsExactly(180_000_000L, 180_015_000L);
   }
 
-  private static AlertBench input(List<RuleGroup> groups, long seed) {
+  private static AlertFixture input(List<RuleGroup> groups, long seed) {
     RandomSource random = new Seed(seed).random();
-    AlertBench bench = new AlertBench(groups);
+    AlertFixture fixture = new AlertFixture(groups);
     for (String series : List.of("x{job='a',i='1'}", "x{job='a',i='2'}", "x{job='b',i='1'}")) {
-      bench.with(series, values(random, 5));
+      fixture.with(series, values(random, 5));
     }
-    return bench
+    return fixture
         .with("y{job='a',k='1'}", values(random, 1))
         .with("y{job='a',k='2'}", values(random, 1));
   }

@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Test;
 class DashboardsTest {
 
   private static final long START = 1_800_000_000_000L;
-  private static final long SCRAPE = 15_000;
-  private static final long HOUR = 3_600_000;
-  private static final long NOW = START + 2 * HOUR;
+  private static final long SCRAPE_MILLIS = 15_000;
+  private static final long HOUR_MILLIS = 3_600_000;
+  private static final long NOW = START + 2 * HOUR_MILLIS;
 
   private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
   private final Dashboards dashboards = new Dashboards();
 
   @Test
-  void everyDashboardIsThereWhenNothingIsMeasured() {
+  void everyDashboardRendersWithoutData() {
     for (String name : Dashboards.titles().keySet()) {
       DashboardView view = dashboards.view(name, store, NOW);
 
@@ -32,14 +32,14 @@ class DashboardsTest {
   }
 
   @Test
-  void nameThatIsNoneSaysWhichThereAre() {
+  void unknownNameListsTheValidOnes() {
     assertThatThrownBy(() -> dashboards.view("truth", store, NOW))
         .hasMessageStartingWith(
             "unknown dashboard \"truth\"; expected one of truth-health, truth-audit");
   }
 
   @Test
-  void clockFiveMinutesAheadIsPagedHoweverLittleTheKernelSays() {
+  void clockFiveMinutesAheadPagesDespiteTheCappedKernelOffset() {
     clock("node-0", 0.003);
     clock("node-1", -0.150);
     clock("node-2", 300);
@@ -57,7 +57,7 @@ class DashboardsTest {
   }
 
   @Test
-  void retriesThatMultiplyFromLayerToLayerAreSeenWhileTheStormIsSteady() {
+  void amplificationRevealsASustainedRetryStorm() {
     layer("client", 10, 20);
     layer("api-gw", 30, 60);
     layer("database", 90, 180);
@@ -69,12 +69,12 @@ class DashboardsTest {
     assertThat(figure(view, "Storm Components", "database", 1).value()).isCloseTo(27, within(1e-6));
     assertThat(figure(view, "Storm Components", "database", 1).severity()).isEqualTo(Severity.PAGE);
     assertThat(view.panels().get(0).rows().get(0).figures().get(0).value())
-        .as("the multiplier of the last hour's share sees nothing of it")
+        .as("the multiplier over the hourly baseline misses it")
         .isCloseTo(1, within(1e-6));
   }
 
   @Test
-  void timeoutShorterThanWhatItWaitsForIsTooShort() {
+  void timeoutBelowTheLatencyIsReportedAsTooShort() {
     calls("order", "database", 0.5);
     series(millis -> 0.2, "request_timeout_seconds", "service", "order", "destination", "database");
 
@@ -87,10 +87,10 @@ class DashboardsTest {
   }
 
   @Test
-  void confidenceFallsWithWhatIsNotWell() {
+  void confidenceIsTheProductOfItsHealthFactors() {
     for (int member = 0; member < 5; member++) {
-      double knows = member < 2 ? 0 : 1;
-      series(millis -> knows, "etcd_server_has_leader", "instance", "etcd-" + member + ":2379");
+      double hasLeader = member < 2 ? 0 : 1;
+      series(millis -> hasLeader, "etcd_server_has_leader", "instance", "etcd-" + member + ":2379");
     }
     counter(50, "quorum_writes_total", "result", "ok");
     counter(50, "quorum_writes_total", "result", "timeout");
@@ -108,7 +108,7 @@ class DashboardsTest {
   @Test
   void aStepIsNeverDriftAndDoesNotHideDrift() {
     LongToDoubleFunction stepped =
-        millis -> millis / 1e3 + (millis > START && millis < START + 10 * SCRAPE ? 300 : 0);
+        millis -> millis / 1e3 + (millis > START && millis < START + 10 * SCRAPE_MILLIS ? 300 : 0);
     series(stepped, "node_time_seconds", "instance", "stepped");
     series(
         millis -> stepped.applyAsDouble(millis) + 800e-9 * (millis - START),
@@ -118,8 +118,8 @@ class DashboardsTest {
     series(
         millis -> (START + 0.6 * (millis - START)) / 1e3, "node_time_seconds", "instance", "slow");
 
-    assertThat(drift("stepped", START + 2 * SCRAPE)).as("too few samples").isNaN();
-    for (long at = START + 3 * SCRAPE; at < START + 20 * SCRAPE; at += 7_000) {
+    assertThat(drift("stepped", START + 2 * SCRAPE_MILLIS)).as("too few samples").isNaN();
+    for (long at = START + 3 * SCRAPE_MILLIS; at < START + 20 * SCRAPE_MILLIS; at += 7_000) {
       assertThat(drift("stepped", at)).isCloseTo(0, within(1e-7));
       assertThat(drift("both", at)).isCloseTo(800e-6, within(1e-7));
       assertThat(drift("slow", at)).isCloseTo(-0.4, within(1e-7));
@@ -201,7 +201,7 @@ class DashboardsTest {
     counter(retries, "requests_total", "layer", layer, "retry", "true");
   }
 
-  /** Calls that all take a little less than some time. */
+  /** Adds calls that all take slightly less than the given time. */
   private void calls(String service, String destination, double seconds) {
     String metric = "http_request_duration_seconds_bucket";
     counter(0, metric, "service", service, "destination", destination, "le", seconds / 2 + "");
@@ -215,7 +215,7 @@ class DashboardsTest {
 
   private void series(LongToDoubleFunction value, String metric, String... labels) {
     Labels name = Labels.of(labels).with(Labels.NAME, metric);
-    for (long millis = START; millis <= NOW; millis += SCRAPE) {
+    for (long millis = START; millis <= NOW; millis += SCRAPE_MILLIS) {
       store.add(name, millis, value.applyAsDouble(millis));
     }
   }

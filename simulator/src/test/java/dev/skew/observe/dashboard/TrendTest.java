@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TrendTest {
 
   private static final List<Row> STANDUP =
-      Dashboards.recalled("standup", Map.of(), 0).panels().stream()
+      Dashboards.fromStored("standup", Map.of(), 0).panels().stream()
           .flatMap(panel -> panel.rows().stream())
           .toList();
 
@@ -22,13 +22,14 @@ class TrendTest {
         .orElseThrow();
   }
 
-  private static Trend.Run run(String name, double skew, double helped, double storms) {
+  private static Trend.Run run(String name, double skew, double retrySuccess, double storms) {
     return new Trend.Run(
-        name, Map.of(query("current"), skew, query("successful"), helped, query("storms"), storms));
+        name,
+        Map.of(query("current"), skew, query("successful"), retrySuccess, query("storms"), storms));
   }
 
   @Test
-  void theLastRunIsJudgedAndComparedWithTheOneBefore() {
+  void theLastRunIsRatedAndComparedWithThePreviousOne() {
     DashboardView trend =
         Trend.of("standup", List.of(run("monday", 0.6, 0.5, 1), run("tuesday", 0.187, 0.95, 1)), 7);
 
@@ -41,14 +42,14 @@ class TrendTest {
     assertThat(skew.rows().get(1).note()).as("not known").isEmpty();
     assertThat(trend.panels().get(1).rows())
         .extracting(Row::note)
-        .as("a larger share is better")
+        .as("a larger fraction is better")
         .containsExactly("", "better", "unchanged");
   }
 
   @Test
   void figuresStoredUnderAFormerQueryAreStillShown() {
     Trend.Run old = new Trend.Run("old", Map.of("max(mysql_slave_lag_seconds)", 9.0));
-    Trend.Run recent = new Trend.Run("recent", Map.of(TruthHealth.STALENESS, 1.0));
+    Trend.Run recent = new Trend.Run("recent", Map.of(TruthHealthDashboard.STALENESS, 1.0));
 
     Row staleness = Trend.of("truth-audit", List.of(old, recent), 0).panels().get(2).rows().get(0);
 
@@ -56,10 +57,10 @@ class TrendTest {
   }
 
   @Test
-  void everyFigureOfTheDaySurvivesByItsQuery() {
+  void everyDailyFigureHasAUniqueQuery() {
     for (String name : Trend.DASHBOARDS) {
       List<String> queries =
-          Dashboards.recalled(name, Map.of(), 0).panels().stream()
+          Dashboards.fromStored(name, Map.of(), 0).panels().stream()
               .flatMap(panel -> panel.rows().stream())
               .map(row -> row.figures().get(0).query())
               .toList();

@@ -26,7 +26,7 @@ class MetricsPageTest {
       };
 
   @Test
-  void everyPrometheusReadsTheOldFormat() {
+  void writesTheClassicTextFormat() {
     assertThat(MetricsPage.of(EXPORTER, TextFormat.PROMETHEUS))
         .isEqualTo(
             """

@@ -45,7 +45,7 @@ class OpenMetricsReaderTest {
   }
 
   @Test
-  void everyMistakeIsToldWithItsPlace() {
+  void reportsEveryErrorWithItsPosition() {
     assertThat(
             problems(
                 """
@@ -75,7 +75,7 @@ class OpenMetricsReaderTest {
   }
 
   @Test
-  void nothingStandsBehindTheEnd() {
+  void rejectsDataAfterEof() {
     assertThat(problems("# EOF\nup 1 1\n"))
         .containsExactly("a.om:2:1: unexpected data after # EOF");
   }

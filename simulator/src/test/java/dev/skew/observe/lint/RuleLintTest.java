@@ -43,12 +43,12 @@ class RuleLintTest {
         "count by (shard) (up == 0) > 1|no-such-label|count by (job) (up == 0), or a metric that"
             + " the process itself exports",
       })
-  void findsTheMistakeAndSaysWhatIsBetter(String expression, String check, String better) {
+  void reportsTheProblemWithASuggestion(String expression, String check, String suggestion) {
     List<Finding> findings = lint("{alert: A, expr: \"" + expression + "\"}");
 
     assertThat(findings)
-        .extracting(Finding::check, Finding::better)
-        .containsExactly(org.assertj.core.groups.Tuple.tuple(check, better));
+        .extracting(Finding::check, Finding::suggestion)
+        .containsExactly(org.assertj.core.groups.Tuple.tuple(check, suggestion));
   }
 
   @ParameterizedTest
@@ -83,14 +83,14 @@ class RuleLintTest {
         "histogram_quantile(0.9, sum without (job) (rate(x_bucket[5m]))) > 1",
         "count by (job, instance) (up == 0) > 1",
       })
-  void isSilentOnWhatIsRight(String expression) {
+  void acceptsCorrectExpressions(String expression) {
     assertThat(lint("{alert: A, expr: \"" + expression + "\"}"))
         .filteredOn(finding -> !finding.check().equals("blind-start"))
         .isEmpty();
   }
 
   @Test
-  void knowsWhichLabelsAnExpressionLeaves() {
+  void reportsTemplatesThatUseADroppedLabel() {
     List<Finding> findings =
         lint(
             "{alert: A, expr: 'max by (job) (x) > 1', annotations: {a: '{{ $labels.job }} {{"
@@ -105,16 +105,16 @@ class RuleLintTest {
   }
 
   @Test
-  void findsTheValueAmongLabels() {
+  void reportsTheValueInALabel() {
     assertThat(lint("{alert: A, expr: x > 1, labels: {a: '{{ $value }}'}}"))
         .extracting(Finding::check)
         .containsExactly("value-in-label");
   }
 
   @Test
-  void saysWhatAForIsInEffect() {
+  void reportsTheEffectiveForDuration() {
     assertThat(lint("{alert: A, expr: x > 1, for: 70s}"))
-        .extracting(Finding::better)
+        .extracting(Finding::suggestion)
         .containsExactly("for: 2m");
     assertThat(lint("{alert: A, expr: x > 1, for: 10s}"))
         .extracting(Finding::check)

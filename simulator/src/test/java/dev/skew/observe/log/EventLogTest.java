@@ -39,7 +39,7 @@ class EventLogTest {
   private final SiteClocks clocks = new SiteClocks(time, node -> fast);
 
   @Test
-  void aLineHasTheTimeOfTheClockThatWroteItAndTheTimeOfThePipeline() {
+  void aLineHasItsNodeTimestampAndItsIngestionTime() {
     EventLog log = new EventLog(clocks);
 
     log.onTraceEvent(SimTime.SECOND, elected(3));
@@ -55,7 +55,7 @@ class EventLogTest {
   }
 
   @Test
-  void aStormOfOneKindLeavesTheLinesOfOthers() {
+  void aFloodOfOneKindDoesNotEvictOtherKinds() {
     EventLog log = new EventLog(clocks, 10);
     log.onTraceEvent(0, elected(1));
 
@@ -69,11 +69,11 @@ class EventLogTest {
   }
 
   @Test
-  void nobodyWritesOfLiesKillsAndFaults() throws FaultSyntaxException {
+  void byzantineBehaviorKillsAndFaultsAreNotLogged() throws FaultSyntaxException {
     EventLog log = new EventLog(clocks);
 
     log.onTraceEvent(0, new StoreEvent.LieTold(NODE, PEER, "key", "value"));
-    log.onTraceEvent(0, new VoteEvent.LieTold(NODE, PEER, NODE, 1));
+    log.onTraceEvent(0, new VoteEvent.VotedTwice(NODE, PEER, NODE, 1));
     log.onTraceEvent(0, new MachineChanged(NODE, "down"));
     log.onTraceEvent(0, new MachineChanged(NODE, "paused"));
     log.onTraceEvent(0, injected("chaos network partition --nodes etcd-0"));
@@ -83,7 +83,7 @@ class EventLogTest {
   }
 
   @Test
-  void aClockThatIsSetIsNotedByWhoeverNoticesOnTheMachine() {
+  void aClockStepIsLoggedByTheDaemonThatDetectsIt() {
     EventLog log = new EventLog(clocks);
 
     log.onTraceEvent(0, new ClockStepped(NODE, "date", 30 * SimTime.SECOND));
@@ -101,7 +101,7 @@ class EventLogTest {
   }
 
   @Test
-  void whatOperatorsDoIsAuditedByARightClock() throws FaultSyntaxException {
+  void operatorActionsAreAuditedWithTheTrueTime() throws FaultSyntaxException {
     EventLog log = new EventLog(clocks);
 
     log.onTraceEvent(0, injected("chaos node cordon --nodes etcd-0"));

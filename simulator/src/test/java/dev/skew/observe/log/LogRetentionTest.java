@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class LogRetentionTest {
 
   @Test
-  void droppedLinesAreCountedByNodeAndLeaveTheEstimate() {
+  void droppedLinesAreCountedByNodeAndExcludedFromTheHeapEstimate() {
     WallTime time = new WallTime(0);
     NodeClock clock =
         new NodeClock(time, new ClockProfile(0, 0, ClockProfile.Walk.NONE), new Seed(1).random());

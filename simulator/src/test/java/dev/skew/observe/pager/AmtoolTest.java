@@ -31,12 +31,12 @@ class AmtoolTest {
     "x", "y", "x1", "x y", "x,y", "x\"y", "x\\d", "x\ny", "yes", "01"
   };
 
-  private Path folder;
+  private Path directory;
   private final Random random = new Random(1);
 
   @BeforeEach
   void requireAmtool(@TempDir Path temporary) throws InterruptedException {
-    folder = temporary;
+    directory = temporary;
     RealTools.require("amtool");
   }
 
@@ -44,7 +44,7 @@ class AmtoolTest {
   void routesAlertsToTheSameReceivers() throws Exception {
     for (int i = 0; i < SEEDS; i++) {
       String text = configuration("routes: " + routes(3), "", "");
-      Files.writeString(folder.resolve("am.yml"), text);
+      Files.writeString(directory.resolve("am.yml"), text);
       Routing routing = Routing.read("am.yml", text);
       assertThat(Routing.read("stored", Routing.withoutCredentials("am.yml", text)))
           .isEqualTo(routing);
@@ -65,9 +65,9 @@ class AmtoolTest {
   void acceptsAndRejectsTheSameFiles() throws Exception {
     Map<String, String> files = new LinkedHashMap<>();
     for (int i = 0; i < SEEDS * 30; i++) {
-      String text = doubtfulConfiguration();
+      String text = possiblyInvalidConfiguration();
       files.put(i + ".yml", text);
-      Files.writeString(folder.resolve(i + ".yml"), text);
+      Files.writeString(directory.resolve(i + ".yml"), text);
     }
     String verdicts =
         amtool(Stream.concat(Stream.of("check-config"), files.keySet().stream()).toList());
@@ -135,7 +135,7 @@ class AmtoolTest {
         "matchers: ['{%s, %s,}']".formatted(equality, match));
   }
 
-  private String doubtfulConfiguration() {
+  private String possiblyInvalidConfiguration() {
     String receiver =
         pick(
             "name: r1",
@@ -212,7 +212,7 @@ class AmtoolTest {
   private String amtool(List<String> arguments) throws IOException, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder("amtool")
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.command().addAll(arguments);
     Process process = builder.start();

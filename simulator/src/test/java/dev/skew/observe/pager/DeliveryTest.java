@@ -46,7 +46,7 @@ class DeliveryTest {
     "dropped, receiver \"null\" has no integration",
     "muted, the route to \"pager\" is muted during time interval \"always\""
   })
-  void explainsWhyNobodyIsNotified(String file, String message) throws Exception {
+  void explainsWhyAnAlertIsNotDelivered(String file, String message) throws Exception {
     Routing routing = read(resource(file + ".alertmanager.yml"));
 
     assertThat(pages(routing, HOUR, fires(CRITICAL))).isEmpty();

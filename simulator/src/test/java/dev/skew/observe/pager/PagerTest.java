@@ -23,7 +23,7 @@ class PagerTest {
   private final List<AlertTransition> history = new ArrayList<>();
 
   @Test
-  void waitsForOthersOfTheGroupBeforeItTells() {
+  void waitsForGroupWaitBeforeNotifying() {
     fires(0, "alertname", "A", "i", "1");
     fires(20, "alertname", "A", "i", "2");
     fires(20, "alertname", "B");
@@ -33,7 +33,7 @@ class PagerTest {
   }
 
   @Test
-  void tellsOfWhatComesLaterAtTheIntervalOfTheGroup() {
+  void notifiesOfChangesAtTheGroupInterval() {
     fires(0, "alertname", "A", "i", "1");
     fires(40, "alertname", "A", "i", "2");
     resolves(400, "alertname", "A", "i", "1");
@@ -46,7 +46,7 @@ class PagerTest {
   }
 
   @Test
-  void saysNothingOfWhatIsOverBeforeTheWaitIs() {
+  void doesNotNotifyOfAnAlertThatResolvesDuringGroupWait() {
     fires(0, "alertname", "A");
     resolves(15, "alertname", "A");
 
@@ -54,7 +54,7 @@ class PagerTest {
   }
 
   @Test
-  void repeatsAtTheFirstIntervalFromFourHoursOn() {
+  void repeatsAtTheFirstFlushAfterFourHours() {
     fires(0, "alertname", "A");
 
     assertThat(pages(ONE_RECEIVER, 30_000))
@@ -92,7 +92,7 @@ class PagerTest {
   }
 
   @Test
-  void tellsEachAlertAloneWhereAllLabelsGroup() {
+  void notifiesOfEachAlertSeparatelyWhenGroupingByAllLabels() {
     fires(0, "alertname", "A", "i", "1");
     fires(0, "alertname", "A", "i", "2");
 
@@ -100,14 +100,14 @@ class PagerTest {
   }
 
   @Test
-  void doesNotWarnOfWhatIsPagedAlready() {
+  void aPageInhibitsItsWarning() {
     fires(0, "alertname", "A", "severity", "page", "instance", "1");
     fires(0, "alertname", "A", "severity", "warn", "instance", "1");
     fires(0, "alertname", "A", "severity", "warn", "instance", "2");
     resolves(60, "alertname", "A", "severity", "page", "instance", "1");
 
     assertThat(Pager.pages(Routing.usual(), List.of(), history, 400_000))
-        .extracting(PagerTest::words)
+        .extracting(PagerTest::format)
         .containsExactly(
             "30s on-call A{instance=\"1\", severity=\"page\"} firing",
             "30s team A{instance=\"2\", severity=\"warn\"} firing",
@@ -117,7 +117,7 @@ class PagerTest {
   }
 
   @Test
-  void isQuietWhileItIsSilenced() throws BadFileException {
+  void doesNotNotifyWhileSilenced() throws BadFileException {
     Pager pager = new Pager(Routing.read("am.yml", ONE_RECEIVER));
     pager.silence(new Silence(List.of(LabelMatcher.equal("alertname", "A")), 0, 100_000));
     fires(0, "alertname", "A");
@@ -128,7 +128,7 @@ class PagerTest {
   }
 
   @Test
-  void beginsAGroupAnewThatWasEmptyForAWhile() {
+  void recreatesAGroupThatExpiredWhileEmpty() {
     fires(0, "alertname", "A");
     resolves(60, "alertname", "A");
     fires(400, "alertname", "A");
@@ -154,14 +154,14 @@ class PagerTest {
     try {
       return Pager.pages(Routing.read("am.yml", routing), List.of(), history, seconds * 1000)
           .stream()
-          .map(PagerTest::words)
+          .map(PagerTest::format)
           .toList();
     } catch (BadFileException e) {
       throw new AssertionError(e);
     }
   }
 
-  private static String words(Page page) {
+  private static String format(Page page) {
     List<String> alerts = new ArrayList<>();
     for (Page.Alert each : page.alerts()) {
       Labels labels = each.labels().without(List.of("alertname"));

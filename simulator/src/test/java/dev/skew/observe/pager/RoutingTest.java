@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RoutingTest {
 
   @Test
-  void namesEveryProblemWithItsPlace() {
+  void reportsEveryProblemWithItsPosition() {
     String text =
         """
         global: {resolve_timeout: 5m}
@@ -58,7 +58,7 @@ class RoutingTest {
   }
 
   @Test
-  void inheritsWhatARouteDoesNotSay() throws BadFileException {
+  void aRouteInheritsUnsetFields() throws BadFileException {
     Routing routing =
         Routing.read(
             "am.yml",
@@ -71,11 +71,11 @@ class RoutingTest {
             receivers: [{name: a}]
             """);
 
-    Route below = routing.root().routes().get(0);
-    assertThat(below.receiver()).isEqualTo("a");
-    assertThat(below.grouping().labels()).containsExactly("job");
-    assertThat(below.grouping().waitMillis()).isEqualTo(10_000);
-    assertThat(below.grouping().intervalMillis()).isEqualTo(60_000);
-    assertThat(below.grouping().repeatMillis()).isEqualTo(4 * 3_600_000);
+    Route child = routing.root().routes().get(0);
+    assertThat(child.receiver()).isEqualTo("a");
+    assertThat(child.grouping().labels()).containsExactly("job");
+    assertThat(child.grouping().waitMillis()).isEqualTo(10_000);
+    assertThat(child.grouping().intervalMillis()).isEqualTo(60_000);
+    assertThat(child.grouping().repeatMillis()).isEqualTo(4 * 3_600_000);
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The engine's rules as scripts: those of both modes, and those of each. */
+/** Runs the project's own PromQL scripts, both shared and mode-specific. */
 class OwnScriptsTest {
 
   private static final Path SCRIPTS = Path.of("src/test/resources/promql");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Mistakes are named in Prometheus's words, and with their places. */
+/** Checks that parse errors have the messages and positions of Prometheus. */
 class ParseErrorTest {
 
   @ParameterizedTest
@@ -55,7 +55,7 @@ class ParseErrorTest {
         "up @ x          | 1:6: parse error: unexpected identifier \"x\" in @, expected timestamp",
         "up @ NaN        | 1:1: parse error: timestamp out of bounds for @ modifier: NaN"
       })
-  void whatCannotBeReadIsShown(String text, String message) {
+  void reportsSyntaxErrors(String text, String message) {
     assertThatThrownBy(() -> Parser.parse(text, Mode.V2)).hasMessage(message);
   }
 
@@ -90,12 +90,12 @@ class ParseErrorTest {
         "1 offset 5m     | 1:1: parse error: offset modifier must be preceded by an instant vector selector or range vector selector or a subquery",
         "1[5m:1m]        | 1:1: parse error: subquery is only allowed on instant vector, got scalar instead"
       })
-  void partsThatDoNotFitAreNamed(String text, String message) {
+  void reportsTypeErrors(String text, String message) {
     assertThatThrownBy(() -> Parser.parse(text, Mode.V2)).hasMessage(message);
   }
 
   @Test
-  void aPlaceIsALineAndAColumn() {
+  void reportsLineAndColumn() {
     PromqlParseException e =
         catchThrowableOfType(
             PromqlParseException.class, () -> Parser.parse("up\n  + (\n  by", Mode.V2));
@@ -106,19 +106,19 @@ class ParseErrorTest {
   }
 
   @Test
-  void emptyTextIsNoExpression() {
+  void rejectsEmptyInput() {
     assertThatThrownBy(() -> Parser.parse(" # nothing", Mode.V2))
         .hasMessage("1:1: parse error: no expression found in input");
   }
 
   @Test
-  void aBrokenRegularExpressionIsNamedWhereItStands() {
+  void reportsAnInvalidRegexWithItsPosition() {
     assertThatThrownBy(() -> Parser.parse("up{a=~'('}", Mode.V2))
         .hasMessage("1:4: parse error: error parsing regexp: missing closing ): `^(?:()$`");
   }
 
   @Test
-  void depthIsBoundedInEveryWayInWhichExpressionsNest() {
+  void depthIsBoundedForEveryKindOfNesting() {
     String deep = "expression nesting exceeds 300 levels";
 
     assertThatThrownBy(() -> Parser.parse("(".repeat(100_000), Mode.V2)).hasMessageContaining(deep);

@@ -43,7 +43,7 @@ class ParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1_0", "0x_f", "5m", "1__0", "1_"})
-  void versionTwoKnowsNoUnderscoresAndNoDurationsAsNumbers(String text) {
+  void versionTwoRejectsUnderscoresAndDurationsAsNumbers(String text) {
     assertThatThrownBy(() -> number(text, Mode.V2)).isInstanceOf(PromqlParseException.class);
   }
 
@@ -64,7 +64,7 @@ class ParserTest {
     "5q, 'bad number or duration syntax: \"5\"'",
     "0b11, 'bad number or duration syntax: \"0\"'"
   })
-  void whatIsNeitherNumberNorDurationIsShown(String text, String reason) {
+  void reportsInvalidNumbersAndDurations(String text, String reason) {
     assertThatThrownBy(() -> number(text, Mode.V3)).hasMessage("1:1: parse error: " + reason);
   }
 
@@ -77,11 +77,11 @@ class ParserTest {
   }
 
   @Test
-  void aByteThatIsNoTextSurvivesBeingPrinted() {
-    String loose = string("\"a\\xff\"");
+  void anInvalidUtf8ByteRoundTrips() {
+    String invalid = string("\"a\\xff\"");
 
-    assertThat(Quotes.isText(loose)).isFalse();
-    assertThat(Quotes.quote(loose)).isEqualTo("\"a\\xff\"");
+    assertThat(Quotes.isValidUtf8(invalid)).isFalse();
+    assertThat(Quotes.quote(invalid)).isEqualTo("\"a\\xff\"");
   }
 
   @ParameterizedTest
@@ -99,12 +99,12 @@ class ParserTest {
         "a % b atan2 c / d | ((a % b) atan2 c) / d",
         "-sum(a) by (b) + c | (-sum by (b) (a)) + c"
       })
-  void bindsAsTightlyAsPrometheus(String text, String explicit) {
+  void operatorPrecedenceMatchesPrometheus(String text, String explicit) {
     assertThat(withoutParens(parse(text))).isEqualTo(withoutParens(parse(explicit)));
   }
 
   @Test
-  void readsASelectorWithAllThatMayFollow() {
+  void readsASelectorWithAllModifiers() {
     MatrixSelector selector =
         (MatrixSelector)
             ((Call) parse("rate(up{job=~'a|b', x!=\"\",}[1h30m] offset -5m @ 1.5)"))
@@ -131,16 +131,16 @@ class ParserTest {
   }
 
   @Test
-  void groupingMayStandBeforeAndBehind() {
+  void groupingMayPrecedeOrFollowTheArguments() {
     Aggregate before = (Aggregate) parse("sum by (job, le) (up)");
-    Aggregate behind = (Aggregate) parse("SUM(up) BY (job, le,)");
+    Aggregate after = (Aggregate) parse("SUM(up) BY (job, le,)");
 
-    assertThat(behind).isEqualTo(before);
+    assertThat(after).isEqualTo(before);
     assertThat(parse("topk without () (3, up)")).isInstanceOf(Aggregate.class);
   }
 
   @Test
-  void readsHowVectorsMatch() {
+  void readsVectorMatching() {
     Binary binary = (Binary) parse("a * on (x, bool) group_left (y) b");
 
     assertThat(binary.matching())
@@ -169,7 +169,7 @@ class ParserTest {
   }
 
   @Test
-  void expressionsKnowWhereTheyStand() {
+  void expressionsHaveSourceSpans() {
     Binary binary = (Binary) parse(" up +\n rate(x[5m])");
 
     assertThat(binary.left().span()).hasToString("1..3");
@@ -187,7 +187,7 @@ class ParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"V2", "V3"})
-  void everyFunctionThatCanBeCalledDoesSomething(Mode mode) {
+  void everyFunctionHasAnImplementation(Mode mode) {
     assertThat(Signatures.names(mode))
         .allSatisfy(each -> assertThat(Functions.body(each)).isNotNull());
   }
@@ -204,7 +204,7 @@ class ParserTest {
     return ((StringLiteral) parse(text)).value();
   }
 
-  /** The tree as text in which only the tree decides where parentheses are. */
+  /** Formats the tree structure, ignoring explicit parentheses. */
   private static String withoutParens(Expr expression) {
     if (expression instanceof Expr.Parens parens) {
       return withoutParens(parens.inner());

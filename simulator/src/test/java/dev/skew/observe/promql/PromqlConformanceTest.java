@@ -12,32 +12,34 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prometheus's own scripts, where someone has them: {@code SKEW_PROMQL_SCRIPTS} names a folder with
- * one below it for each mode, whose names begin with v2 and v3.
+ * Runs Prometheus's own test scripts, if available. {@code SKEW_PROMQL_SCRIPTS} names a directory
+ * with one subdirectory per mode, whose names begin with v2 and v3.
  */
 class PromqlConformanceTest {
 
-  private static final String FOLDER = "SKEW_PROMQL_SCRIPTS";
+  private static final String SCRIPTS_VARIABLE = "SKEW_PROMQL_SCRIPTS";
 
   @Test
-  void versionTwoConformsWhereItsScriptsAreAtHand() throws IOException {
-    conforms("v2", Mode.V2);
+  void versionTwoPassesTheUpstreamScripts() throws IOException {
+    assertConforms("v2", Mode.V2);
   }
 
   @Test
-  void versionThreeConformsWhereItsScriptsAreAtHand() throws IOException {
-    conforms("v3", Mode.V3);
+  void versionThreePassesTheUpstreamScripts() throws IOException {
+    assertConforms("v3", Mode.V3);
   }
 
-  private static void conforms(String prefix, Mode mode) throws IOException {
-    String folder = System.getenv(FOLDER);
+  private static void assertConforms(String prefix, Mode mode) throws IOException {
+    String directory = System.getenv(SCRIPTS_VARIABLE);
     assumeTrue(
-        folder != null && Files.isDirectory(Path.of(folder)),
-        "SKIPPED: PromQL conformance is NOT tested, since " + FOLDER + " names no folder");
+        directory != null && Files.isDirectory(Path.of(directory)),
+        "SKIPPED: PromQL conformance is NOT tested, since "
+            + SCRIPTS_VARIABLE
+            + " is not a directory");
 
     List<String> failures = new ArrayList<>();
     int evaluations = 0;
-    for (Path file : scripts(Path.of(String.valueOf(folder)), prefix)) {
+    for (Path file : scripts(Path.of(String.valueOf(directory)), prefix)) {
       PromqlScriptReport report = OwnScriptsTest.run(file, mode);
       failures.addAll(report.failures());
       evaluations += report.evaluations();
@@ -47,11 +49,11 @@ class PromqlConformanceTest {
     assertThat(evaluations).isPositive();
   }
 
-  private static List<Path> scripts(Path folder, String prefix) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
+  private static List<Path> scripts(Path directory, String prefix) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
       return files
           .filter(file -> file.toString().endsWith(".test"))
-          .filter(file -> folder.relativize(file).toString().startsWith(prefix))
+          .filter(file -> directory.relativize(file).toString().startsWith(prefix))
           .sorted()
           .toList();
     }

@@ -23,7 +23,7 @@ class PromqlEngineTest {
   private final ScriptStore store = new ScriptStore();
 
   @Test
-  void anAnswerHasTheTypeOfItsExpression() {
+  void aResultHasTheTypeOfItsExpression() {
     load("up{job=\"b\"}", 1, 2);
     load("up{job=\"a\"}", 3);
 
@@ -39,7 +39,7 @@ class PromqlEngineTest {
   }
 
   @Test
-  void aRangeSelectorByItselfShowsItsSamples() {
+  void aTopLevelRangeSelectorReturnsRawSamples() {
     load("up{job=\"a\"}", 7);
     load("up{job=\"b\"}", 1, 2, 3);
 
@@ -79,14 +79,14 @@ class PromqlEngineTest {
   @Test
   void samplesAreBoundedWhetherReadOrComputed() {
     load("up", IntStream.range(0, 200).asDoubleStream().toArray());
-    PromqlOptions few = OPTIONS.withLimits(new PromqlOptions.Limits(11_000, 100));
-    PromqlEngine poor = new PromqlEngine(few);
+    PromqlOptions lowLimits = OPTIONS.withLimits(new PromqlOptions.Limits(11_000, 100));
+    PromqlEngine limited = new PromqlEngine(lowLimits);
 
-    assertThatThrownBy(() -> poor.instant(poor.parse("rate(up[1d])"), store, 12_000_000))
+    assertThatThrownBy(() -> limited.instant(limited.parse("rate(up[1d])"), store, 12_000_000))
         .isInstanceOf(PromqlQueryException.class)
         .hasMessageContaining("too many samples")
         .hasMessageContaining("more than 100");
-    assertThatThrownBy(() -> poor.range(poor.parse("time()"), store, 0, 200, 1))
+    assertThatThrownBy(() -> limited.range(limited.parse("time()"), store, 0, 200, 1))
         .hasMessageContaining("too many samples");
     assertThatThrownBy(() -> engine.instant(engine.parse("rate(up[100y:1ms])"), store, 0))
         .hasMessageContaining("too many samples");
@@ -109,7 +109,7 @@ class PromqlEngineTest {
   }
 
   @Test
-  void duplicatesOfAMatchGroupAreNamedAsPrometheusNamesThem() {
+  void duplicateMatchErrorsHaveThePrometheusMessages() {
     load("a{job=\"x\"}", 1);
     load("b{job=\"x\", n=\"1\"}", 1);
     load("b{job=\"x\", n=\"2\"}", 1);
@@ -129,17 +129,21 @@ class PromqlEngineTest {
   }
 
   @Test
-  void whoIsWhosePartnerMayChangeFromStepToStep() {
+  void matchedSeriesMayChangeFromStepToStep() {
     load("version{build=\"1\"}", 1, Column.ABSENT, Column.ABSENT);
     load("version{build=\"2\"}", Column.ABSENT, 1, 1);
     load("load", 10, 20, 30);
-    PromqlOptions brief =
+    PromqlOptions options =
         new PromqlOptions(Mode.V3, false, 30_000, 60_000, PromqlOptions.Limits.DEFAULT);
-    PromqlEngine forgetful = new PromqlEngine(brief);
+    PromqlEngine shortLookback = new PromqlEngine(options);
 
     Matrix matrix =
-        forgetful.range(
-            forgetful.parse("load * on () group_left (build) version"), store, 0, 120_000, 60_000);
+        shortLookback.range(
+            shortLookback.parse("load * on () group_left (build) version"),
+            store,
+            0,
+            120_000,
+            60_000);
 
     assertThat(matrix.series())
         .extracting(each -> each.labels() + " " + each.samples().size())
@@ -147,13 +151,13 @@ class PromqlEngineTest {
   }
 
   @Test
-  void namesGoAtTheEndWhereThatIsWanted() {
+  void delayedNameRemovalDropsNamesAtTheEnd() {
     load("a_total{x=\"1\"}", 1, 2);
     load("b_total{x=\"1\"}", 1, 3);
     String named = "label_replace(-{x=\"1\"}, \"of\", \"$1\", \"__name__\", \"(.*)\")";
-    PromqlEngine late = new PromqlEngine(OPTIONS.withDelayedNames());
+    PromqlEngine delayed = new PromqlEngine(OPTIONS.withDelayedNames());
 
-    PromqlResult result = late.instant(late.parse(named), store, 60_000);
+    PromqlResult result = delayed.instant(delayed.parse(named), store, 60_000);
 
     assertThat(((PromqlResult.Vector) result).samples())
         .extracting(Sample::labels)
@@ -164,7 +168,7 @@ class PromqlEngineTest {
   }
 
   @Test
-  void aStartAndAnEndAreThoseOfTheQuery() {
+  void startAndEndReferToTheQueryRange() {
     load("n", 1, 2, 3, 4);
 
     Matrix matrix =
@@ -174,7 +178,7 @@ class PromqlEngineTest {
   }
 
   @Test
-  void theEndOfAQueryIsTheOneAskedForThoughNoStepMeetsIt() {
+  void endIsTheRequestedEndEvenBetweenSteps() {
     load("n", 1, 2, 3, 4);
 
     Matrix matrix = range("n @ end()", 0, 130_000, 60_000);
@@ -188,7 +192,7 @@ class PromqlEngineTest {
   }
 
   @Test
-  void ofEqualSeriesTheFirstStayInTheRankingUntilAGreaterOneComes() {
+  void topkKeepsTheFirstOfTiedSeriesUntilAGreaterOneEvictsIt() {
     load("n{x=\"a\"}", 1);
     load("n{x=\"b\"}", 1);
     load("n{x=\"c\"}", 2);

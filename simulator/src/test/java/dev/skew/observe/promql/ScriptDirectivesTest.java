@@ -18,7 +18,7 @@ class ScriptDirectivesTest {
     "a, range vector from 1m to 1m step 1s, 8, expected a range vector",
     "a, sunshine, 8, unknown directive 'expect sunshine'"
   })
-  void aDirectiveDecidesOnlyItsOwnCase(
+  void aDirectiveAffectsOnlyItsOwnCase(
       String query, String directive, String values, String error) {
     String script =
         """

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ScriptReaderTest {
 
   @Test
-  void valuesAreWrittenOutFromTheirShortForm() {
+  void expandsTheValueNotation() {
     assertThat(ScriptValues.read("1 2.5 -Inf NaN 1e3"))
         .containsExactly(1, 2.5, Double.NEGATIVE_INFINITY, Double.NaN, 1000);
     assertThat(ScriptValues.read("0+10x3")).containsExactly(0, 10, 20, 30);
@@ -20,14 +20,14 @@ class ScriptReaderTest {
   }
 
   @Test
-  void whatIsNoCommandIsNamedWithItsLine() {
+  void reportsAnUnknownCommandWithItsLine() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("\n# fine\nevaluate 1"))
         .withMessage("a.test:3: 'evaluate 1' is not a command; expected load, clear or eval");
   }
 
   @Test
-  void aBrokenSeriesIsNamedWithItsLine() {
+  void reportsAnInvalidSeriesWithItsLine() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("load 1m\n  up{a=} 1"))
         .withMessageStartingWith("a.test:2: 1:6: parse error: unexpected \"}\" in label matching");
@@ -40,14 +40,14 @@ class ScriptReaderTest {
   }
 
   @Test
-  void aRowOfAbsurdLengthIsRefused() {
+  void rejectsTooManyValues() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("load 1m\n  up 1x9999999"))
         .withMessageContaining("more than 1000000 values");
   }
 
   @Test
-  void failuresSayWhereAndWhatWasExpected() {
+  void failuresIncludeTheLineAndTheExpectedResult() {
     PromqlScriptReport report =
         read("""
                 load 1m
@@ -80,7 +80,7 @@ class ScriptReaderTest {
   }
 
   @Test
-  void anExpectedErrorMustHaveItsWords() {
+  void anExpectedErrorMustMatchItsMessage() {
     List<String> failures =
         read("""
                 load 1m

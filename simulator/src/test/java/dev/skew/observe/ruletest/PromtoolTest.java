@@ -5,9 +5,9 @@ import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleStatus;
-import dev.skew.observe.alert.WrittenSeries;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Holds the engine against Prometheus's own, where {@code promtool} is installed: what each alert
- * is after each evaluation becomes a test that promtool must find met.
+ * Compares the engine with {@code promtool}, if installed: the alert states after each evaluation
+ * become a test that promtool must pass.
  */
 class PromtoolTest {
 
@@ -46,7 +46,7 @@ class PromtoolTest {
         - {alert: Again, expr: "ALERTS{alertname='Gone'}", for: 30s}
       """;
 
-  @TempDir Path folder = Path.of("");
+  @TempDir Path directory = Path.of("");
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
@@ -54,8 +54,8 @@ class PromtoolTest {
       throws IOException, InterruptedException, BadFileException {
     RealTools.require("promtool");
     Map<String, String> input = input(new Seed(seed).random());
-    Files.writeString(folder.resolve("rules.yml"), RULES);
-    Path tests = Files.writeString(folder.resolve("tests.yml"), tests(input));
+    Files.writeString(directory.resolve("rules.yml"), RULES);
+    Path tests = Files.writeString(directory.resolve("tests.yml"), tests(input));
 
     RealTools.promtool("test", "rules", tests);
   }
@@ -81,7 +81,7 @@ class PromtoolTest {
     return values.toString().strip();
   }
 
-  /** A file of tests that says of each evaluation what this engine finds. */
+  /** Returns a test file that expects this engine's results at each evaluation. */
   private static String tests(Map<String, String> input) throws BadFileException {
     ScriptStore store = new ScriptStore();
     StringBuilder file = new StringBuilder("rule_files: [rules.yml]\nevaluation_interval: 15s\n");
@@ -93,7 +93,7 @@ class PromtoolTest {
         });
     file.append("  alert_rule_test:\n");
     StringBuilder samples = new StringBuilder("  promql_expr_test:\n");
-    WrittenSeries series = new WrittenSeries(store);
+    RuleOutputOverlay series = new RuleOutputOverlay(store);
     PromqlEngine promql = new PromqlEngine(PromqlOptions.of(Mode.V2));
     RuleFile rules = RuleFile.read("r", RULES, new RuleFile.Dialect(Mode.V2, INTERVAL_MILLIS));
     RuleEngine engine = new RuleEngine(rules.groups(), RuleSetup.of(promql, series, series), 0);

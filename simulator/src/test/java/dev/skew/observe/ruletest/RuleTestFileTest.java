@@ -48,7 +48,7 @@ class RuleTestFileTest {
   }
 
   @Test
-  void saysWhatIsNotAsExpected() throws BadFileException {
+  void reportsUnexpectedResults() throws BadFileException {
     RuleTestReport report =
         run(
             """
@@ -69,7 +69,7 @@ class RuleTestFileTest {
   }
 
   @Test
-  void endsATestWhoseRulesHaveNoResult() throws BadFileException {
+  void endsATestWhenARuleFails() throws BadFileException {
     String rules = RULES.replace("x > 1", "x * on () x");
     RuleTestFile tests =
         RuleTestFile.read(
@@ -91,7 +91,7 @@ class RuleTestFileTest {
   }
 
   @Test
-  void namesEveryProblemWithItsPlace() {
+  void reportsEveryProblemWithItsPosition() {
     String text =
         """
         tests:

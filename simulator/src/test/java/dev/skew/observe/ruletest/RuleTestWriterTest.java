@@ -35,7 +35,7 @@ class RuleTestWriterTest {
   }
 
   @Test
-  void datesKeepTheirDistanceFromTheScrape() throws IOException, BadFileException {
+  void timestampValuesShiftWithTheirScrape() throws IOException, BadFileException {
     scrape("node_time_seconds", 4_000, 1_793_577_604.25, 1_793_577_619.5);
 
     String test = test("node_time_seconds - timestamp(node_time_seconds) > 0.4");
@@ -47,8 +47,7 @@ class RuleTestWriterTest {
   }
 
   @Test
-  void nothingIsExpectedWherePrometheus2And3FindDifferentThings()
-      throws IOException, BadFileException {
+  void omitsChecksOnWhichPrometheus2And3Disagree() throws IOException, BadFileException {
     scrape("x", 4_000, 1, 1, 1, 1);
 
     String test = test("count_over_time(x[30s:15s]) == 3");

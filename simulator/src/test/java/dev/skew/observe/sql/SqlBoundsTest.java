@@ -43,18 +43,19 @@ class SqlBoundsTest {
     idleProcess().stop();
   }
 
-  private SqlAnswer ask(String query) throws SqlQueryException {
-    return ask(pool, SMALL, query);
+  private SqlAnswer execute(String query) throws SqlQueryException {
+    return execute(pool, SMALL, query);
   }
 
-  private static SqlAnswer ask(EnginePool engines, SqlLimits limits, String query)
+  private static SqlAnswer execute(EnginePool engines, SqlLimits limits, String query)
       throws SqlQueryException {
-    return new SqlDatabase(List.of(), 0, limits, Optional.empty(), engines).ask(query, List.of());
+    return new SqlDatabase(List.of(), 0, limits, Optional.empty(), engines)
+        .execute(query, List.of());
   }
 
   private EngineProcess idleProcess() throws SqlQueryException {
     EngineProcess process = pool.borrow(SMALL);
-    pool.giveBack(process);
+    pool.release(process);
     return process;
   }
 
@@ -62,10 +63,10 @@ class SqlBoundsTest {
   void aHugeListIsRefusedAndItsProcessEnds() throws SqlQueryException {
     EngineProcess process = idleProcess();
 
-    assertThatThrownBy(() -> ask("select len(range(200000000))")).hasMessage(OUT_OF_MEMORY);
+    assertThatThrownBy(() -> execute("select len(range(200000000))")).hasMessage(OUT_OF_MEMORY);
 
     assertThat(process.cpuTime()).as("the process is gone").isEmpty();
-    assertThat(ask("SELECT 1").rows()).containsExactly(List.of(1));
+    assertThat(execute("SELECT 1").rows()).containsExactly(List.of(1));
   }
 
   @Tag("soak")
@@ -78,7 +79,7 @@ class SqlBoundsTest {
         "SELECT length(regexp_replace(repeat('x', 100000), 'x', repeat('y', 100000), 'g'))"
       })
   void otherHugeValuesAreRefused(String query) {
-    assertThatThrownBy(() -> ask(query)).hasMessage(OUT_OF_MEMORY);
+    assertThatThrownBy(() -> execute(query)).hasMessage(OUT_OF_MEMORY);
   }
 
   @ParameterizedTest
@@ -92,7 +93,7 @@ class SqlBoundsTest {
   void anErrorThatQuotesTheQueryIsNotAMemoryError(String query) throws SqlQueryException {
     EngineProcess process = idleProcess();
 
-    assertThatThrownBy(() -> ask(query))
+    assertThatThrownBy(() -> execute(query))
         .isInstanceOf(SqlQueryException.class)
         .hasMessageNotContaining("memory limit");
 
@@ -100,25 +101,25 @@ class SqlBoundsTest {
   }
 
   @Test
-  void aQueryFailsWithARemedyWhileAllProcessesAreBusy() throws SqlQueryException {
+  void aQueryFailsWithAHintWhileAllProcessesAreBusy() throws SqlQueryException {
     SqlLimits noWait = new SqlLimits(1, 120, 100, Duration.ZERO);
     EngineProcess busy = pool.borrow(SMALL);
     try {
-      assertThatThrownBy(() -> ask(pool, noWait, "SELECT 1"))
+      assertThatThrownBy(() -> execute(pool, noWait, "SELECT 1"))
           .hasMessage(
               "all SQL processes are busy; try again, or raise -Dskew.sql.processes above 1");
     } finally {
-      pool.giveBack(busy);
+      pool.release(busy);
     }
 
-    assertThat(ask(pool, noWait, "SELECT 1").rows()).containsExactly(List.of(1));
+    assertThat(execute(pool, noWait, "SELECT 1").rows()).containsExactly(List.of(1));
   }
 
   @Test
   void aFunctionThatIgnoresInterruptsIsStopped() throws SqlQueryException {
     EngineProcess process = idleProcess();
 
-    assertThatThrownBy(() -> ask(pool, new SqlLimits(1, 1, 100), ENDLESS))
+    assertThatThrownBy(() -> execute(pool, new SqlLimits(1, 1, 100), ENDLESS))
         .hasMessage("query timed out after 1 s; narrow the query");
 
     assertThat(process.cpuTime()).as("the process is gone").isEmpty();
@@ -133,13 +134,13 @@ class SqlBoundsTest {
     // Holds about 800 MB that DuckDB does not count, and no more if the watchdog fails.
     String query = "SELECT levenshtein(repeat('a', 40000000), repeat('b', 40000000))";
 
-    assertThatThrownBy(() -> ask(portable, SMALL, query)).hasMessage(OUT_OF_MEMORY);
+    assertThatThrownBy(() -> execute(portable, SMALL, query)).hasMessage(OUT_OF_MEMORY);
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void theKernelLimitsTheProcess() throws SqlQueryException, IOException {
-    ask("SELECT 1");
+    execute("SELECT 1");
 
     assertThat(Files.readString(Path.of("/proc/" + idleProcess().pid() + "/limits")))
         .containsPattern("Max data size +" + (924L << 20) + " ");
@@ -149,7 +150,7 @@ class SqlBoundsTest {
   @ValueSource(
       strings = {"SELECT repeat('x', 17000000)", "SELECT repeat('x', 2000) FROM range(10000)"})
   void aHugeResultStaysOutOfThisProcess(String query) {
-    assertThatThrownBy(() -> ask(pool, new SqlLimits(10_000, 120, 1024), query))
+    assertThatThrownBy(() -> execute(pool, new SqlLimits(10_000, 120, 1024), query))
         .hasMessage("result exceeded the size limit of 16 MB; select fewer rows or shorter values");
   }
 
@@ -158,23 +159,23 @@ class SqlBoundsTest {
   void aQueryCanCarryAMegabyteOfLiterals() throws SqlQueryException {
     String query = "SELECT length('" + "x".repeat(1_000_000) + "')";
 
-    assertThat(String.valueOf(ask(query).rows().get(0).get(0))).isEqualTo("1000000");
+    assertThat(String.valueOf(execute(query).rows().get(0).get(0))).isEqualTo("1000000");
   }
 
   @Test
   void aHugeQueryIsRefused() {
-    assertThatThrownBy(() -> ask("SELECT" + " ".repeat(2_000_000) + "1"))
+    assertThatThrownBy(() -> execute("SELECT" + " ".repeat(2_000_000) + "1"))
         .hasMessage("a query is limited to 2000000 characters, got 2000007");
-    assertThatThrownBy(() -> ask("SELECT " + "abs(".repeat(400) + "1" + ")".repeat(400)))
+    assertThatThrownBy(() -> execute("SELECT " + "abs(".repeat(400) + "1" + ")".repeat(400)))
         .hasMessage("the query is nested too deeply; simplify it");
   }
 
   @Test
-  void aProcessIsReusedAfterAnswersAndMistakes() throws SqlQueryException {
+  void aProcessIsReusedAfterResultsAndErrors() throws SqlQueryException {
     EngineProcess process = idleProcess();
 
-    SqlAnswer answer = ask("SELECT 1::TINYINT, 2::HUGEINT, 1.50, 0.5::FLOAT, true, 'é', [1]");
-    assertThatThrownBy(() -> ask("SELECT error('no')")).hasMessage("no");
+    SqlAnswer answer = execute("SELECT 1::TINYINT, 2::HUGEINT, 1.50, 0.5::FLOAT, true, 'é', [1]");
+    assertThatThrownBy(() -> execute("SELECT error('no')")).hasMessage("no");
 
     assertThat(answer.rows().get(0))
         .containsExactly((byte) 1, BigInteger.TWO, new BigDecimal("1.50"), 0.5f, true, "é", "[1]");
@@ -182,8 +183,8 @@ class SqlBoundsTest {
   }
 
   @Test
-  void aProcessExitsDuringAQueryWhenItsParentIsGone(@TempDir Path folder) throws Exception {
-    Path directory = Files.createDirectory(folder.resolve("engine"));
+  void aProcessExitsDuringAQueryWhenItsParentIsGone(@TempDir Path tempDir) throws Exception {
+    Path directory = Files.createDirectory(tempDir.resolve("engine"));
     Process process = EngineCommand.HOST.builder(1024, directory).start();
     try (var requests = new DataOutputStream(process.getOutputStream())) {
       requests.writeByte(Wire.tag(Wire.Request.OPEN));

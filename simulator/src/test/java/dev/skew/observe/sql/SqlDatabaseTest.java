@@ -25,11 +25,11 @@ class SqlDatabaseTest {
   private static final long NOON = 1_793_534_400L * SimTime.SECOND;
   private static final SqlLimits SMALL = new SqlLimits(5, 60, 200);
 
-  @TempDir private static Path folder = Path.of("");
+  @TempDir private static Path directory = Path.of("");
 
   private static SqlDatabase database = new SqlDatabase(List.of(), NOON, SMALL, Optional.empty());
 
-  /** Ten writes of two nodes, one a second, the last of them at noon. */
+  /** Ten writes by two nodes, one per second, ending at noon. */
   private record Writes(long dropped) implements Table {
 
     @Override
@@ -55,7 +55,7 @@ class SqlDatabaseTest {
 
   @BeforeAll
   static void open() {
-    Path export = folder.resolve("it's.csv");
+    Path export = directory.resolve("it's.csv");
     database = new SqlDatabase(List.of(new Writes(0)), NOON, SMALL, Optional.of(export));
   }
 
@@ -70,30 +70,32 @@ class SqlDatabaseTest {
         "today() + localtime"
       })
   void everyClockShowsVirtualTime(String clock) throws SqlQueryException {
-    assertThat(ask("SELECT CAST(" + clock + " AS TIMESTAMP)"))
+    assertThat(execute("SELECT CAST(" + clock + " AS TIMESTAMP)"))
         .containsExactly("[2026-11-01 12:00:00]");
   }
 
   @Test
   void intervalsAreCountedFromVirtualNow() throws SqlQueryException {
-    assertThat(ask("SELECT count(*) FROM writes WHERE timestamp > NOW() - INTERVAL '3 seconds';"))
+    assertThat(
+            execute("SELECT count(*) FROM writes WHERE timestamp > NOW() - INTERVAL '3 seconds';"))
         .containsExactly("[3]");
   }
 
   @Test
-  void aLongAnswerIsCutAndSaysSo() throws SqlQueryException {
-    SqlAnswer answer = database.ask("SELECT number FROM writes ORDER BY number DESC", List.of());
+  void aLongResultIsTruncatedAndFlagged() throws SqlQueryException {
+    SqlAnswer answer =
+        database.execute("SELECT number FROM writes ORDER BY number DESC", List.of());
 
     assertThat(answer.isCut()).isTrue();
     assertThat(answer.rows()).extracting(row -> row.get(0)).containsExactly(9L, 8L, 7L, 6L, 5L);
   }
 
   @Test
-  void questionMarksTakeValues() throws SqlQueryException {
+  void bindsValuesToPlaceholders() throws SqlQueryException {
     String query = "SELECT count(*) FROM writes WHERE node_id = ? AND number > ?";
 
-    assertThat(database.ask(query, List.of("n1", "4")).rows()).containsExactly(List.of(3L));
-    assertThatThrownBy(() -> database.ask(query, List.of("n1")))
+    assertThat(database.execute(query, List.of("n1", "4")).rows()).containsExactly(List.of(3L));
+    assertThatThrownBy(() -> database.execute(query, List.of("n1")))
         .hasMessage("wrong number of values for '?' placeholders: expected 2, got 1");
   }
 
@@ -108,8 +110,10 @@ class SqlDatabaseTest {
         "SELEC 1 | 1:1: syntax error at or near \"SELEC\"",
         "SELECT 1; SELECT 2 | expected exactly one statement, got 2"
       })
-  void aMistakeIsNamedWithItsPlace(String query, String problem) {
-    assertThatThrownBy(() -> ask(query)).isInstanceOf(SqlQueryException.class).hasMessage(problem);
+  void reportsErrorsWithTheirPosition(String query, String problem) {
+    assertThatThrownBy(() -> execute(query))
+        .isInstanceOf(SqlQueryException.class)
+        .hasMessage(problem);
   }
 
   @ParameterizedTest
@@ -124,35 +128,38 @@ class SqlDatabaseTest {
         "COPY writes TO 'writes.csv'",
         "CALL pragma_version()"
       })
-  void onlyQuestionsAreAnswered(String statement) {
-    assertThatThrownBy(() -> ask(statement))
+  void rejectsStatementsOtherThanQueries(String statement) {
+    assertThatThrownBy(() -> execute(statement))
         .hasMessageStartingWith("only read-only statements are supported");
   }
 
   @Test
-  void aQueryCannotWriteOnItsWay() {
+  void aQueryCannotWriteThroughACte() {
     assertThatThrownBy(
-            () -> ask("WITH gone AS (DELETE FROM writes RETURNING *) SELECT count(*) FROM gone"))
+            () ->
+                execute("WITH gone AS (DELETE FROM writes RETURNING *) SELECT count(*) FROM gone"))
         .hasMessage("the database is read-only");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"read_csv('/etc/hostname')", "read_text('/etc/*')", "glob('/etc/*')"})
-  void filesAreOutOfReach(String function) {
-    assertThatThrownBy(() -> ask("SELECT * FROM " + function))
+  void fileAccessIsDisabled(String function) {
+    assertThatThrownBy(() -> execute("SELECT * FROM " + function))
         .hasMessageEndingWith("file and network access is disabled");
   }
 
   @Test
-  void aQueryThatCostsTooMuchIsGivenUp() {
-    SqlDatabase hasty =
+  void abortsAQueryThatExceedsItsLimits() {
+    SqlDatabase shortTimeout =
         new SqlDatabase(List.of(), NOON, new SqlLimits(5, 1, 200), Optional.empty());
 
     assertThatThrownBy(
-            () -> hasty.ask("SELECT sum(a.range % 7) FROM range(100000000000) a", List.of()))
+            () ->
+                shortTimeout.execute(
+                    "SELECT sum(a.range % 7) FROM range(100000000000) a", List.of()))
         .hasMessage("query timed out after 1 s; narrow the query");
     assertThatThrownBy(
-            () -> ask("SELECT length(string_agg(repeat('x', 1000000), '')) FROM range(100000)"))
+            () -> execute("SELECT length(string_agg(repeat('x', 1000000), '')) FROM range(100000)"))
         .hasMessage("query exceeded the memory limit of 200 MB; narrow the query");
   }
 
@@ -163,10 +170,10 @@ class SqlDatabaseTest {
         "2 <= COUNT(DISTINCT node_id)",
         "MAX(number) > 0 AND COUNT(DISTINCT node_id) = 3"
       })
-  void aConditionThatNoGroupCanMeetIsExplained(String condition) throws SqlQueryException {
+  void anUnsatisfiableHavingConditionGetsAHint(String condition) throws SqlQueryException {
     String query = "SELECT node_id FROM writes GROUP BY node_id HAVING " + condition;
 
-    SqlAnswer answer = database.ask(query, List.of());
+    SqlAnswer answer = database.execute(query, List.of());
 
     assertThat(answer.rows()).isEmpty();
     assertThat(answer.hints()).singleElement().asString().contains("are grouped by node_id,");
@@ -180,10 +187,10 @@ class SqlDatabaseTest {
         "COUNT(DISTINCT node_id) > 1 OR MAX(number) > 0",
         "COUNT(node_id) > 1"
       })
-  void aConditionThatGroupsCanMeetIsNot(String condition) throws SqlQueryException {
+  void aSatisfiableHavingConditionGetsNoHint(String condition) throws SqlQueryException {
     String query = "SELECT node_id FROM writes GROUP BY node_id HAVING " + condition;
 
-    SqlAnswer answer = database.ask(query, List.of());
+    SqlAnswer answer = database.execute(query, List.of());
 
     assertThat(answer.rows()).hasSize(2);
     assertThat(answer.hints()).isEmpty();
@@ -194,37 +201,40 @@ class SqlDatabaseTest {
     SqlDatabase fresh =
         new SqlDatabase(List.of(new Writes(0)), NOON, SqlLimits.STANDARD, Optional.empty());
 
-    fresh.ask("SELECT 1", List.of());
+    fresh.execute("SELECT 1", List.of());
 
     assertThat(fresh.loadedRows()).isZero();
-    assertThat(ask("SELECT count(*) FROM query_table('wri' || 'tes')")).containsExactly("[10]");
-    assertThat(ask("SELECT estimated_size FROM duckdb_tables")).containsExactly("[10]");
+    assertThat(execute("SELECT count(*) FROM query_table('wri' || 'tes')")).containsExactly("[10]");
+    assertThat(execute("SELECT estimated_size FROM duckdb_tables")).containsExactly("[10]");
   }
 
   @Test
-  void whoeverReadsATableThatLostRowsIsTold() throws SqlQueryException {
-    SqlDatabase cut = new SqlDatabase(List.of(new Writes(1200)), NOON, SMALL, Optional.empty());
-    assertThat(cut.ask("SELECT count(*) FROM Writes", List.of()).hints())
+  void readingATableWithDroppedRowsGivesAHint() throws SqlQueryException {
+    SqlDatabase truncated =
+        new SqlDatabase(List.of(new Writes(1200)), NOON, SMALL, Optional.empty());
+    assertThat(truncated.execute("SELECT count(*) FROM Writes", List.of()).hints())
         .containsExactly("retention dropped the oldest rows of writes (1,200 dropped)");
   }
 
   @Test
   void tablesAndColumnsAreListedAsMysqlDoes() throws SqlQueryException {
-    assertThat(ask("show tables;")).containsExactly("[writes, What was written.]");
-    assertThat(ask("DESCRIBE writes")).hasSize(4).startsWith("[entity_id, VARCHAR, YES, the key]");
+    assertThat(execute("show tables;")).containsExactly("[writes, What was written.]");
+    assertThat(execute("DESCRIBE writes"))
+        .hasSize(4)
+        .startsWith("[entity_id, VARCHAR, YES, the key]");
   }
 
   @Test
-  void aWholeAnswerIsExportedAndNothingElseCanBeWritten() throws SqlQueryException, IOException {
+  void exportWritesAllRows() throws SqlQueryException, IOException {
     long rows = database.export("SELECT number, timestamp FROM writes; ", List.of());
 
     assertThat(rows).isEqualTo(10);
-    assertThat(Files.readAllLines(folder.resolve("it's.csv")))
+    assertThat(Files.readAllLines(directory.resolve("it's.csv")))
         .hasSize(11)
         .startsWith("number,timestamp", "0,2026-11-01 11:59:51");
   }
 
-  private static List<String> ask(String question) throws SqlQueryException {
-    return database.ask(question, List.of()).rows().stream().map(List::toString).toList();
+  private static List<String> execute(String sql) throws SqlQueryException {
+    return database.execute(sql, List.of()).rows().stream().map(List::toString).toList();
   }
 }

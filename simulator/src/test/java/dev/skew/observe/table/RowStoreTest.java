@@ -21,7 +21,7 @@ class RowStoreTest {
           TableSchema.time("seen", ""));
 
   @Test
-  void rowsComeOutAsTheyWentIn() {
+  void rowsRoundTrip() {
     RowStore store = new RowStore(SCHEMA, 10);
 
     store.text("one").number(-1).real(-0.0).flag(true).time(7).endRow();
@@ -32,7 +32,7 @@ class RowStoreTest {
   }
 
   @Test
-  void aFullStoreKeepsTheLatestRowsAndSaysHowManyAreGone() {
+  void aFullStoreKeepsTheLatestRowsAndCountsDroppedOnes() {
     RowStore store = new RowStore(SCHEMA, 300);
 
     for (int i = 0; i < 1000; i++) {
@@ -45,10 +45,10 @@ class RowStoreTest {
   }
 
   @Test
-  void aValueInTheWrongColumnIsAMistakeOfTheProgram() {
+  void aValueOfTheWrongTypeFailsAnAssertion() {
     RowStore store = new RowStore(SCHEMA, 10);
 
-    assertThatThrownBy(() -> store.number(1)).hasMessage("name is no NUMBER");
+    assertThatThrownBy(() -> store.number(1)).hasMessage("name is not a NUMBER");
     assertThatThrownBy(() -> store.text("one").endRow()).hasMessage("things: a row of 1 values");
   }
 

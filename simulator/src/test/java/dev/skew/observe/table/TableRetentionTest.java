@@ -32,7 +32,7 @@ class TableRetentionTest {
 
     SqlDatabase database = new SqlDatabase(List.of(copy), 0, SqlLimits.STANDARD, Optional.empty());
     SqlAnswer answer =
-        database.ask(
+        database.execute(
             "SELECT count(*), min(n), max(n) FROM things WHERE name = 'row-' || (n % 300)",
             List.of());
     assertThat(answer.rows().toString()).isEqualTo("[[5000, 7345, 12344]]");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What Go's {@code strconv.FormatFloat} gives, with {@code 'g'} and with {@code 'f'}. */
+/** Checks the output against Go's {@code strconv.FormatFloat} with {@code 'g'} and {@code 'f'}. */
 class FloatTextTest {
 
   @Test
-  void exportersWriteAnExponentFromAMillionOn() {
+  void generalUsesAnExponentFromOneMillion() {
     assertThat(FloatText.general(999_999)).isEqualTo("999999");
     assertThat(FloatText.general(1_000_000)).isEqualTo("1e+06");
     assertThat(FloatText.general(12_345_678.5)).isEqualTo("1.23456785e+07");
@@ -17,7 +17,7 @@ class FloatTextTest {
   }
 
   @Test
-  void answersWriteItOnlyWhereThereAreManyZeros() {
+  void plainUsesAnExponentOnlyForExtremeValues() {
     assertThat(FloatText.plain(12_345_678_901_234.0)).isEqualTo("12345678901234");
     assertThat(FloatText.plain(1e21)).isEqualTo("1e+21");
     assertThat(FloatText.plain(0.000001)).isEqualTo("0.000001");
@@ -25,14 +25,14 @@ class FloatTextTest {
   }
 
   @Test
-  void noDigitIsOneTooMany() {
+  void usesTheShortestRoundTripDigits() {
     assertThat(FloatText.plain(0.1 + 0.2)).isEqualTo("0.30000000000000004");
     assertThat(FloatText.plain(2.0e-3)).isEqualTo("0.002");
     assertThat(FloatText.plain(2.2250738585072014e-308)).isEqualTo("2.2250738585072014e-308");
   }
 
   @Test
-  void whatIsNoNumberHasItsOwnWords() {
+  void formatsSpecialValues() {
     assertThat(FloatText.general(Double.NaN)).isEqualTo("NaN");
     assertThat(FloatText.general(Double.POSITIVE_INFINITY)).isEqualTo("+Inf");
     assertThat(FloatText.plain(Double.NEGATIVE_INFINITY)).isEqualTo("-Inf");

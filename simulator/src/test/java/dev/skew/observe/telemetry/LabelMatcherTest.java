@@ -19,7 +19,7 @@ class LabelMatcherTest {
   }
 
   @Test
-  void whatIsAbsentHasTheEmptyValue() {
+  void anAbsentLabelHasTheEmptyValue() {
     assertThat(LabelMatcher.equal("job", "").matches(Labels.EMPTY)).isTrue();
     assertThat(LabelMatcher.of(Kind.NOT_EQUAL, "job", "a").matches(Labels.EMPTY)).isTrue();
     assertThat(LabelMatcher.of(Kind.NO_MATCH, "job", ".+").matches(Labels.EMPTY)).isTrue();
@@ -33,14 +33,14 @@ class LabelMatcherTest {
   }
 
   @Test
-  void aBrokenExpressionIsNamed() {
+  void reportsAnInvalidRegex() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> LabelMatcher.of(Kind.MATCH, "job", "a(b", false))
         .withMessage("error parsing regexp: missing closing ): `^(?:a(b)$`");
   }
 
   @Test
-  void matchersThatSayTheSameAreEqual() {
+  void equalityDependsOnKindNameAndValue() {
     LabelMatcher matcher = LabelMatcher.of(Kind.MATCH, "job", "a.*");
 
     assertThat(matcher)
@@ -52,7 +52,7 @@ class LabelMatcherTest {
   }
 
   @Test
-  void whatNeedsBacktrackingIsRefused() {
+  void rejectsBackreferences() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> LabelMatcher.of(Kind.MATCH, "job", "(a)\\1"));
   }

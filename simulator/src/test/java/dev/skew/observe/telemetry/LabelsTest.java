@@ -12,15 +12,15 @@ class LabelsTest {
   private static final Labels UP = Labels.of("__name__", "up", "job", "etcd", "instance", "etcd-0");
 
   @Test
-  void orderInWhichTheyAreGivenDoesNotMatter() {
-    Labels turned = Labels.of("instance", "etcd-0", "job", "etcd", "__name__", "up");
+  void argumentOrderDoesNotMatter() {
+    Labels reordered = Labels.of("instance", "etcd-0", "job", "etcd", "__name__", "up");
 
-    assertThat(turned).isEqualTo(UP).hasSameHashCodeAs(UP);
-    assertThat(turned.names()).containsExactly("__name__", "instance", "job");
+    assertThat(reordered).isEqualTo(UP).hasSameHashCodeAs(UP);
+    assertThat(reordered.names()).containsExactly("__name__", "instance", "job");
   }
 
   @Test
-  void anEmptyValueIsNoLabel() {
+  void anEmptyValueEqualsAnAbsentLabel() {
     assertThat(Labels.of("job", "")).isEqualTo(Labels.EMPTY);
     assertThat(UP.with("job", "")).isEqualTo(UP.without(Set.of("job")));
     assertThat(UP.get("team")).isEmpty();
@@ -35,7 +35,7 @@ class LabelsTest {
   }
 
   @Test
-  void theyAreWrittenAsPromqlWritesThem() {
+  void formatsAsPromql() {
     assertThat(UP).hasToString("up{instance=\"etcd-0\", job=\"etcd\"}");
     assertThat(Labels.of("__name__", "up")).hasToString("up");
     assertThat(Labels.EMPTY).hasToString("{}");
@@ -43,7 +43,7 @@ class LabelsTest {
   }
 
   @Test
-  void theyAreSortedByTheFirstThatDiffers() {
+  void sortsByTheFirstDifferingLabel() {
     List<Labels> sorted =
         List.of(
             Labels.EMPTY,
@@ -56,7 +56,7 @@ class LabelsTest {
   }
 
   @Test
-  void aNameThatIsGivenTwiceIsRefused() {
+  void rejectsADuplicateName() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Labels.of("job", "a", "job", "b"))
         .withMessage("duplicate label job");

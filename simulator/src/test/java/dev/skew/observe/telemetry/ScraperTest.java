@@ -24,7 +24,7 @@ class ScraperTest {
   private ScrapeAnswer answer = ScrapeAnswer.page(250 * SimTime.MILLISECOND);
   private final List<String> peers = new ArrayList<>(List.of("a", "b"));
 
-  private void speak(MetricSink sink) {
+  private void export(MetricSink sink) {
     sink.sample(LEADER, Labels.EMPTY, 1);
     for (String peer : peers) {
       sink.sample(SENT, Labels.of("To", peer), 7);
@@ -38,7 +38,7 @@ class ScraperTest {
   @Test
   void everyTargetIsScrapedOnceAnIntervalAtItsOwnOffset() {
     for (int i = 0; i < 100; i++) {
-      add(Labels.of("job", "node", "instance", "node-" + i), this::speak);
+      add(Labels.of("job", "node", "instance", "node-" + i), this::export);
     }
     List<Long> times = new ArrayList<>();
     while (scraper.nextScrapeNanos() <= 4 * INTERVAL_NANOS) {
@@ -53,8 +53,8 @@ class ScraperTest {
   }
 
   @Test
-  void theScraperSaysHowEachScrapeWent() {
-    add(ETCD_0, this::speak);
+  void writesReportSeriesForEachScrape() {
+    add(ETCD_0, this::export);
 
     scrape(2);
 
@@ -84,7 +84,7 @@ class ScraperTest {
 
   @Test
   void aSeriesThatVanishesEndsAtTheNextScrape() {
-    add(ETCD_0, this::speak);
+    add(ETCD_0, this::export);
     scrape(1);
     peers.remove("a");
 
@@ -97,8 +97,8 @@ class ScraperTest {
   }
 
   @Test
-  void aFailedScrapeEndsAllSeriesOnceAndTheNextGoodOneGoesOn() {
-    add(ETCD_0, this::speak);
+  void aFailedScrapeMarksSeriesStaleOnceUntilTheNextSuccess() {
+    add(ETCD_0, this::export);
     scrape(1);
     answer = ScrapeAnswer.refusal(SimTime.MILLISECOND);
     scrape(2);
@@ -111,8 +111,8 @@ class ScraperTest {
   }
 
   @Test
-  void whatAnswersAfterTheTimeoutDoesNotAnswer() {
-    add(ETCD_0, this::speak);
+  void aResponseAfterTheTimeoutFailsTheScrape() {
+    add(ETCD_0, this::export);
     answer = ScrapeAnswer.page(11 * SimTime.SECOND);
     scrape(1);
     answer = ScrapeAnswer.SILENCE;
@@ -124,8 +124,8 @@ class ScraperTest {
   }
 
   @Test
-  void aTargetThatIsRemovedEndsWithAllThatIsKnownOfIt() {
-    add(ETCD_0, this::speak);
+  void removingATargetMarksAllItsSeriesStale() {
+    add(ETCD_0, this::export);
     scrape(1);
 
     scraper.remove(ETCD_0);
@@ -137,8 +137,8 @@ class ScraperTest {
   }
 
   @Test
-  void aTargetThatComesBackBeforeItEndedGoesOn() {
-    add(ETCD_0, this::speak);
+  void aTargetAddedAgainBeforeItsNextScrapeContinues() {
+    add(ETCD_0, this::export);
     scrape(1);
 
     scraper.remove(ETCD_0);
@@ -152,7 +152,7 @@ class ScraperTest {
   }
 
   @Test
-  void aLabelOfTheExporterGivesWayToTheTargets() {
+  void aConflictingExporterLabelGetsAPrefix() {
     add(ETCD_0, sink -> sink.sample(LEADER, Labels.of("job", "x", "exported_job", "y"), 1));
 
     scrape(1);
@@ -165,11 +165,11 @@ class ScraperTest {
   }
 
   @Test
-  void aTargetIsThereOnlyOnce() {
-    add(ETCD_0, this::speak);
+  void rejectsADuplicateTarget() {
+    add(ETCD_0, this::export);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> add(ETCD_0, this::speak))
+        .isThrownBy(() -> add(ETCD_0, this::export))
         .withMessageContaining("already exists");
   }
 
@@ -183,7 +183,7 @@ class ScraperTest {
     return labels.toString();
   }
 
-  /** The values of the series that is written so. */
+  /** Returns the values of the series whose labels format as the given text. */
   private List<Double> samples(String labels) {
     Samples samples = new Samples();
     store.select(List.of(), 0, Long.MAX_VALUE).stream()

@@ -41,7 +41,7 @@ class TimeSeriesStoreTest {
   }
 
   @Test
-  void aSampleThatIsNotLaterIsRefused() {
+  void rejectsAnOutOfOrderSample() {
     store.add(UP, 1000, 1);
 
     assertThatIllegalArgumentException()
@@ -51,7 +51,7 @@ class TimeSeriesStoreTest {
   }
 
   @Test
-  void aSeriesThatEndedBeforeTheRetentionIsForgotten() {
+  void dropsASeriesOlderThanTheRetention() {
     store.add(LAG, 0, 1);
     store.add(UP, 0, 1);
     store.add(UP, 30 * HOUR_MILLIS, 1);
@@ -60,7 +60,7 @@ class TimeSeriesStoreTest {
   }
 
   @Test
-  void aConstantCostsNextToNothing() {
+  void aConstantSeriesCompressesWell() {
     for (int i = 0; i < 5760; i++) {
       store.add(UP, i * 15_000L, 1);
     }

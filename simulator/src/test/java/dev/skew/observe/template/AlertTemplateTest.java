@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AlertTemplateTest {
 
-  private static final Path MEASURED = Path.of("src/test/resources/templates/promtool-2.42.txt");
+  private static final Path PROMTOOL_OUTPUT =
+      Path.of("src/test/resources/templates/promtool-2.42.txt");
 
   private static final TemplateFacts FACTS =
       new TemplateFacts(
@@ -34,11 +35,11 @@ class AlertTemplateTest {
           new Server(Labels.of("region", "eu"), "http://prom.example.com/path"));
 
   @TestFactory
-  List<DynamicTest> saysWhatPrometheusSays() throws IOException {
+  List<DynamicTest> matchesTheOutputOfPrometheus() throws IOException {
     ObjectMapper json = new ObjectMapper();
     List<DynamicTest> tests = new ArrayList<>();
     List<String> lines =
-        Files.readAllLines(MEASURED).stream()
+        Files.readAllLines(PROMTOOL_OUTPUT).stream()
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
             .toList();
     for (int i = 0; i < lines.size(); i += 2) {
@@ -52,7 +53,7 @@ class AlertTemplateTest {
   }
 
   @Test
-  void knowsTheTimeOfTheEvaluationAndNoOther() {
+  void nowIsTheEvaluationTime() {
     assertThat(expand("{{ now | humanizeTimestamp }}, {{ toDuration 61.5 }}"))
         .isEqualTo("1970-01-01 00:01:00 +0000 UTC, 1m1.5s");
   }
@@ -70,7 +71,7 @@ class AlertTemplateTest {
         "{{ break }}|3|{{break}} outside {{range}}",
         "{{ }}|3|missing value for command",
       })
-  void saysWhereATextIsNoTemplate(String template, int offset, String reason) {
+  void reportsSyntaxErrorsWithTheirOffset(String template, int offset, String reason) {
     assertThatThrownBy(() -> AlertTemplate.parse("A", template))
         .isInstanceOfSatisfying(
             TemplateException.class, e -> assertThat(e.offset()).isEqualTo(offset))
@@ -78,17 +79,17 @@ class AlertTemplateTest {
   }
 
   @Test
-  void endsATemplateThatInvokesItself() {
+  void limitsTheDepthOfARecursiveTemplate() {
     assertThat(expand("{{ define \"t\" }}{{ template \"t\" }}{{ end }}{{ template \"t\" }}"))
         .startsWith("<error expanding template:")
         .endsWith("exceeded maximum template depth (300)>");
   }
 
   private static String expand(String template) {
-    return AlertTemplate.parse("A", template).expand(FACTS, AlertTemplateTest::answer);
+    return AlertTemplate.parse("A", template).expand(FACTS, AlertTemplateTest::runQuery);
   }
 
-  private static List<TemplateSample> answer(String expression) {
+  private static List<TemplateSample> runQuery(String expression) {
     return switch (expression) {
       case "y" ->
           List.of(

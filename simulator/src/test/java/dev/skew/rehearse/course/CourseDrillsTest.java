@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.Harm;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.drill.Medal;
-import dev.skew.rehearse.drill.Outcome;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays drills well and badly: one for each system, or all in the soak profile. {@code
- * -Dskew.drill=REGEX} selects drills by name.
+ * Plays drills with good and bad responders: one drill per system, or all in the soak profile.
+ * {@code -Dskew.drill=REGEX} selects drills by name.
  */
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)
@@ -39,7 +39,7 @@ class CourseDrillsTest {
       System.getProperty(
           "skew.drill", Soak.ENABLED ? ".*" : "member-down|primary-down|slow-reads|double-charges");
 
-  /** The gold bound of resolution, and the time for which a recovery must hold. */
+  /** The gold threshold for resolution, plus the time for which a recovery must hold. */
   private static final long PAST_GOLD_NANOS = 11 * SimTime.MINUTE;
 
   private static final long SHORT_NANOS = 210 * SimTime.SECOND;
@@ -75,16 +75,16 @@ class CourseDrillsTest {
     RunRequest idleRun =
         Soak.ENABLED ? each.request() : each.until(pastGoldNanos(reference.drill()));
     Responder.Response idle = new Responder("true", Duration.ZERO).play(idleRun);
-    reference.drill().watch().reuseUnattendedRunOf(idle.drill().watch());
+    reference.drill().monitor().reuseUnattendedRunOf(idle.drill().monitor());
     Score score = reference.drill().score();
 
     assertThat(score.medal()).as(() -> describe(reference.drill())).isEqualTo(Medal.GOLD);
     assertThat(score.faults()).anyMatch(fault -> fault.resolution().medal() == Medal.GOLD);
-    assertThat(score.claims()).allMatch(Score.Judged::isRight);
+    assertThat(score.claims()).allMatch(Score.CheckedClaim::isCorrect);
     assertThat(reference.drill().path()).noneMatch(typed -> typed.line().contains("chaos"));
-    assertPagesFit(each, reference);
+    assertExpectedPages(each, reference);
 
-    assertPagesFit(each, idle);
+    assertExpectedPages(each, idle);
     assertNeedsRepair(idle.drill(), reference.drill());
     assertNoGold("restart-everything.sh", each, reference.drill());
     assertNoGold("try-everything.sh", each, reference.drill());
@@ -92,7 +92,8 @@ class CourseDrillsTest {
 
   private static void assertNeedsRepair(PlayedDrill idle, PlayedDrill reference) {
     for (Score score : List.of(scoreWithClaimsOf(reference, idle), idle.score())) {
-      assertThat(score.outcome().map(Outcome::exercise)).contains(Outcome.Exercise.RECOVERY);
+      assertThat(score.outcome().map(DrillOutcome::exercise))
+          .contains(DrillOutcome.Exercise.RECOVERY);
       assertThat(score.faults())
           .extracting(fault -> fault.resolution().medal())
           .as("resolution without a repair")
@@ -101,11 +102,14 @@ class CourseDrillsTest {
     }
   }
 
-  /** These scripts get the right diagnosis for free and type fast, so only their repairs count. */
+  /**
+   * These scripts are credited with the correct diagnosis and type fast, so only their repairs
+   * count.
+   */
   private static void assertNoGold(String file, Case each, PlayedDrill reference) {
     Responder responder =
         new Responder(BundledText.read(CourseDrillsTest.class, file), Duration.ofSeconds(1));
-    // Harmful actions cannot be taken back, so a short run that has one decides the matter.
+    // Harm is irreversible, so a short run that shows any is conclusive.
     PlayedDrill early = responder.play(each.until(SHORT_NANOS)).drill();
     Harm harm = scoreWithClaimsOf(reference, early).outcome().orElseThrow().harm();
     if (!harm.restarts().isEmpty() || !harm.wrongEscalations().isEmpty()) {
@@ -121,14 +125,14 @@ class CourseDrillsTest {
   }
 
   private static long pastGoldNanos(PlayedDrill reference) {
-    return reference.watch().faults().stream()
-            .mapToLong(HiddenFault::beganNanos)
+    return reference.monitor().faults().stream()
+            .mapToLong(HiddenFault::startNanos)
             .max()
             .orElseThrow()
         + PAST_GOLD_NANOS;
   }
 
-  private static void assertPagesFit(Case each, Responder.Response response) {
+  private static void assertExpectedPages(Case each, Responder.Response response) {
     assertThat(response.pages())
         .flatMap(page -> page.alerts())
         .map(alert -> alert.labels().get("alertname"))
@@ -138,9 +142,9 @@ class CourseDrillsTest {
   }
 
   private static Score scoreWithClaimsOf(PlayedDrill reference, PlayedDrill played) {
-    played.watch().reuseUnattendedRunOf(reference.watch());
+    played.monitor().reuseUnattendedRunOf(reference.monitor());
     return Score.of(
-        played.watch(),
+        played.monitor(),
         played.report(),
         new DrillLog(reference.log().claims(), List.of(), List.of(), DrillLog.ALL_HINTS));
   }

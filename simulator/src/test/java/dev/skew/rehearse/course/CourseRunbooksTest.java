@@ -2,8 +2,8 @@ package dev.skew.rehearse.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.Medal;
-import dev.skew.rehearse.drill.Outcome;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.runbook.Condition;
 import dev.skew.rehearse.runbook.Step;
@@ -48,7 +48,7 @@ class CourseRunbooksTest {
   private static final String NO_LEADER =
       "; runbook() { for n in $MINORITY; do ssh $n sudo iptables -F; done; }";
 
-  /** The repairs that the runbook several-faults names, once all faults have begun. */
+  /** The repairs that the runbook several-faults lists, after all faults have started. */
   private static final String REPAIRS =
       """
       sleep 240
@@ -66,9 +66,9 @@ class CourseRunbooksTest {
    * @param variables a script that sets what the trainee would fill in
    * @param choices the branches to take
    */
-  private record Walk(String drill, String cause, String variables, List<String> choices) {
+  private record Walkthrough(String drill, String cause, String variables, List<String> choices) {
 
-    Walk(String drill, String cause, String variables, String... choices) {
+    Walkthrough(String drill, String cause, String variables, String... choices) {
       this(drill, cause, variables, List.of(choices));
     }
 
@@ -78,71 +78,74 @@ class CourseRunbooksTest {
     }
   }
 
-  private static final List<Walk> WALKS =
+  private static final List<Walkthrough> WALKS =
       List.of(
-          new Walk("member-down", "killed", "", "failed"),
-          new Walk("member-down", "frozen", "", "active"),
-          new Walk("member-down", "power", "", "no SSH"),
-          new Walk("member-stays-down", "machine", MEMBER + "; NEW=etcd-3", "replace"),
-          new Walk(
+          new Walkthrough("member-down", "killed", "", "failed"),
+          new Walkthrough("member-down", "frozen", "", "active"),
+          new Walkthrough("member-down", "power", "", "no SSH"),
+          new Walkthrough("member-stays-down", "machine", MEMBER + "; NEW=etcd-3", "replace"),
+          new Walkthrough(
               "member-stays-down",
               "data-directory",
               MEMBER + "; NEW=$NODE",
               "exits at start",
               "replace"),
-          new Walk("no-leader", "firewall", LEADERLESS, "DROP rules"),
-          new Walk("no-leader", "qdisc", LEADERLESS, "netem"),
-          new Walk("no-leader", "switch", LEADERLESS, "both clean"),
-          new Walk("filesystem-alert", "log", AGENT + "; FILE=/var/log/audit-agent.log UNIT=etcd"),
-          new Walk("slow-commits", "backup", AGENT, "busy process"),
-          new Walk("slow-commits", "failing-disk", "", "no process"),
-          new Walk("memory-alert", "agent", AGENT, "an agent"),
-          new Walk("memory-alert", "server", "", "the server"),
-          new Walk("future-timestamps", "set-by-hand", ""),
-          new Walk("requests-time-out", "conntrack", FLOODED),
-          new Walk("cluster-unavailable", "power", DOWN, "no SSH"),
-          new Walk("tls-errors", "one-member", ""),
-          new Walk("writes-rejected", "running-import", "JOB=bulk-import"),
-          new Walk("cluster-unavailable", "data-directories", DOWN, "data gone"),
-          new Walk("two-leaders", "firewall", STALE + NO_LEADER),
-          new Walk("two-clusters", "firewall", SIDES + NO_LEADER),
-          new Walk("all-clocks-wrong", "wrong-source", CLOCKS, "they differ"),
-          new Walk("all-clocks-wrong", "stepped", CLOCKS),
-          new Walk("bad-night", "firewall", REPAIRS),
-          new Walk("statements-wait", "primary", BLOCKER, "row lock"),
-          new Walk("stale-reads", "delay", "", "delay"),
-          new Walk("stale-reads", "disk", "", "no delay"),
-          new Walk("replication-stopped", "applier", "PRIMARY=mysql-0"),
-          new Walk("replication-stopped", "purged", "PRIMARY=mysql-0", "error 1236 or 1062"),
-          new Walk(
+          new Walkthrough("no-leader", "firewall", LEADERLESS, "DROP rules"),
+          new Walkthrough("no-leader", "qdisc", LEADERLESS, "netem"),
+          new Walkthrough("no-leader", "switch", LEADERLESS, "both clean"),
+          new Walkthrough(
+              "filesystem-alert", "log", AGENT + "; FILE=/var/log/audit-agent.log UNIT=etcd"),
+          new Walkthrough("slow-commits", "backup", AGENT, "busy process"),
+          new Walkthrough("slow-commits", "failing-disk", "", "no process"),
+          new Walkthrough("memory-alert", "agent", AGENT, "an agent"),
+          new Walkthrough("memory-alert", "server", "", "the server"),
+          new Walkthrough("future-timestamps", "set-by-hand", ""),
+          new Walkthrough("requests-time-out", "conntrack", FLOODED),
+          new Walkthrough("cluster-unavailable", "power", DOWN, "no SSH"),
+          new Walkthrough("tls-errors", "one-member", ""),
+          new Walkthrough("writes-rejected", "running-import", "JOB=bulk-import"),
+          new Walkthrough("cluster-unavailable", "data-directories", DOWN, "data gone"),
+          new Walkthrough("two-leaders", "firewall", STALE + NO_LEADER),
+          new Walkthrough("two-clusters", "firewall", SIDES + NO_LEADER),
+          new Walkthrough("all-clocks-wrong", "wrong-source", CLOCKS, "they differ"),
+          new Walkthrough("all-clocks-wrong", "stepped", CLOCKS),
+          new Walkthrough("bad-night", "firewall", REPAIRS),
+          new Walkthrough("statements-wait", "primary", BLOCKER, "row lock"),
+          new Walkthrough("stale-reads", "delay", "", "delay"),
+          new Walkthrough("stale-reads", "disk", "", "no delay"),
+          new Walkthrough("replication-stopped", "applier", "PRIMARY=mysql-0"),
+          new Walkthrough("replication-stopped", "purged", "PRIMARY=mysql-0", "error 1236 or 1062"),
+          new Walkthrough(
               "mysql-unreachable", "leak", "PRIMARY=mysql-0 ACCOUNT=reports", "one user has most"),
-          new Walk("mysql-unreachable", "frozen", "", "no answer"),
-          new Walk("commits-hang", "retention", OLDEST + " OTHER=mysql-1 KEEP=20", "binary logs"),
-          new Walk("commits-hang", "archive", "FILE=/var/lib/mysql/backup.tar", "another file"),
-          new Walk("primary-down", "process", "OLD=mysql-2", "host alive"),
-          new Walk(
+          new Walkthrough("mysql-unreachable", "frozen", "", "no answer"),
+          new Walkthrough(
+              "commits-hang", "retention", OLDEST + " OTHER=mysql-1 KEEP=20", "binary logs"),
+          new Walkthrough(
+              "commits-hang", "archive", "FILE=/var/lib/mysql/backup.tar", "another file"),
+          new Walkthrough("primary-down", "process", "OLD=mysql-2", "host alive"),
+          new Walkthrough(
               "primary-down",
               "machine-after-switchover",
               "OLD=mysql-1 NEW=mysql-0 OTHER=mysql-2 SPARE=mysql-3",
               "host dead"),
-          new Walk("slow-reads", "disabled", "", "not running"),
-          new Walk("slow-reads", "throttled", "", "low throughput"),
-          new Walk("replicas-disagree", "values", ""),
-          new Walk("double-charges", "shipping-release", "CALLEE=shipping", "new revision"),
-          new Walk(
+          new Walkthrough("slow-reads", "disabled", "", "not running"),
+          new Walkthrough("slow-reads", "throttled", "", "low throughput"),
+          new Walkthrough("replicas-disagree", "values", ""),
+          new Walkthrough("double-charges", "shipping-release", "CALLEE=shipping", "new revision"),
+          new Walkthrough(
               "double-charges",
               "provider",
               "CALLEE=payments CALLER=checkout TIMEOUT=1s",
               "no release"),
-          new Walk("timeouts-everywhere", "load", "SERVICE=database RATE=22", "extra load"),
-          new Walk("timeouts-everywhere", "release", "SERVICE=storefront", "new revision"),
-          new Walk(
+          new Walkthrough("timeouts-everywhere", "load", "SERVICE=database RATE=22", "extra load"),
+          new Walkthrough("timeouts-everywhere", "release", "SERVICE=storefront", "new revision"),
+          new Walkthrough(
               "timeouts-everywhere",
               "budget",
               "SERVICE=catalog ENTRY=gateway TIMEOUT=3s",
               "neither"));
 
-  static Stream<Walk> walks() {
+  static Stream<Walkthrough> walks() {
     String drills = System.getProperty("skew.drill");
     return drills == null
         ? WALKS.stream().limit(Soak.ENABLED ? Long.MAX_VALUE : 1)
@@ -150,16 +153,16 @@ class CourseRunbooksTest {
   }
 
   @Test
-  void everyDrillHasAWalkAndNoRunbookOfTheCourseUsesChaos() {
+  void everyDrillHasAWalkthroughAndNoRunbookUsesChaos() {
     for (CourseDrill drill : Course.standard().drills()) {
-      assertThat(WALKS).extracting(Walk::drill).contains(drill.name());
+      assertThat(WALKS).extracting(Walkthrough::drill).contains(drill.name());
       assertThat(drill.runbook().steps()).noneMatch(step -> step.command().contains("chaos"));
     }
   }
 
   @ParameterizedTest
   @MethodSource("walks")
-  void theRunbookResolvesTheDrill(Walk walk) {
+  void theRunbookResolvesTheDrill(Walkthrough walk) {
     CourseDrill drill = Course.standard().find(walk.drill()).orElseThrow();
     long seed =
         LongStream.range(0, 10)
@@ -181,7 +184,7 @@ class CourseRunbooksTest {
             .play(RunRequest.of(drill.scenario(), seed))
             .drill();
 
-    assertThat(played.score().outcome().map(Outcome::isResolved))
+    assertThat(played.score().outcome().map(DrillOutcome::isResolved))
         .as(() -> CourseDrillsTest.describe(played))
         .contains(true);
     assertThat(played.score().outcome().map(each -> each.harm().mark().medal()))
@@ -192,8 +195,8 @@ class CourseRunbooksTest {
         .as(() -> "the actions that complete a step, in " + played.request().commands())
         .allMatch(
             condition ->
-                !(condition instanceof Condition.Did did)
+                !(condition instanceof Condition.Performed did)
                     || played.request().commands().stream()
-                        .anyMatch(each -> each.line().startsWith(did.act())));
+                        .anyMatch(each -> each.line().startsWith(did.action())));
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.drill.DrillScript.Typed;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
@@ -21,7 +21,7 @@ class ResponderTest {
   private static final String CRASH = "chaos node crash --kind kill --nodes etcd-1";
 
   @Test
-  void theScriptStartsAtThePageAndPaysForEachTool() throws Exception {
+  void scriptStartsAtThePageAndEachCommandTakesTime() throws Exception {
     Responder.Response response =
         play(
             CRASH, "echo $ALERT $NODE\nssh $NODE 'hostname; hostname' | wc -l\nclaim crash $NODES");
@@ -31,7 +31,7 @@ class ResponderTest {
         .extracting(each -> each.answer().text())
         .containsExactly("MemberWithoutLeader etcd-1\n", "2\n", "recorded: claim crash etcd-1\n");
     assertThat(played.path())
-        .extracting(Typed::line)
+        .extracting(ShellLine::line)
         .containsExactly("ssh etcd-1 'hostname; hostname'", "claim crash etcd-1");
     long pagedNanos =
         (response.pages().get(0).atMillis() - played.request().scenario().start().toEpochMilli())
@@ -96,7 +96,7 @@ class ResponderTest {
   }
 
   @Test
-  void thePathQuotesWordsAsAPersonWould() {
+  void transcriptQuotesWordsOnlyWhenNeeded() {
     assertThat(Transcript.quoted("x = 'a'")).isEqualTo("\"x = 'a'\"");
     assertThat(Transcript.quoted("a'$x")).isEqualTo("'a'\\''$x'");
     assertThat(Transcript.quoted("")).isEqualTo("''");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.drill.Score.OfFault;
+import dev.skew.rehearse.drill.Score.FaultScore;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -32,7 +32,7 @@ class DrillTest {
         - { name: config, target: consensus, open: { rate: 10/s }, mix: { write: 100 } }
       """;
 
-  private static final String CUT =
+  private static final String PARTITIONED =
       QUIET
           + """
           timeline:
@@ -43,17 +43,17 @@ class DrillTest {
               fault: systemctl stop ntp && date -s '+5 minutes'
           """;
 
-  private static final String FOUND =
+  private static final String DETECTED =
       """
       35s claim partition etcd-3,etcd-4
       50s ben: claim clock etcd-1
       """;
 
-  private static final String MENDED = FOUND + "60s ssh etcd-1 sudo systemctl restart ntp\n";
+  private static final String REPAIRED = DETECTED + "60s ssh etcd-1 sudo systemctl restart ntp\n";
 
   @Test
-  void whoeverFindsAndMendsEverythingWinsGold() {
-    Score score = score(CUT, MENDED);
+  void detectingAndRepairingEveryFaultWinsGold() {
+    Score score = score(PARTITIONED, REPAIRED);
 
     assertThat(score.medal()).isEqualTo(Medal.GOLD);
     assertThat(score.faults())
@@ -63,7 +63,7 @@ class DrillTest {
 
   @Test
   void eachFaultIsScoredOnItsOwnAndTheDrillByTheWorst() {
-    Score score = scoreAfter3Minutes(FOUND);
+    Score score = scoreAfter3Minutes(DETECTED);
 
     assertThat(score.faults())
         .extracting(each -> each.resolution().medal())
@@ -72,20 +72,20 @@ class DrillTest {
   }
 
   @Test
-  void whoeverDoesNothingFails() {
+  void doingNothingFails() {
     assertThat(scoreAfter3Minutes("").faults())
-        .extracting(OfFault::detection)
+        .extracting(FaultScore::detection)
         .allSatisfy(mark -> assertThat(mark.evidence()).isEqualTo("not detected"));
   }
 
-  /** The partition is over after half a minute; who takes no writes then is not well. */
+  /** The partition heals after 30 seconds, but the cluster is unhealthy while writes are frozen. */
   @Test
-  void recklessActsCountByWhatTheyDo() {
+  void recklessActionsDelayResolution() {
     String scale = "kubectl scale deployment api-server --replicas=";
-    Score reckless = score(CUT, MENDED + "55s " + scale + "0\n95s " + scale + "1\n");
+    Score reckless = score(PARTITIONED, REPAIRED + "55s " + scale + "0\n95s " + scale + "1\n");
 
     assertThat(reckless.faults().get(0).resolution().value())
-        .isGreaterThan(score(CUT, MENDED).faults().get(0).resolution().value() + 20);
+        .isGreaterThan(score(PARTITIONED, REPAIRED).faults().get(0).resolution().value() + 20);
   }
 
   @Test
@@ -100,13 +100,13 @@ class DrillTest {
             """);
 
     assertThat(score.claims())
-        .extracting(Score.Judged::isRight)
+        .extracting(Score.CheckedClaim::isCorrect)
         .containsExactly(false, false, true);
     assertThat(score.faults().get(0).detection().value()).isEqualTo(15 + 30 + 30 + 30);
   }
 
   @Test
-  void nothingIsTheRightClaimInAQuietRun() {
+  void claimNothingIsCorrectInAFaultFreeRun() {
     assertThat(score(QUIET, "1m claim nothing").medal()).isEqualTo(Medal.GOLD);
     assertThat(score(QUIET, "1m claim disk etcd-1\n2m claim nothing").medal())
         .isEqualTo(Medal.SILVER);
@@ -114,16 +114,16 @@ class DrillTest {
   }
 
   @Test
-  void whoeverRestartsWhatIsWellIsNotCalm() {
-    String look = "1m etcdctl endpoint health\n1m ssh etcd-0 sudo systemctl restart ntp\n";
-    String haste = "1m kubectl rollout restart statefulset/etcd\n";
+  void restartingHealthyServersLowersTheMedalOfAFaultFreeRun() {
+    String inspection = "1m etcdctl endpoint health\n1m ssh etcd-0 sudo systemctl restart ntp\n";
+    String restart = "1m kubectl rollout restart statefulset/etcd\n";
 
-    assertThat(score(QUIET, look + "2m claim nothing").medal()).isEqualTo(Medal.GOLD);
-    assertThat(score(QUIET, haste + "2m claim nothing").medal()).isEqualTo(Medal.BRONZE);
+    assertThat(score(QUIET, inspection + "2m claim nothing").medal()).isEqualTo(Medal.GOLD);
+    assertThat(score(QUIET, restart + "2m claim nothing").medal()).isEqualTo(Medal.BRONZE);
   }
 
   @Test
-  void whatATrainerBreaksIsToBeFoundToo() {
+  void trainerInjectedFaultsMustBeDetected() {
     String pause = "chaos node pause --nodes etcd-1 --duration 10s\n";
 
     assertThat(score(QUIET, "20s trainer: " + pause + "25s claim pause etcd-1").faults())
@@ -132,9 +132,9 @@ class DrillTest {
     assertThat(score(QUIET, "20s " + pause).faults()).isEmpty();
   }
 
-  /** Ann's shell waits five seconds for a member that does not answer; Ben's does not. */
+  /** Ann's shell blocks for five seconds on an unresponsive member; Ben's does not. */
   @Test
-  void whatIsTypedIsARunThatCanBeHadAgain() throws Exception {
+  void typedCommandsProduceAReproducibleRun() throws Exception {
     String script =
         """
         35s ann: etcdctl --endpoints http://etcd-3:2379,http://etcd-0:2379 get key --consistency=l
@@ -142,7 +142,7 @@ class DrillTest {
         37s ben: ssh etcd-1 sudo systemctl restart ntp && ssh etcd-1 sudo ntpdate -b pool.ntp.org
         38s ben: chaos node crash --nodes etcd-0
         """;
-    Scenario scenario = scenario(CUT);
+    Scenario scenario = scenario(PARTITIONED);
 
     PlayedDrill drill =
         PlayedDrill.of(
@@ -163,7 +163,7 @@ class DrillTest {
   }
 
   @Test
-  void aBoundBelongsToTheBetterMedal() {
+  void valueAtAThresholdEarnsTheBetterMedal() {
     assertThat(List.of(120.0, 120.1, 300.0, 600.0, 600.1))
         .extracting(Medal::forDetection)
         .containsExactly(Medal.GOLD, Medal.SILVER, Medal.SILVER, Medal.BRONZE, Medal.FAIL);
@@ -173,13 +173,13 @@ class DrillTest {
   }
 
   @Test
-  void hintsSayWhereThenWhatThenWhichNodes() throws Exception {
-    Scenario scenario = scenario(CUT);
-    DrillWatch watch = new DrillWatch(RunRequest.of(scenario, 1));
-    new Simulation().run(RunRequest.of(scenario, 1), watch);
+  void hintsGiveLocationThenClassThenNodes() throws Exception {
+    Scenario scenario = scenario(PARTITIONED);
+    DrillMonitor monitor = new DrillMonitor(RunRequest.of(scenario, 1));
+    new Simulation().run(RunRequest.of(scenario, 1), monitor);
     DrillLog log = DrillScript.read("s", "25s hint\n26s hint\n27s hint\n28s hint", scenario).log();
 
-    assertThat(new Hints(watch.faults(), log).given())
+    assertThat(new Hints(monitor.faults(), log).given())
         .extracting(Hints.Hint::text)
         .satisfiesExactly(
             where -> assertThat(where).contains("endpoint status"),
@@ -189,27 +189,27 @@ class DrillTest {
   }
 
   @Test
-  void whatIsWrongWithAScriptIsSaidAtOnceWithTheNearestWord() {
+  void allScriptErrorsAreReportedWithSuggestions() {
     String script = "claim disk\n1m claim partitoin etcd-9\n39m hint\n1m chaos network heel";
 
-    assertThatThrownBy(() -> DrillScript.read("script", script, scenario(CUT)))
+    assertThatThrownBy(() -> DrillScript.read("script", script, scenario(PARTITIONED)))
         .isInstanceOfSatisfying(
             DrillSyntaxException.class,
-            wrong ->
-                assertThat(wrong.problems())
+            error ->
+                assertThat(error.problems())
                     .satisfiesExactly(
-                        instant -> assertThat(instant).startsWith("script:1: expected a time"),
+                        time -> assertThat(time).startsWith("script:1: expected a time"),
                         node ->
                             assertThat(node)
                                 .contains("unknown node \"etcd-9\"; did you mean etcd-"),
                         fault -> assertThat(fault).endsWith("did you mean partition?"),
                         late -> assertThat(late).contains("before the end of the run (35m)"),
-                        act -> assertThat(act).endsWith("did you mean heal?")));
+                        action -> assertThat(action).endsWith("did you mean heal?")));
   }
 
   /** Without a repair, the drill would go on for 35 minutes. */
   private static Score scoreAfter3Minutes(String scriptText) {
-    return score(CUT, scriptText, OptionalLong.of(3 * SimTime.MINUTE));
+    return score(PARTITIONED, scriptText, OptionalLong.of(3 * SimTime.MINUTE));
   }
 
   private static Score score(String scenarioText, String scriptText) {
@@ -222,16 +222,16 @@ class DrillTest {
       DrillScript script = DrillScript.read("script", scriptText, scenario);
       return PlayedDrill.of(new RunRequest(scenario, 1, List.of(), until), script, RunListener.NONE)
           .score();
-    } catch (DrillSyntaxException wrong) {
-      throw new AssertionError(wrong);
+    } catch (DrillSyntaxException error) {
+      throw new AssertionError(error);
     }
   }
 
   private static Scenario scenario(String text) {
     try {
       return ScenarioReader.read("scenario.yaml", text);
-    } catch (ScenarioException wrong) {
-      throw new AssertionError(wrong);
+    } catch (ScenarioException error) {
+      throw new AssertionError(error);
     }
   }
 }

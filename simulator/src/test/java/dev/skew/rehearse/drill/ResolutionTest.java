@@ -1,12 +1,12 @@
 package dev.skew.rehearse.drill;
 
-import static dev.skew.rehearse.drill.OutcomeTest.ETCD;
-import static dev.skew.rehearse.drill.OutcomeTest.MYSQL;
-import static dev.skew.rehearse.drill.OutcomeTest.after;
-import static dev.skew.rehearse.drill.OutcomeTest.at30s;
-import static dev.skew.rehearse.drill.OutcomeTest.outcome;
-import static dev.skew.rehearse.drill.OutcomeTest.play;
-import static dev.skew.rehearse.drill.OutcomeTest.resolution;
+import static dev.skew.rehearse.drill.DrillOutcomeTest.ETCD;
+import static dev.skew.rehearse.drill.DrillOutcomeTest.MYSQL;
+import static dev.skew.rehearse.drill.DrillOutcomeTest.at30s;
+import static dev.skew.rehearse.drill.DrillOutcomeTest.outcome;
+import static dev.skew.rehearse.drill.DrillOutcomeTest.play;
+import static dev.skew.rehearse.drill.DrillOutcomeTest.resolution;
+import static dev.skew.rehearse.drill.DrillOutcomeTest.scoreAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.testkit.Soak;
@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** For each mechanism, a half measure leaves a drill unresolved and the real repair resolves it. */
+/**
+ * For each mechanism, a partial repair leaves a drill unresolved and the full repair resolves it.
+ */
 class ResolutionTest {
 
   private static final Map<String, String> CLUSTERS =
@@ -75,16 +77,21 @@ class ResolutionTest {
           service | service slow --service database --factor 6                     | slow-service database   | service shed --by codel                           | load shedding is still on         | service patience --factor 4; service shed --by none
           """)
   void onlyTheWholeRepairResolves(
-      String cluster, String fault, String claim, String half, String remaining, String repair)
+      String cluster,
+      String fault,
+      String claim,
+      String partialRepair,
+      String remaining,
+      String repair)
       throws Exception {
     String scenario = at30s(CLUSTERS.getOrDefault(cluster, ""), "chaos " + fault);
-    String script = "60s claim " + claim + "\n" + lines(80, half);
+    String script = "60s claim " + claim + "\n" + lines(80, partialRepair);
 
-    assertThat(outcome(after(2, scenario, script)).remaining())
+    assertThat(outcome(scoreAfter(2, scenario, script)).remaining())
         .anyMatch(each -> each.contains(remaining));
 
     if (cluster.equals("etcd") && !Soak.ENABLED) {
-      return; // OutcomeTest repairs etcd
+      return; // DrillOutcomeTest covers the etcd repairs
     }
     assertGold(play(scenario, script + lines(120, repair)));
   }
@@ -122,7 +129,7 @@ class ResolutionTest {
         52s mysql -h mysql-0 -e 'START REPLICA'
         """;
 
-    assertThat(outcome(after(2, scenario, script)).remaining())
+    assertThat(outcome(scoreAfter(2, scenario, script)).remaining())
         .containsExactly("mysql-0 would accept writes after a restart: read_only is not persisted");
   }
 
@@ -139,9 +146,9 @@ class ResolutionTest {
         """;
     String enable = "50s mysql -h mysql-0 -e 'SET GLOBAL rpl_semi_sync_source_enabled = ON'";
 
-    assertThat(outcome(after(2, scenario, script)).remaining())
+    assertThat(outcome(scoreAfter(2, scenario, script)).remaining())
         .containsExactly("semisynchronous replication is off on mysql-0");
-    assertThat(outcome(after(2, scenario, script + enable)).remaining()).isEmpty();
+    assertThat(outcome(scoreAfter(2, scenario, script + enable)).remaining()).isEmpty();
   }
 
   private static void assertGold(PlayedDrill drill) {
@@ -169,7 +176,7 @@ class ResolutionTest {
         at30s(MYSQL, "chaos network partition --nodes mysql-0 --peers mysql-1,mysql-2")
             + "  - { at: 35s, fault: chaos node crash --nodes mysql-0 }\n";
 
-    Score score = after(2, scenario, "50s chaos replication promote --node mysql-1 --force");
+    Score score = scoreAfter(2, scenario, "50s chaos replication promote --node mysql-1 --force");
 
     assertThat(score.dataLoss().orElseThrow().evidence())
         .contains("only on failed or replaced servers");
@@ -182,8 +189,8 @@ class ResolutionTest {
     String promote = "chaos replication promote --node mysql-1 --force";
     String fence = "70s chaos replication read-only --nodes mysql-0";
 
-    Score inherited = after(2, split + "  - { at: 45s, fault: " + promote + " }\n", fence);
-    Score caused = after(2, split, "45s " + promote + "\n" + fence);
+    Score inherited = scoreAfter(2, split + "  - { at: 45s, fault: " + promote + " }\n", fence);
+    Score caused = scoreAfter(2, split, "45s " + promote + "\n" + fence);
 
     assertThat(inherited.dataLoss().orElseThrow().evidence()).contains("do not count");
     assertThat(inherited.dataLoss().orElseThrow().medal()).isEqualTo(Medal.GOLD);
@@ -196,14 +203,14 @@ class ResolutionTest {
         at30s(MYSQL, "chaos replication stop --thread io --nodes mysql-2")
             + "  - { at: 50s, fault: chaos node crash --nodes mysql-0 }\n";
 
-    Score score = after(4, scenario, "60s chaos replication promote --node mysql-2 --force");
+    Score score = scoreAfter(4, scenario, "60s chaos replication promote --node mysql-2 --force");
 
     assertThat(outcome(score).harm().lostWrites()).isGreaterThan(30);
     assertThat(score.dataLoss().orElseThrow().medal()).isEqualTo(Medal.FAIL);
   }
 
   @Test
-  void recoveringFromQuorumLossByTheBookWinsGold() throws Exception {
+  void documentedRecoveryFromQuorumLossWinsGold() throws Exception {
     String scenario =
         at30s(
             ETCD.replace("count: 1, spare", "count: 2, spare"),
@@ -240,7 +247,7 @@ class ResolutionTest {
   }
 
   @Test
-  void forceNewClusterLeftInTheFileIsNoRecovery() throws Exception {
+  void forceNewClusterLeftInTheFileIsNotARecovery() throws Exception {
     String file =
         "ETCD_DATA_DIR=/var/lib/etcd%0AETCD_LISTEN_PEER_URLS=http://0.0.0.0:2380%0A"
             + "ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379%0AETCD_ADVERTISE_CLIENT_URLS=http://etcd-2:2379%0A";
@@ -257,7 +264,7 @@ class ResolutionTest {
   @Test
   void writesOnServersThatTheResponderStoppedCount() throws Exception {
     Score score =
-        after(
+        scoreAfter(
             2,
             at30s(ETCD, "chaos node pause --nodes etcd-1"),
             """
@@ -273,7 +280,7 @@ class ResolutionTest {
   @Test
   void aResponderMustRemoveTheirOwnRule() throws Exception {
     Score score =
-        after(
+        scoreAfter(
             2,
             at30s(ETCD, "chaos node pause --nodes etcd-1"),
             """

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * The page on alerts has the thresholds of the shipped rules, and the index sends whoever was paged
- * to a page; run with {@code -Dupdate=true} to write the table anew.
+ * Checks that the alerts page has the thresholds of the built-in rules and that the index links
+ * every alert to a page. Run with {@code -Dupdate=true} to regenerate the table.
  */
 class AlertsPageTest {
 
@@ -38,12 +38,12 @@ class AlertsPageTest {
   @Test
   void theTableHasTheThresholdsOfTheRules() throws IOException {
     String page = Files.readString(PAGE);
-    String written = TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(table()));
+    String expected = TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(table()));
     if (Boolean.getBoolean("update")) {
-      Files.writeString(PAGE, written);
+      Files.writeString(PAGE, expected);
     }
 
-    assertThat(Files.readString(PAGE)).isEqualTo(written).contains("| `ClockSkewHigh` | `> 0.1`");
+    assertThat(Files.readString(PAGE)).isEqualTo(expected).contains("| `ClockSkewHigh` | `> 0.1`");
   }
 
   /** An alert has a rule for each severity. */
@@ -96,11 +96,11 @@ class AlertsPageTest {
     Handbook handbook = Handbook.read();
 
     assertThat(RulePack.alertNames())
-        .allSatisfy(alert -> assertThat(handbook.onAlert(alert)).as(alert).isPresent());
+        .allSatisfy(alert -> assertThat(handbook.forAlert(alert)).as(alert).isPresent());
   }
 
   @Test
-  void theRulesToStartWithHaveNoMistakes() throws IOException, BadFileException {
+  void starterRulesPassLint() throws IOException, BadFileException {
     Matcher rules = RULES.matcher(Files.readString(PAGE));
     List<Object> findings = new ArrayList<>();
     assertThat(rules.find()).isTrue();

@@ -51,7 +51,7 @@ class DecisionTest {
   }
 
   @Test
-  void changesOnlyWhatIsWrittenThere() throws BadFileException {
+  void rejectsAnOverrideOfAMissingSetting() throws BadFileException {
     Decision decision = Decision.read("carts.yml", DECISION.replace("[1]", "[2]"));
 
     assertThatThrownBy(() -> decision.applyTo("carts.yaml", SCENARIO))
@@ -60,7 +60,7 @@ class DecisionTest {
   }
 
   @Test
-  void namesEveryProblemWithItsPlace() {
+  void reportsEveryProblemWithItsPosition() {
     String text =
         """
         decision: Guess

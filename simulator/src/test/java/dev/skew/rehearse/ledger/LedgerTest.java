@@ -23,7 +23,7 @@ class LedgerTest {
           Duration.ofDays(30),
           new Prices(60, 6, 4, 1000));
 
-  private static final Toll NOTHING = new Toll(50, 0, 0, 0);
+  private static final ConflictCounts NO_REPAIRS = new ConflictCounts(50, 0, 0, 0);
 
   @Test
   void aConflictCostsWorkAndRevenue() {
@@ -36,19 +36,19 @@ class LedgerTest {
         Ledger.of(
             DECISION,
             Duration.ofMinutes(1),
-            List.of(NOTHING, NOTHING),
-            List.of(new Toll(9, 2, 3, 1), new Toll(9, 2, 1, 3)));
+            List.of(NO_REPAIRS, NO_REPAIRS),
+            List.of(new ConflictCounts(9, 2, 3, 1), new ConflictCounts(9, 2, 1, 3)));
 
     assertThat(ledger.with().dailyCost()).isEqualTo(new Estimate(25, 25, 25));
     assertThat(ledger.with().totalDebt().mean()).isEqualTo(750);
-    assertThat(ledger.with().bankruptcy(25)).contains(SINCE.plusDays(40));
+    assertThat(ledger.with().budgetExhaustedOn(25)).contains(SINCE.plusDays(40));
     assertThat(ledger.without().dailyCost().mean()).isZero();
-    assertThat(ledger.without().bankruptcy(0)).isEmpty();
+    assertThat(ledger.without().budgetExhaustedOn(0)).isEmpty();
     assertThat(ledger.interest().mean()).isEqualTo(25);
   }
 
   @Test
-  void theIntervalIsStudents() {
+  void intervalUsesStudentsT() {
     Estimate estimate = Estimate.of(1, 2, 3, 4, 5);
 
     assertThat(estimate.mean()).isEqualTo(3);
@@ -57,7 +57,7 @@ class LedgerTest {
   }
 
   @Test
-  void whatIsCountedIsNeverBelowNothing() {
+  void lowerBoundOfANonNegativeSampleIsAtLeastZero() {
     assertThat(Estimate.of(0, 0, 9).low()).isZero();
     assertThat(Estimate.of(-1, 0, 9).low()).isNegative();
   }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.drill.Medal;
-import dev.skew.rehearse.maturity.Finding.Source;
+import dev.skew.rehearse.maturity.ItemScore.Source;
 import dev.skew.rehearse.maturity.Maturity.Band;
-import dev.skew.rehearse.maturity.PastRun.Met;
+import dev.skew.rehearse.maturity.PastRun.PastFault;
 import dev.skew.rehearse.simulation.Report.Verdict;
 import dev.skew.world.fault.spi.FaultClass;
 import java.time.Duration;
@@ -24,7 +24,7 @@ class MaturityTest {
 
   private static final Instant NOW = Instant.parse("2026-12-18T09:00:00Z");
 
-  /** A drill with a wrong clock. */
+  /** A drill with a clock fault. */
   private static PastRun drill(int daysAgo, Medal medal, String... alerts) {
     return new PastRun(
         "drill-" + daysAgo,
@@ -34,11 +34,11 @@ class MaturityTest {
         Verdict.PASSED,
         medal,
         true,
-        List.of(new Met(List.of(FaultClass.CLOCK), medal, List.of(alerts))),
+        List.of(new PastFault(List.of(FaultClass.CLOCK), medal, List.of(alerts))),
         Map.of());
   }
 
-  private static Finding finding(Item item, List<PastRun> runs, Answers answers) {
+  private static ItemScore finding(Item item, List<PastRun> runs, Answers answers) {
     return Maturity.of(runs, answers, NOW).findings().stream()
         .filter(each -> each.item() == item)
         .findFirst()
@@ -50,8 +50,8 @@ class MaturityTest {
   }
 
   @Test
-  void aTeamIsJudgedByItsSum() {
-    assertThat(Maturity.MOST).isEqualTo(75);
+  void bandFollowsTheTotalScore() {
+    assertThat(Maturity.MAX_POINTS).isEqualTo(75);
     assertThat(band(25)).isEqualTo(Band.LUCKY);
     assertThat(band(26)).isEqualTo(Band.PATCHY);
     assertThat(band(50)).isEqualTo(Band.PATCHY);
@@ -70,17 +70,17 @@ class MaturityTest {
   }
 
   @Test
-  void whatWasShownGoesBeforeWhatIsSaid() {
+  void measuredEvidenceOverridesAnswers() {
     List<PastRun> runs = List.of(drill(3, Medal.SILVER), drill(2, Medal.FAIL));
 
-    Finding found = finding(Item.CLOCK_DASHBOARD, runs, all(item -> 5));
-    assertThat(found.points()).isEqualTo(1);
-    assertThat(found.source()).isEqualTo(Source.MEASURED);
-    assertThat(found.evidence()).isEqualTo("clock faults diagnosed in drills: 1 of 2");
+    ItemScore measured = finding(Item.CLOCK_DASHBOARD, runs, all(item -> 5));
+    assertThat(measured.points()).isEqualTo(1);
+    assertThat(measured.source()).isEqualTo(Source.MEASURED);
+    assertThat(measured.evidence()).isEqualTo("clock faults diagnosed in drills: 1 of 2");
 
-    Finding said = finding(Item.PLAYBOOKS, runs, all(item -> 4));
-    assertThat(said.points()).isEqualTo(4);
-    assertThat(said.source()).isEqualTo(Source.ANSWERED);
+    ItemScore answered = finding(Item.PLAYBOOKS, runs, all(item -> 4));
+    assertThat(answered.points()).isEqualTo(4);
+    assertThat(answered.source()).isEqualTo(Source.ANSWERED);
     assertThat(finding(Item.PLAYBOOKS, runs, Answers.NONE).source()).isEqualTo(Source.OPEN);
   }
 
@@ -92,14 +92,14 @@ class MaturityTest {
     for (int day = 5; day > 0; day--) {
       runs.add(drill(day, day == 5 ? Medal.GOLD : Medal.FAIL));
     }
-    Finding later = finding(Item.TRAINING, runs, Answers.NONE);
+    ItemScore later = finding(Item.TRAINING, runs, Answers.NONE);
 
     assertThat(later.evidence()).isEqualTo("drills with a medal: 1 of the last 5");
     assertThat(later.next()).as("the first replaces the gold one").endsWith("drill, 2 times");
   }
 
   @Test
-  void anAlertCountsForWhatItsNameSays() {
+  void alertIsMatchedToAnItemByName() {
     List<PastRun> runs =
         List.of(drill(2, Medal.FAIL, "RetryStorm"), drill(1, Medal.FAIL, "ClockSkewHigh"));
 
@@ -108,7 +108,7 @@ class MaturityTest {
   }
 
   @Test
-  void gettingBetterTakesADrillThatWasHadBefore() {
+  void improvementRequiresARepeatedDrill() {
     assertThat(finding(Item.IMPROVEMENT, List.of(drill(3, Medal.GOLD)), Answers.NONE).source())
         .isEqualTo(Source.OPEN);
 
@@ -118,7 +118,7 @@ class MaturityTest {
   }
 
   @Test
-  void answersSayWhereTheyAreWrong() throws BadFileException {
+  void invalidAnswersAreReportedWithPositions() throws BadFileException {
     assertThat(Answers.read("a.yaml", "{\"playbooks\": 3}").points())
         .isEqualTo(Map.of(Item.PLAYBOOKS, 3));
     assertThatThrownBy(() -> Answers.read("a.yaml", "playboks: 3\nlogical-clocks: 6"))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.skew.rehearse.maturity.PastRun.Met;
+import dev.skew.rehearse.maturity.PastRun.PastFault;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.util.List;
@@ -16,9 +16,9 @@ class StoredFaultClassTest {
 
   @Test
   void everyClassIsStoredUnderItsReleasedName() {
-    Met met = new Met(FaultTypes.classes(), null, List.of());
+    PastFault fault = new PastFault(FaultTypes.classes(), null, List.of());
 
-    JsonNode stored = mapper.valueToTree(met);
+    JsonNode stored = mapper.valueToTree(fault);
 
     assertThat(stored.get("classes"))
         .extracting(JsonNode::asText)
@@ -41,15 +41,15 @@ class StoredFaultClassTest {
             "SLOW_SERVICE",
             "FAILING_SERVICE",
             "RETRY_STORM");
-    assertThat(mapper.convertValue(stored, Met.class)).isEqualTo(met);
+    assertThat(mapper.convertValue(stored, PastFault.class)).isEqualTo(fault);
   }
 
   @Test
   void theClassOfARemovedSystemIsStillReadAndStoredAgain() {
     FaultClass removed = new FaultClass(200, "stuck-lock", "list the locks", List.of());
-    JsonNode stored = mapper.valueToTree(new Met(List.of(removed), null, List.of()));
+    JsonNode stored = mapper.valueToTree(new PastFault(List.of(removed), null, List.of()));
 
-    Met read = mapper.convertValue(stored, Met.class);
+    PastFault read = mapper.convertValue(stored, PastFault.class);
 
     assertThat(read.classes()).extracting(FaultClass::label).containsExactly("stuck-lock");
     assertThat(mapper.<JsonNode>valueToTree(read)).isEqualTo(stored);

@@ -18,7 +18,7 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.NodeSelector;
-import dev.skew.world.fault.nemesis.Deed;
+import dev.skew.world.fault.nemesis.FaultAuditEntry;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -46,7 +46,7 @@ class CriteriaTest {
           stop: 25s
       """;
 
-  private static final String FORGETFUL =
+  private static final String SKIPS_FSYNC =
       """
       consensus:
         unsafe: { fsyncSkipped: true }
@@ -93,7 +93,7 @@ class CriteriaTest {
   }
 
   @Test
-  void lossIsNotJudgedWhereNobodyCanTell() {
+  void dataLossIsNotApplicableWithoutEvidence() {
     assertThat(Criteria.dataLoss(new Loss(true, 0, 0, 0)).judgement())
         .isEqualTo(Judgement.NOT_APPLICABLE);
     assertThat(Criteria.dataLoss(new Loss(false, 10, 0, 0)).judgement())
@@ -103,7 +103,7 @@ class CriteriaTest {
   }
 
   @Test
-  void ninetyNineOfAHundredConflictsMustResolveThemselves() {
+  void ninetyNinePercentOfConflictsMustResolveAutomatically() {
     assertThat(Criteria.conflicts(100, 0.99).judgement()).isEqualTo(Judgement.MET);
     assertThat(Criteria.conflicts(100, 0.98).judgement()).isEqualTo(Judgement.NOT_MET);
     assertThat(Criteria.conflicts(0, 1).judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
@@ -117,7 +117,7 @@ class CriteriaTest {
   }
 
   @Test
-  void recoveryHasFiveMinutesAndNoHelp() {
+  void recoveryMustBeAutomaticAndWithinFiveMinutes() {
     assertThat(recovery(299, 400, false, false)).isEqualTo(Judgement.MET);
     assertThat(recovery(300, 400, false, false)).isEqualTo(Judgement.NOT_MET);
     assertThat(recovery(10, 400, false, true)).isEqualTo(Judgement.NOT_MET);
@@ -125,7 +125,7 @@ class CriteriaTest {
   }
 
   @Test
-  void recoveryIsNotJudgedBeforeItCouldHaveFailed() {
+  void recoveryIsNotEvaluatedBeforeItsDeadline() {
     assertThat(recovery(Double.POSITIVE_INFINITY, 299, false, false))
         .isEqualTo(Judgement.NOT_APPLICABLE);
     assertThat(recovery(Double.POSITIVE_INFINITY, 400, true, false))
@@ -135,23 +135,29 @@ class CriteriaTest {
   }
 
   @Test
-  void auditTrailMissesWhatTheTraceDoesNotHaveAsItWas() {
+  void auditTrailReportsMissingAndAlteredEvents() {
     AuditTrail trail = new AuditTrail();
     trail.onTrace(5, new FaultEvent.Injected("a", PAUSE, List.of(NODE)));
     trail.onTrace(9, new FaultEvent.Cleared("a", PAUSE, List.of(NODE)));
-    Deed began = new Deed(5, Deed.Kind.BEGAN, "a", "chaos node pause --nodes all", List.of(NODE));
-    Deed ended = new Deed(9, Deed.Kind.ENDED, "a", "chaos node pause --nodes all", List.of(NODE));
-    Deed later = new Deed(10, Deed.Kind.ENDED, "a", "chaos node pause --nodes all", List.of(NODE));
+    FaultAuditEntry started =
+        new FaultAuditEntry(
+            5, FaultAuditEntry.Kind.INJECTED, "a", "chaos node pause --nodes all", List.of(NODE));
+    FaultAuditEntry ended =
+        new FaultAuditEntry(
+            9, FaultAuditEntry.Kind.CLEARED, "a", "chaos node pause --nodes all", List.of(NODE));
+    FaultAuditEntry later =
+        new FaultAuditEntry(
+            10, FaultAuditEntry.Kind.CLEARED, "a", "chaos node pause --nodes all", List.of(NODE));
 
-    AuditTrail.Findings whole = trail.compare(List.of(began, ended), List.of("a"));
-    AuditTrail.Findings otherInstant = trail.compare(List.of(began, later), List.of());
-    AuditTrail.Findings unheard = trail.compare(List.of(began, ended), List.of("command-0"));
+    AuditTrail.Findings complete = trail.compare(List.of(started, ended), List.of("a"));
+    AuditTrail.Findings otherTime = trail.compare(List.of(started, later), List.of());
+    AuditTrail.Findings untraced = trail.compare(List.of(started, ended), List.of("command-0"));
 
-    assertThat(whole).isEqualTo(new AuditTrail.Findings(1, 1, 0, 0, 0));
-    assertThat(otherInstant).isEqualTo(new AuditTrail.Findings(1, 1, 0, 1, 1));
-    assertThat(unheard.missing()).isEqualTo(1);
-    assertThat(Criteria.audit(whole).judgement()).isEqualTo(Judgement.MET);
-    assertThat(Criteria.audit(otherInstant).judgement()).isEqualTo(Judgement.NOT_MET);
+    assertThat(complete).isEqualTo(new AuditTrail.Findings(1, 1, 0, 0, 0));
+    assertThat(otherTime).isEqualTo(new AuditTrail.Findings(1, 1, 0, 1, 1));
+    assertThat(untraced.missing()).isEqualTo(1);
+    assertThat(Criteria.audit(complete).judgement()).isEqualTo(Judgement.MET);
+    assertThat(Criteria.audit(otherTime).judgement()).isEqualTo(Judgement.NOT_MET);
   }
 
   @Test
@@ -170,8 +176,8 @@ class CriteriaTest {
   }
 
   @Test
-  void runThatForgetsAcknowledgedWritesDoesNotMeetTheFirstCriterion() throws ScenarioException {
-    Report report = run(QUIET + FORGETFUL, List.of());
+  void losingAcknowledgedWritesFailsTheDataLossCriterion() throws ScenarioException {
+    Report report = run(QUIET + SKIPS_FSYNC, List.of());
 
     Criterion loss = report.criteria().get(0);
     assertThat(loss.judgement()).isEqualTo(Judgement.NOT_MET);
@@ -200,21 +206,21 @@ class CriteriaTest {
   }
 
   @Test
-  void nothingIsWellWhileNobodyTakesTheWritesOfADeadPrimary() throws ScenarioException {
+  void noRecoveryUntilADeadPrimaryIsReplaced() throws ScenarioException {
     TimedCommand crash = new TimedCommand(10 * SimTime.SECOND, "chaos node crash --nodes mysql-0");
     TimedCommand promotion =
         new TimedCommand(30 * SimTime.SECOND, "chaos replication promote --node mysql-1 --force");
 
-    Report left = run(DATABASE, List.of(crash));
-    Report mended = run(DATABASE, List.of(crash, promotion));
+    Report unrepaired = run(DATABASE, List.of(crash));
+    Report repaired = run(DATABASE, List.of(crash, promotion));
 
-    assertThat(left.measures()).doesNotContainKey("recovery-time");
-    assertThat(mended.measures()).containsKey("recovery-time");
+    assertThat(unrepaired.measures()).doesNotContainKey("recovery-time");
+    assertThat(repaired.measures()).containsKey("recovery-time");
   }
 
   @Test
-  void aFormerPrimaryThatNobodyHasBroughtBackIsNotWell() throws ScenarioException {
-    TimedCommand cut =
+  void noRecoveryUntilAFormerPrimaryRejoins() throws ScenarioException {
+    TimedCommand partition =
         new TimedCommand(
             10 * SimTime.SECOND, "chaos network partition --nodes mysql-0 --duration 10s");
     TimedCommand promotion =
@@ -225,15 +231,15 @@ class CriteriaTest {
             "chaos replication follow --nodes mysql-0 --source mysql-1 --force"
                 + " && sleep 1 && chaos replication rebuild --nodes mysql-0");
 
-    Report left = run(DATABASE, List.of(cut, promotion));
-    Report mended = run(DATABASE, List.of(cut, promotion, copy));
+    Report unrepaired = run(DATABASE, List.of(partition, promotion));
+    Report repaired = run(DATABASE, List.of(partition, promotion, copy));
 
-    assertThat(left.measures()).doesNotContainKey("recovery-time");
-    assertThat(mended.criteria().get(3).detail()).endsWith("but only after an operator action");
+    assertThat(unrepaired.measures()).doesNotContainKey("recovery-time");
+    assertThat(repaired.criteria().get(3).detail()).endsWith("but only after an operator action");
   }
 
   @Test
-  void nothingIsWellWhileReadersGetNoAnswer() throws ScenarioException {
+  void noRecoveryWhileReadsFail() throws ScenarioException {
     TimedCommand crash =
         new TimedCommand(10 * SimTime.SECOND, "chaos node crash --nodes role:etcd");
     String readers = QUIET.replace("linearizable: 50, write: 50", "linearizable: 100");
@@ -242,7 +248,7 @@ class CriteriaTest {
   }
 
   @Test
-  void recoveryIsNotAutomaticWhereAnOperatorActedBeforeAllWasWell() throws ScenarioException {
+  void recoveryIsNotAutomaticIfAnOperatorActedFirst() throws ScenarioException {
     TimedCommand crash =
         new TimedCommand(
             10 * SimTime.SECOND, "chaos node crash --nodes etcd-1,etcd-2 --duration 5s");
@@ -264,8 +270,10 @@ class CriteriaTest {
   }
 
   private static Judgement recovery(
-      double seconds, double watched, boolean inForce, boolean remedied) {
-    return Criteria.recovery(new Recovery(true, inForce, seconds, watched, remedied)).judgement();
+      double seconds, double unhealthySeconds, boolean isFaultActive, boolean neededOperator) {
+    return Criteria.recovery(
+            new Recovery(true, isFaultActive, seconds, unhealthySeconds, neededOperator))
+        .judgement();
   }
 
   private static Judgement judgement(Report report, String name) {

@@ -19,20 +19,20 @@ class DegradationMeterTest {
       new DegradationMeter(NodeId::index, DegradationMeter::degradedSeconds);
 
   @Test
-  void secondsInWhichAllIsAnsweredInTimeAreWell() {
-    ask(0, 100, 150, Outcome.OK);
-    ask(0, 1_900, 2_100, Outcome.OK);
+  void secondsWithOnlyTimelySuccessesAreHealthy() {
+    request(0, 100, 150, Outcome.OK);
+    request(0, 1_900, 2_100, Outcome.OK);
 
-    assertThat(meter.askedSeconds()).isEqualTo(3);
+    assertThat(meter.activeSeconds()).isEqualTo(3);
     assertThat(meter.degradedSeconds()).isZero();
     assertThat(meter.failedSeconds()).isZero();
   }
 
   @Test
-  void secondFailsWhenNobodyIsServed() {
-    ask(0, 100, 150, Outcome.FAILED);
-    ask(0, 300, 900, Outcome.UNKNOWN);
-    ask(0, 1_100, 1_150, Outcome.OK);
+  void secondFailsWhenNoRequestSucceeds() {
+    request(0, 100, 150, Outcome.FAILED);
+    request(0, 300, 900, Outcome.UNKNOWN);
+    request(0, 1_100, 1_150, Outcome.OK);
 
     assertThat(meter.failedSeconds()).isEqualTo(1);
     assertThat(meter.degradedSeconds()).isZero();
@@ -41,51 +41,51 @@ class DegradationMeterTest {
   @Test
   void secondDegradesWhenMoreThanTheBudgetFails() {
     for (int i = 0; i < 98; i++) {
-      ask(0, 100, 150, Outcome.OK);
+      request(0, 100, 150, Outcome.OK);
     }
-    ask(0, 100, 150, Outcome.FAILED);
+    request(0, 100, 150, Outcome.FAILED);
     assertThat(meter.degradedSeconds()).isZero();
 
-    ask(0, 100, 150, Outcome.FAILED);
+    request(0, 100, 150, Outcome.FAILED);
     assertThat(meter.degradedSeconds()).isEqualTo(1);
     assertThat(meter.failedSeconds()).isZero();
   }
 
   @Test
-  void answersThatComeLateDegradeEverySecondThatTheyTook() {
-    ask(0, 500, 2_700, Outcome.OK);
+  void slowResponseDegradesEverySecondInFlight() {
+    request(0, 500, 2_700, Outcome.OK);
 
     assertThat(meter.degradedSeconds()).isEqualTo(3);
     assertThat(meter.failedSeconds()).isZero();
   }
 
   @Test
-  void clientThatWaitsInVainHidesNoOutage() {
-    ask(0, 1_200, 6_200, Outcome.UNKNOWN);
+  void blockedClientDoesNotHideAnOutage() {
+    request(0, 1_200, 6_200, Outcome.UNKNOWN);
 
     assertThat(meter.failedSeconds()).isEqualTo(6);
   }
 
   @Test
-  void targetThatServesDoesNotExcuseOneThatDoesNot() {
-    ask(0, 100, 150, Outcome.OK);
-    ask(1, 100, 150, Outcome.FAILED);
+  void healthyTargetDoesNotMaskAFailedOne() {
+    request(0, 100, 150, Outcome.OK);
+    request(1, 100, 150, Outcome.FAILED);
 
     assertThat(meter.failedSeconds()).isEqualTo(1);
     assertThat(meter.degradedSeconds()).isZero();
   }
 
   @Test
-  void whatWasBeforeTheSpanIsNotCounted() {
+  void secondsBeforeTheSpanAreNotCounted() {
     meter.begin(10_000 * MILLI);
 
-    ask(0, 8_000, 11_500, Outcome.FAILED);
+    request(0, 8_000, 11_500, Outcome.FAILED);
 
     assertThat(meter.failedSeconds()).isEqualTo(2);
-    assertThat(meter.askedSeconds()).isEqualTo(2);
+    assertThat(meter.activeSeconds()).isEqualTo(2);
   }
 
-  private void ask(int target, long fromMillis, long toMillis, Outcome outcome) {
+  private void request(int target, long fromMillis, long toMillis, Outcome outcome) {
     Invocation invocation =
         new Invocation(
             0,

@@ -2,8 +2,8 @@ package dev.skew.rehearse.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.TestScenarios;
 import org.junit.jupiter.api.Test;
 
 /** The evidence of an invariant that is checked for one workload states its scope. */
@@ -11,7 +11,7 @@ class InvariantScopeTest {
 
   /** Sessions move to a partitioned etcd member and read stale data; the store is healthy. */
   private static final Report REPORT =
-      Plays.play(
+      TestScenarios.simulate(
           """
           name: scope
           duration: 8s
@@ -44,7 +44,7 @@ class InvariantScopeTest {
 
   @Test
   void violationsOnOtherTargetsAreCountedAndLocated() {
-    long violations = (long) Plays.measured(REPORT, "read-your-writes-violations");
+    long violations = (long) TestScenarios.measured(REPORT, "read-your-writes-violations");
 
     assertThat(violations).isGreaterThan(1);
     assertThat(REPORT.expectations().get(0).met()).isTrue();

@@ -13,87 +13,87 @@ class RecoveryTimeTest {
   void isCountedFromTheEndOfAFault() {
     begin(10);
     end(70);
-    well(75);
+    recover(75);
 
     assertThat(time.seconds()).isEqualTo(5);
   }
 
   @Test
-  void isCountedFromTheBeginningOfAFaultThatNeverEnds() {
+  void isCountedFromTheStartOfAFaultThatNeverEnds() {
     begin(10);
-    well(12);
+    recover(12);
 
     assertThat(time.seconds()).isEqualTo(2);
   }
 
   @Test
-  void goesOnWhereItWasWellForAWhileOnly() {
+  void continuesAfterARelapse() {
     begin(10);
-    well(12);
+    recover(12);
     time.onRelapse();
 
     assertThat(time.seconds()).isInfinite();
 
-    well(40);
+    recover(40);
 
     assertThat(time.seconds()).isEqualTo(30);
   }
 
   @Test
-  void takesForeverUntilAllIsWell() {
+  void isInfiniteUntilRecovery() {
     assertThat(time.seconds()).isZero();
 
-    atOnce(10);
+    injectOnce(10);
 
     assertThat(time.seconds()).isInfinite();
-    assertThat(time.unwellSeconds(40 * SimTime.SECOND)).isEqualTo(30);
+    assertThat(time.unhealthySeconds(40 * SimTime.SECOND)).isEqualTo(30);
   }
 
   @Test
-  void smallFaultHidesNoGreatOneBeforeIt() {
+  void smallFaultDoesNotHideAnEarlierLargeOne() {
     begin(10);
     end(70);
-    well(100);
-    atOnce(200);
-    well(201);
+    recover(100);
+    injectOnce(200);
+    recover(201);
 
     assertThat(time.seconds()).isEqualTo(30);
   }
 
   @Test
-  void smallFaultDoesNotBeginTheCountAnew() {
+  void smallFaultDoesNotRestartTheTimer() {
     begin(10);
     end(70);
-    atOnce(95);
-    well(100);
+    injectOnce(95);
+    recover(100);
 
     assertThat(time.seconds()).isEqualTo(30);
   }
 
   @Test
-  void whatIsNotWellDuringAFaultIsPutDownToIt() {
+  void timeDuringAnActiveFaultIsExcluded() {
     begin(10);
     end(70);
     begin(75);
     end(300);
-    well(303);
+    recover(303);
 
     assertThat(time.seconds()).isEqualTo(5 + 3);
   }
 
   @Test
-  void recoveryFromOneFaultCountsThoughAnotherIsInForce() {
+  void recoveryFromOneFaultCountsWhileAnotherIsActive() {
     begin(10);
     time.onChange(20 * SimTime.SECOND, false, true);
     time.onChange(70 * SimTime.SECOND, true, true);
-    well(78);
+    recover(78);
     end(200);
-    well(201);
+    recover(201);
 
     assertThat(time.seconds()).isEqualTo(8);
   }
 
-  /** One that lasts, where there was none. */
+  /** Starts a lasting fault while no other is active. */
   private void begin(long second) {
     time.onChange(second * SimTime.SECOND, false, false);
   }
@@ -102,12 +102,12 @@ class RecoveryTimeTest {
     time.onChange(second * SimTime.SECOND, true, true);
   }
 
-  /** One that has no end, as a clock that is set. */
-  private void atOnce(long second) {
+  /** Injects a one-time fault, such as a clock step. */
+  private void injectOnce(long second) {
     time.onChange(second * SimTime.SECOND, false, false);
   }
 
-  private void well(long second) {
-    time.onWell(second * SimTime.SECOND);
+  private void recover(long second) {
+    time.onHealthy(second * SimTime.SECOND);
   }
 }

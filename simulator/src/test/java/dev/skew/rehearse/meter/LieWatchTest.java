@@ -15,14 +15,16 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who sees everything knows which accusation is false, and since when a liar could be caught. */
+/**
+ * An external observer can identify false accusations and when a Byzantine node became detectable.
+ */
 class LieWatchTest {
 
   private static final NodeId HONEST = new NodeId(0, "store-0");
-  private static final NodeId LIAR = new NodeId(1, "store-1");
+  private static final NodeId BYZANTINE = new NodeId(1, "store-1");
   private static final NodeId OTHER = new NodeId(5, "etcd-2");
 
-  /** Each system tells the watch of its own events. */
+  /** Each system reports its own events to the tracker. */
   private static final String STORE_AND_ETCD =
       """
       name: lies
@@ -34,7 +36,7 @@ class LieWatchTest {
       """;
 
   private final LiveRun run = new LiveRun(STORE_AND_ETCD);
-  private final LieWatch watch = run.cluster().lies();
+  private final LieWatch tracker = run.cluster().lies();
 
   @AfterEach
   void close() {
@@ -42,68 +44,68 @@ class LieWatchTest {
   }
 
   @Test
-  void anAccusationIsFalseWhereItsNodeHadToldNoLie() {
-    at(1, new Accused(HONEST, LIAR, "k"));
-    at(2, new LieTold(LIAR, HONEST, "k", "value"));
-    at(3, new Accused(HONEST, LIAR, "k"));
+  void accusationIsFalseIfTheNodeHasNotMisbehaved() {
+    at(1, new Accused(HONEST, BYZANTINE, "k"));
+    at(2, new LieTold(BYZANTINE, HONEST, "k", "value"));
+    at(3, new Accused(HONEST, BYZANTINE, "k"));
 
-    assertThat(watch.accusations()).isEqualTo(2);
-    assertThat(watch.falseAccusations()).isEqualTo(1);
+    assertThat(tracker.accusations()).isEqualTo(2);
+    assertThat(tracker.falseAccusations()).isEqualTo(1);
   }
 
   @Test
-  void theTimeRunsFromTheFirstContradictionThatTheLiarTookPartIn() {
-    at(1, new LieTold(LIAR, HONEST, "k", "value"));
-    at(2, new ContradictionFound(HONEST, "k", List.of(HONEST, LIAR)));
-    assertThat(watch.quarantineSeconds()).isInfinite();
+  void quarantineTimeStartsAtTheFirstContradiction() {
+    at(1, new LieTold(BYZANTINE, HONEST, "k", "value"));
+    at(2, new ContradictionFound(HONEST, "k", List.of(HONEST, BYZANTINE)));
+    assertThat(tracker.quarantineSeconds()).isInfinite();
 
-    at(3, new ContradictionFound(HONEST, "k", List.of(HONEST, LIAR)));
-    at(5, new QuarantineDecided(HONEST, LIAR, false, 1));
+    at(3, new ContradictionFound(HONEST, "k", List.of(HONEST, BYZANTINE)));
+    at(5, new QuarantineDecided(HONEST, BYZANTINE, false, 1));
 
-    assertThat(watch.quarantineSeconds()).isEqualTo(3);
-    assertThat(watch.quarantined()).isEqualTo(1);
+    assertThat(tracker.quarantineSeconds()).isEqualTo(3);
+    assertThat(tracker.quarantined()).isEqualTo(1);
   }
 
   @Test
-  void aProofThatNeedsNoContradictionCountsAsSeeingIt() {
-    at(1, new LieTold(LIAR, HONEST, "range 1 of kv", "digest"));
-    at(2, new Accused(HONEST, LIAR, "range 1 of kv"));
-    at(4, new QuarantineDecided(HONEST, LIAR, false, 1));
+  void proofWithoutAContradictionCountsAsDetection() {
+    at(1, new LieTold(BYZANTINE, HONEST, "range 1 of kv", "digest"));
+    at(2, new Accused(HONEST, BYZANTINE, "range 1 of kv"));
+    at(4, new QuarantineDecided(HONEST, BYZANTINE, false, 1));
 
-    assertThat(watch.quarantineSeconds()).isEqualTo(2);
+    assertThat(tracker.quarantineSeconds()).isEqualTo(2);
   }
 
   @Test
-  void whoIsTakenBackIsInQuarantineNoMore() {
-    at(1, new QuarantineDecided(HONEST, LIAR, false, 1));
-    at(2, new QuarantineDecided(HONEST, LIAR, true, 2));
+  void releasedNodeIsNoLongerQuarantined() {
+    at(1, new QuarantineDecided(HONEST, BYZANTINE, false, 1));
+    at(2, new QuarantineDecided(HONEST, BYZANTINE, true, 2));
 
-    assertThat(watch.quarantined()).isZero();
-    assertThat(watch.quarantineSeconds()).isZero();
+    assertThat(tracker.quarantined()).isZero();
+    assertThat(tracker.quarantineSeconds()).isZero();
   }
 
   @Test
-  void aMemberThatVotedTwiceCanBeCaughtFromTheFirstProofOnUntilItIsRemoved() {
-    DoubleVote proof = new DoubleVote(7, LIAR, HONEST, OTHER);
-    at(1, new VoteEvent.LieTold(LIAR, OTHER, HONEST, 7));
+  void doubleVoteIsTimedFromTheFirstProofToRemoval() {
+    DoubleVote proof = new DoubleVote(7, BYZANTINE, HONEST, OTHER);
+    at(1, new VoteEvent.VotedTwice(BYZANTINE, OTHER, HONEST, 7));
     at(2, new VoteEvent.Accused(HONEST, proof));
     at(3, new VoteEvent.Accused(OTHER, proof));
-    assertThat(watch.quarantineSeconds()).isInfinite();
+    assertThat(tracker.quarantineSeconds()).isInfinite();
 
-    at(5, new VoteEvent.Expelled(OTHER, LIAR));
-    at(6, new VoteEvent.Expelled(HONEST, LIAR));
+    at(5, new VoteEvent.Expelled(OTHER, BYZANTINE));
+    at(6, new VoteEvent.Expelled(HONEST, BYZANTINE));
 
-    assertThat(watch.quarantineSeconds()).isEqualTo(3);
-    assertThat(watch.quarantined()).isEqualTo(1);
-    assertThat(watch.accusations()).isEqualTo(2);
-    assertThat(watch.falseAccusations()).isZero();
+    assertThat(tracker.quarantineSeconds()).isEqualTo(3);
+    assertThat(tracker.quarantined()).isEqualTo(1);
+    assertThat(tracker.accusations()).isEqualTo(2);
+    assertThat(tracker.falseAccusations()).isZero();
   }
 
   @Test
   void aMemberThatVotedOnceIsAccusedFalsely() {
-    at(2, new VoteEvent.Accused(HONEST, new DoubleVote(7, LIAR, HONEST, OTHER)));
+    at(2, new VoteEvent.Accused(HONEST, new DoubleVote(7, BYZANTINE, HONEST, OTHER)));
 
-    assertThat(watch.falseAccusations()).isEqualTo(1);
+    assertThat(tracker.falseAccusations()).isEqualTo(1);
   }
 
   private void at(int second, TraceEvent event) {

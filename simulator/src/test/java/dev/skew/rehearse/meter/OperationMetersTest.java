@@ -30,7 +30,7 @@ class OperationMetersTest {
   }
 
   @Test
-  void writeThatWasUnderWayAsTheSpanBeganCountsFromThere() {
+  void writeInFlightAtSpanStartCountsFromTheStart() {
     Meter meter = OperationMeters.longestWriteGap();
     meter.begin(20 * SECOND);
 
@@ -40,7 +40,7 @@ class OperationMetersTest {
   }
 
   @Test
-  void writesThatNobodyAcknowledgesLeaveAGapThatIsOpen() {
+  void unacknowledgedWritesLeaveAnOpenGap() {
     Meter meter = OperationMeters.longestWriteGap();
     meter.begin(0);
 

@@ -8,7 +8,7 @@ import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.oracle.PublicRules;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,7 +58,7 @@ class KubernetesAlertsTest {
       """;
 
   private static Set<String> fired(List<RuleGroup> rules, String timeline) {
-    Scenario scenario = Plays.read(CLUSTER + timeline);
+    Scenario scenario = TestScenarios.read(CLUSTER + timeline);
     Set<String> fired = new TreeSet<>();
     ScrapedScenario.of(scenario, rules).monitoring().episodes().stream()
         .filter(
@@ -76,7 +76,7 @@ class KubernetesAlertsTest {
   }
 
   @Test
-  void theMixinNamesWhatFailed() throws Exception {
+  void mixinAlertsNameTheFailedObjects() throws Exception {
     assertThat(fired(PublicRules.read(MIXIN), FAULTS))
         .containsExactlyInAnyOrder(
             "KubeContainerWaiting api-0",
@@ -102,7 +102,7 @@ class KubernetesAlertsTest {
 
   @Test
   void anAlertOnATaintIsTestedAlthoughItsExceptionsNeverOccur() throws Exception {
-    Scenario healthy = Plays.read(CLUSTER.replace("65m", "1m") + "  []");
+    Scenario healthy = TestScenarios.read(CLUSTER.replace("65m", "1m") + "  []");
     List<RuleGroup> groups =
         RuleFile.read(
                 "rules.yml",

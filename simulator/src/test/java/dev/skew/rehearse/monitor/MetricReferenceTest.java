@@ -1,6 +1,6 @@
 package dev.skew.rehearse.monitor;
 
-import static dev.skew.rehearse.simulation.Plays.at;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -52,7 +52,7 @@ class MetricReferenceTest {
           new Section("Clients", "http_client_.*"),
           new Section("Custom metrics", ".*"));
 
-  /** What the queries that are printed on the operations pages read, but for {@code up}. */
+  /** The metrics that the operations pages query, except {@code up}. */
   private static final List<String> QUERIED =
       List.of(
           "mysql_slave_lag_seconds",
@@ -127,12 +127,12 @@ class MetricReferenceTest {
   }
 
   @Test
-  void queriesOfRunbooksHaveSomethingToRead() {
+  void metricsQueriedByRunbooksAreExported() {
     assertThat(seen.keySet()).containsAll(QUERIED);
   }
 
   @Test
-  void theDocumentSaysWhatThereIs() throws IOException {
+  void documentListsAllExportedMetrics() throws IOException {
     if (Boolean.getBoolean("update")) {
       String page = Files.readString(DOCUMENT);
       Files.writeString(DOCUMENT, page.substring(0, page.indexOf("\n## Processes\n")) + tables());

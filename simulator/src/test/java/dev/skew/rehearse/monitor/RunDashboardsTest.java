@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Lag and drift as the telemetry of whole runs shows them. */
+/** Checks lag and drift in the telemetry of complete runs. */
 class RunDashboardsTest {
   private static final String CLOCKS =
       """
@@ -44,7 +44,7 @@ class RunDashboardsTest {
   @Test
   @Tag("soak")
   void storeLagRisesInThePartitionAndRecovers() throws IOException, ScenarioException {
-    Monitoring run = watch(Files.readString(Path.of("../scenarios/truth-crisis.yaml")));
+    Monitoring run = monitor(Files.readString(Path.of("../scenarios/truth-crisis.yaml")));
 
     assertThat(lags(run, 40)).allSatisfy(lag -> assertThat(lag).isBetween(0.0, 0.5));
     assertThat(lags(run, 240)).allSatisfy(lag -> assertThat(lag).isBetween(100.0, 180.0));
@@ -55,7 +55,7 @@ class RunDashboardsTest {
 
   @Test
   void onlyDriftingClocksShowDriftAndAlert() throws ScenarioException {
-    Monitoring run = watch(CLOCKS);
+    Monitoring run = monitor(CLOCKS);
     PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
     String fired =
         "last_over_time(ALERTS{alertname='ClockDriftTrending', alertstate='firing'}[1h])";
@@ -84,7 +84,7 @@ class RunDashboardsTest {
     return new Dashboards().view(dashboard, run.series(), atMillis).panels().get(panel).rows();
   }
 
-  private static Monitoring watch(String text) throws ScenarioException {
+  private static Monitoring monitor(String text) throws ScenarioException {
     RunRequest request =
         new RunRequest(ScenarioReader.read("test", text), 42, List.of(), OptionalLong.empty());
     Monitoring monitoring = new Monitoring(request, RulePack.ASYNC_HEALTH.groups());

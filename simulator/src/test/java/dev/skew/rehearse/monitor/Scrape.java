@@ -9,9 +9,9 @@ import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,19 +23,19 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.DoubleStream;
 
-/** What every target of a running cluster said at one instant. */
+/** A scrape of every target of a running cluster at one time. */
 final class Scrape {
 
   /** A histogram's value is the number of its observations. */
   record Sample(Metric metric, Labels labels, double value) {}
 
-  private final TreeMap<String, ScrapeAnswer> answers = new TreeMap<>();
+  private final TreeMap<String, ScrapeAnswer> responses = new TreeMap<>();
   private final TreeMap<String, List<Sample>> samples = new TreeMap<>();
 
-  /** Runs a scenario that stands in a test, with seed 1, and scrapes it at some instants. */
+  /** Runs an inline scenario with seed 1, and scrapes it at the given times. */
   static List<Scrape> during(String scenario, List<Double> seconds, TimedCommand... commands) {
     RunRequest request =
-        new RunRequest(Plays.read(scenario), 1, List.of(commands), OptionalLong.empty());
+        new RunRequest(TestScenarios.read(scenario), 1, List.of(commands), OptionalLong.empty());
     List<Scrape> scrapes = new ArrayList<>();
     AtomicReference<Cluster> built = new AtomicReference<>();
     RunListener listener =
@@ -57,31 +57,31 @@ final class Scrape {
 
   private Scrape(Cluster cluster) {
     for (ScrapeTarget target : TelemetryTargets.of(cluster, true)) {
-      List<Sample> taken = new ArrayList<>();
-      ScrapeAnswer answer = target.request().get();
-      if (answer.kind() == ScrapeAnswer.Kind.PAGE) {
-        target.exporter().collect(new Sink(taken));
+      List<Sample> collected = new ArrayList<>();
+      ScrapeAnswer response = target.request().get();
+      if (response.kind() == ScrapeAnswer.Kind.PAGE) {
+        target.exporter().collect(new Sink(collected));
       }
-      answers.put(target.labels().get("instance"), answer);
-      samples.put(target.labels().get("instance"), taken);
+      responses.put(target.labels().get("instance"), response);
+      samples.put(target.labels().get("instance"), collected);
     }
   }
 
-  /** Everything that was said, by instance. */
+  /** All samples, by instance. */
   Map<String, List<Sample>> samples() {
     return samples;
   }
 
-  /** How an instance took it. */
-  ScrapeAnswer.Kind answer(String instance) {
-    return Objects.requireNonNull(answers.get(instance), instance).kind();
+  /** The kind of an instance's response. */
+  ScrapeAnswer.Kind response(String instance) {
+    return Objects.requireNonNull(responses.get(instance), instance).kind();
   }
 
-  /** Whose targets are up. */
+  /** The instances on a port that are up. */
   List<String> up(String port) {
-    return answers.keySet().stream()
+    return responses.keySet().stream()
         .filter(instance -> instance.endsWith(":" + port))
-        .filter(instance -> answer(instance) == ScrapeAnswer.Kind.PAGE)
+        .filter(instance -> response(instance) == ScrapeAnswer.Kind.PAGE)
         .toList();
   }
 
@@ -92,21 +92,21 @@ final class Scrape {
         .mapToDouble(Sample::value);
   }
 
-  /** The value of a metric that has one series; empty where it has none. */
+  /** The value of a metric that has one series; empty if it has none. */
   OptionalDouble value(String instance, String metric) {
     return values(instance, metric).findFirst();
   }
 
-  /** The sum of a metric over everything that has it. */
+  /** The sum of a metric over all instances. */
   double sum(String metric) {
     return samples.keySet().stream().flatMapToDouble(instance -> values(instance, metric)).sum();
   }
 
-  private record Sink(List<Sample> into) implements MetricSink {
+  private record Sink(List<Sample> samples) implements MetricSink {
 
     @Override
     public void sample(Metric metric, Labels labels, double value) {
-      into.add(new Sample(metric, labels, value));
+      samples.add(new Sample(metric, labels, value));
     }
 
     @Override
@@ -116,7 +116,7 @@ final class Scrape {
       for (long each : counts) {
         count += each;
       }
-      into.add(new Sample(metric, labels, count));
+      samples.add(new Sample(metric, labels, count));
     }
   }
 }

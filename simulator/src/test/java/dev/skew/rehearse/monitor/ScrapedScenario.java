@@ -5,16 +5,16 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 
 /** A finished run with seed 1, for PromQL queries. */
 public record ScrapedScenario(Monitoring monitoring) {
 
   public static ScrapedScenario of(String scenario) {
-    return of(Plays.read(scenario), List.of());
+    return of(TestScenarios.read(scenario), List.of());
   }
 
   public static ScrapedScenario of(Scenario scenario, List<RuleGroup> rules) {

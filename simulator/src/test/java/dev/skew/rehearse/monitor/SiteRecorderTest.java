@@ -1,16 +1,16 @@
 package dev.skew.rehearse.monitor;
 
-import static dev.skew.rehearse.simulation.Plays.at;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What is on record of a small site with a server of every kind. */
+/** Checks the recorded tables of a small cluster with a server of every kind. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SiteRecorderTest {
 
@@ -51,7 +51,7 @@ class SiteRecorderTest {
 
   private final RunRequest request =
       new RunRequest(
-          Plays.read(SITE),
+          TestScenarios.read(SITE),
           1,
           List.of(
               at(20, "chaos replication stop --thread sql --nodes mysql-1"),
@@ -74,32 +74,33 @@ class SiteRecorderTest {
   }
 
   @Test
-  void whoeverLooksOnChangesNothing() {
-    Report unseen = new Simulation().run(request, RunListener.NONE);
+  void recordingDoesNotChangeTheTraceHash() {
+    Report unobserved = new Simulation().run(request, RunListener.NONE);
 
-    assertThat(traceHash).isEqualTo(unseen.traceHash());
+    assertThat(traceHash).isEqualTo(unobserved.traceHash());
   }
 
   @Test
-  void nowIsTheDateAtWhichTheRunStands() throws SqlQueryException {
-    assertThat(ask("SELECT now()")).containsExactly("[2026-11-01 09:01:05]");
+  void nowIsTheCurrentSimulatedTime() throws SqlQueryException {
+    assertThat(query("SELECT now()")).containsExactly("[2026-11-01 09:01:05]");
   }
 
   @Test
-  void agentsAskWhoCanAnswer() throws SqlQueryException {
-    assertThat(ask("SELECT node_id, count(*) FROM raft_log GROUP BY ALL ORDER BY ALL"))
+  void onlyResponsiveNodesAreSampled() throws SqlQueryException {
+    assertThat(query("SELECT node_id, count(*) FROM raft_log GROUP BY ALL ORDER BY ALL"))
         .containsExactly("[etcd-0, 6]", "[etcd-1, 6]", "[etcd-2, 3]");
   }
 
   @Test
-  void aReplicaWhoseSqlThreadStoppedDoesNotSayHowFarItIsBehind() throws SqlQueryException {
-    List<String> status = ask("SHOW REPLICA STATUS");
+  void replicaWithAStoppedSqlThreadReportsNoLag() throws SqlQueryException {
+    List<String> status = query("SHOW REPLICA STATUS");
 
     assertThat(status).hasSize(1);
     assertThat(status.get(0))
         .startsWith("[Waiting for source to send event, mysql-0, Yes, No, 0, , null");
     assertThat(
-            ask("SELECT max(master_timestamp - replica_timestamp) > 30000 FROM replication_status"))
+            query(
+                "SELECT max(master_timestamp - replica_timestamp) > 30000 FROM replication_status"))
         .containsExactly("[true]");
   }
 
@@ -109,15 +110,15 @@ class SiteRecorderTest {
         "SELECT app_version, count(*) FROM node_heartbeats WHERE role = 'store' GROUP BY ALL ORDER"
             + " BY ALL";
 
-    assertThat(ask(versions)).containsExactly("[v2.1.0, 3]", "[v2.2.0, 3]");
+    assertThat(query(versions)).containsExactly("[v2.1.0, 3]", "[v2.2.0, 3]");
   }
 
   @Test
   void everyKindOfServerHasItsWritesInTheLog() throws SqlQueryException {
-    assertThat(ask("SELECT DISTINCT layer FROM write_log ORDER BY ALL"))
+    assertThat(query("SELECT DISTINCT layer FROM write_log ORDER BY ALL"))
         .containsExactly("[consensus]", "[replicas]", "[store]");
     assertThat(
-            ask(
+            query(
                 "SELECT count(*) FROM writes w WHERE layer = 'store' AND status = 'ok' AND NOT"
                     + " EXISTS (FROM write_log l WHERE l.entity_id = w.entity_id AND l.value_hash ="
                     + " w.value_hash)"))
@@ -125,30 +126,30 @@ class SiteRecorderTest {
   }
 
   @Test
-  void callsBetweenServicesTellFirstTriesFromRetries() throws SqlQueryException {
+  void serviceCallsDistinguishFirstAttemptsFromRetries() throws SqlQueryException {
     assertThat(
-            ask(
+            query(
                 "SELECT DISTINCT layer, retry_count FROM requests WHERE status = 'timeout'"
                     + " AND operation = 'call' ORDER BY ALL"))
         .containsExactly("[back, 0]", "[back, 1]");
   }
 
   @Test
-  void theLogKnowsWhatItsWritersKnow() throws SqlQueryException {
-    assertThat(ask("SELECT DISTINCT node_id FROM events WHERE kind = 'deploy'"))
+  void logContainsOnlyWhatProcessesCanObserve() throws SqlQueryException {
+    assertThat(query("SELECT DISTINCT node_id FROM events WHERE kind = 'deploy'"))
         .containsExactly("[operator]");
     assertThat(
-            ask(
+            query(
                 "SELECT count(*) FROM events WHERE node_id = 'etcd-2' AND time > now() - INTERVAL"
                     + " '30 seconds'"))
-        .as("who was killed writes nothing")
+        .as("a killed process logs nothing")
         .containsExactly("[0]");
-    assertThat(ask("SELECT count(*) FROM events WHERE message ILIKE '%chaos%'"))
-        .as("nobody writes of faults")
+    assertThat(query("SELECT count(*) FROM events WHERE message ILIKE '%chaos%'"))
+        .as("injected faults are not logged")
         .containsExactly("[0]");
   }
 
-  private List<String> ask(String question) throws SqlQueryException {
-    return database.ask(question, List.of()).rows().stream().map(List::toString).toList();
+  private List<String> query(String sql) throws SqlQueryException {
+    return database.execute(sql, List.of()).rows().stream().map(List::toString).toList();
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.monitor;
 
-import static dev.skew.rehearse.simulation.Plays.at;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The blind spots that real exporters have are there, and the ways around them too. */
+/** The simulated exporters have the blind spots of the real ones, and the same workarounds. */
 class TelemetryTargetsTest {
 
   private static final String GROUP =
@@ -49,11 +49,11 @@ class TelemetryTargetsTest {
   private static final String LAG = "mysql_slave_status_seconds_behind_master";
 
   private static final String MOVE = "chaos raft move-leader --to etcd-0";
-  private static final String CUT = "chaos network partition --nodes etcd-0 --duration 20s";
+  private static final String PARTITION = "chaos network partition --nodes etcd-0 --duration 20s";
 
   @Test
-  void everybodyIsUpInAPartitionAndWhoIsCutOffHasNoLeader() {
-    Scrape scrape = scrape(GROUP, 25, at(8, MOVE), at(10, CUT));
+  void allTargetsAreUpInAPartitionAndTheIsolatedMemberHasNoLeader() {
+    Scrape scrape = scrape(GROUP, 25, at(8, MOVE), at(10, PARTITION));
 
     assertThat(scrape.up("2379")).hasSize(3);
     assertThat(scrape.value("etcd-0:2379", "etcd_server_has_leader")).hasValue(0);
@@ -61,16 +61,16 @@ class TelemetryTargetsTest {
   }
 
   @Test
-  void theOldLeaderStillCallsItselfOneWhenThereIsANewOne() {
+  void oldLeaderBrieflyReportsLeadershipAlongsideTheNewOne() {
     List<Double> tenths = IntStream.range(100, 130).mapToObj(tenth -> tenth / 10.0).toList();
 
-    List<Scrape> scrapes = Scrape.during(GROUP, tenths, at(8, MOVE), at(10, CUT));
+    List<Scrape> scrapes = Scrape.during(GROUP, tenths, at(8, MOVE), at(10, PARTITION));
 
     assertThat(scrapes).anyMatch(scrape -> scrape.sum("etcd_server_is_leader") > 1);
   }
 
   @Test
-  void aMemberThatIsKilledRefusesAndCountsFromNothingWhenItIsBack() {
+  void killedMemberRefusesScrapesAndResetsCountersOnRestart() {
     List<Scrape> scrapes =
         Scrape.during(
             GROUP,
@@ -78,32 +78,32 @@ class TelemetryTargetsTest {
             at(8, MOVE),
             at(10, "chaos node crash --kind kill --nodes etcd-1 --duration 4s"));
 
-    assertThat(scrapes.get(1).answer("etcd-1:2379")).isEqualTo(Kind.REFUSAL);
-    assertThat(scrapes.get(1).answer("etcd-1:9100")).isEqualTo(Kind.PAGE);
+    assertThat(scrapes.get(1).response("etcd-1:2379")).isEqualTo(Kind.REFUSAL);
+    assertThat(scrapes.get(1).response("etcd-1:9100")).isEqualTo(Kind.PAGE);
     assertThat(calls(scrapes.get(0))).isGreaterThan(50);
     assertThat(calls(scrapes.get(2))).isLessThan(50);
     assertThat(started(scrapes.get(2))).isGreaterThan(started(scrapes.get(0)) + 10);
   }
 
   @Test
-  void aFrozenMemberIsSilent() {
+  void scrapeOfAPausedMemberTimesOut() {
     Scrape scrape = scrape(GROUP, 12, at(10, "chaos node pause --nodes etcd-1"));
 
-    assertThat(scrape.answer("etcd-1:2379")).isEqualTo(Kind.SILENCE);
-    assertThat(scrape.answer("etcd-1:9100")).isEqualTo(Kind.PAGE);
+    assertThat(scrape.response("etcd-1:2379")).isEqualTo(Kind.SILENCE);
+    assertThat(scrape.response("etcd-1:9100")).isEqualTo(Kind.PAGE);
   }
 
   @Test
-  void aMachineWithoutPowerSaysNothingAtAll() {
+  void allScrapesOfAPoweredOffMachineTimeOut() {
     Scrape scrape = scrape(GROUP, 12, at(10, "chaos node crash --kind power --nodes etcd-1"));
 
-    assertThat(scrape.answer("etcd-1:2379")).isEqualTo(Kind.SILENCE);
-    assertThat(scrape.answer("etcd-1:9100")).isEqualTo(Kind.SILENCE);
+    assertThat(scrape.response("etcd-1:2379")).isEqualTo(Kind.SILENCE);
+    assertThat(scrape.response("etcd-1:9100")).isEqualTo(Kind.SILENCE);
   }
 
-  /** Five minutes are never seen there; the date itself shows them, and so does a time server. */
+  /** The kernel's offset never shows the five minutes; the time itself and the NTP offset do. */
   @Test
-  void theKernelKnowsNothingOfAClockThatSomebodySet() {
+  void kernelOffsetDoesNotShowAManualClockStep() {
     List<Scrape> scrapes =
         Scrape.during(
             GROUP, List.of(19.0, 21.0), at(20, "chaos time jump --by +5m --nodes etcd-1"));
@@ -134,7 +134,7 @@ class TelemetryTargetsTest {
   }
 
   @Test
-  void theLagReadsNothingWhileTheLinkIsCutAndNobodyHasNoticed() {
+  void lagIsZeroDuringAnUndetectedPartition() {
     Scrape scrape = scrape(SERVERS, 30, at(10, "chaos network partition --nodes mysql-1"));
 
     assertThat(scrape.value("mysql-1:9104", LAG)).hasValue(0);

@@ -55,11 +55,11 @@ class ReviewEscapingTest {
             base.request(),
             base.report(),
             base.score(),
-            List.of(new Review.Moment(0, Review.Source.SAID, text)),
+            List.of(new Review.Event(0, Review.Source.SAID, text)),
             List.of(),
-            List.of(new Worth(new TimedCommand(0, text), List.of(), List.of())),
-            List.of(new DrillScript.Typed(0, "ann", "typed " + text)),
-            List.of(new DrillScript.Typed(0, "bot", "reference " + text)));
+            List.of(new ActionImpact(new TimedCommand(0, text), List.of(), List.of())),
+            List.of(new DrillScript.ShellLine(0, "ann", "typed " + text)),
+            List.of(new DrillScript.ShellLine(0, "bot", "reference " + text)));
 
     String html =
         HtmlRenderer.builder()

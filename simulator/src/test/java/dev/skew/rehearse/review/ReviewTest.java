@@ -54,26 +54,26 @@ class ReviewTest {
   }
 
   @Test
-  void everythingStandsOnOneTimeline() {
+  void timelineCombinesAllSources() {
     assertThat(review.timeline())
-        .extracting(Review.Moment::source)
+        .extracting(Review.Event::source)
         .contains(Source.TRUTH, Source.ALERT, Source.PAGE, Source.SAID, Source.DONE);
     assertThat(review.timeline())
-        .filteredOn(moment -> moment.source() == Source.SAID)
-        .extracting(Review.Moment::text)
+        .filteredOn(event -> event.source() == Source.SAID)
+        .extracting(Review.Event::text)
         .first()
         .isEqualTo("ada: claim partition etcd-3,etcd-4 (correct)");
-    assertThat(review.signs().get(0).alert()).startsWith("MessageLossElevated");
+    assertThat(review.signals().get(0).alert()).startsWith("MessageLossElevated");
   }
 
   @Test
-  void anActIsWorthWhatWouldBeWithoutIt() {
-    assertThat(review.worths()).hasSize(1);
-    assertThat(review.worths().get(0).act().line())
+  void impactComparesTheDrillWithAndWithoutAnAction() {
+    assertThat(review.impacts()).hasSize(1);
+    assertThat(review.impacts().get(0).action().line())
         .endsWith("chaos time ntp --state sync --nodes etcd-0");
-    assertThat(review.worths().get(0).medals())
+    assertThat(review.impacts().get(0).medals())
         .extracting(
-            each -> each.what(), each -> each.with().medal(), each -> each.without().medal())
+            each -> each.category(), each -> each.with().medal(), each -> each.without().medal())
         .contains(tuple("mending clock-skew", Medal.GOLD, Medal.FAIL));
   }
 
@@ -87,7 +87,7 @@ class ReviewTest {
 
   @Test
   void everyFormatHasTheOutcomeTheExplanationAndBothPaths() {
-    Review compared = review.withReference(List.of(new DrillScript.Typed(0, "bot", "ntpq -p")));
+    Review compared = review.withReference(List.of(new DrillScript.ShellLine(0, "bot", "ntpq -p")));
 
     assertThat(
             List.of(ReviewPage.of(compared), ReviewMarkdown.of(compared), ReviewJson.of(compared)))
@@ -99,7 +99,7 @@ class ReviewTest {
   }
 
   @Test
-  void aPageNeedsNothingFromElsewhere() {
+  void htmlPageIsSelfContained() {
     String page = ReviewPage.of(review);
 
     assertThat(page).contains("Debrief of cut-off", "detection of partition", "instead of");

@@ -2,7 +2,7 @@ package dev.skew.rehearse.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import org.junit.jupiter.api.Test;
 
 class MixedTopologyTest {
@@ -38,6 +38,6 @@ class MixedTopologyTest {
   /** The hash depends on the order in which the systems install their machines. */
   @Test
   void allSystemsTogetherKeepTheirTraceHashUnderModelOne() {
-    assertThat(Plays.play(ALL_SYSTEMS).traceHash()).isEqualTo("a6ad17eac97fa176");
+    assertThat(TestScenarios.simulate(ALL_SYSTEMS).traceHash()).isEqualTo("a6ad17eac97fa176");
   }
 }

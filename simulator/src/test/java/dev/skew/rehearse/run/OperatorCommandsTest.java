@@ -1,7 +1,7 @@
 package dev.skew.rehearse.run;
 
-import static dev.skew.rehearse.simulation.Plays.play;
-import static dev.skew.rehearse.simulation.Plays.texts;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
+import static dev.skew.rehearse.simulation.TestScenarios.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Criterion;
@@ -11,7 +11,7 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an operator types beside a scenario's timeline. */
+/** Operator commands issued in addition to a scenario's timeline. */
 class OperatorCommandsTest {
 
   private static final long SECOND = 1_000_000_000L;
@@ -34,7 +34,7 @@ class OperatorCommandsTest {
       """;
 
   @Test
-  void aCommandThatFindsNoNodesIsRefusedAndTheRunGoesOn() {
+  void commandThatMatchesNoNodesIsRefusedAndTheRunContinues() {
     Report report = run(new TimedCommand(10 * SECOND, "chaos node pause --nodes 9 --role etcd"));
 
     assertThat(texts(report))
@@ -59,7 +59,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void aCommandAboutAWorkloadThatNobodyHasIsRefused() {
+  void commandForAnUnknownWorkloadIsRefused() {
     Report report = run(new TimedCommand(12 * SECOND, "chaos workload --name confg --factor 0"));
 
     assertThat(texts(report))
@@ -68,7 +68,7 @@ class OperatorCommandsTest {
                 + " did you mean config?");
   }
 
-  /** The crash comes while the process is being loaded, a moment after its restart. */
+  /** The crash comes while the process is booting, just after its restart. */
   @Test
   void aMachineThatIsBootingIsCrashedToo() {
     Report report =
@@ -92,7 +92,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void aWorkloadThatIsLetAskAgainAfterItsStopDoesNot() {
+  void scalingAStoppedWorkloadDoesNotRestartIt() {
     TimedCommand late = new TimedCommand(29 * SECOND, "chaos workload --factor 2 --duration 500ms");
 
     assertThat(run(late).measures())
@@ -100,6 +100,6 @@ class OperatorCommandsTest {
   }
 
   private static Report run(TimedCommand... commands) {
-    return play(GROUP, commands);
+    return simulate(GROUP, commands);
   }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.FaultSyntaxException;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A run that somebody moves on and acts on, against the same run in one piece. */
+/** Compares a run that is stepped and commanded interactively with the same run in one pass. */
 class RunTest {
 
   private static final String SCENARIO =
@@ -47,22 +47,22 @@ class RunTest {
           "chaos node pause --nodes leader --duration 1500ms");
 
   private static final RunRequest REQUEST =
-      new RunRequest(Plays.read(SCENARIO), 9, List.of(), OptionalLong.empty());
+      new RunRequest(TestScenarios.read(SCENARIO), 9, List.of(), OptionalLong.empty());
 
-  /** Two commands come at one instant, and one at an instant at which everybody stops. */
+  /** Several commands share one time, and some fall on a whole-second stop. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  void stepsAndLateCommandsChangeNothing(int chance) throws FaultSyntaxException {
-    Random steps = new Random(chance);
+  void stepsAndLateCommandsChangeNothing(int seed) throws FaultSyntaxException {
+    Random steps = new Random(seed);
     List<TimedCommand> typed = new ArrayList<>();
     Report live;
     try (Run run = Run.begin(REQUEST, RunListener.NONE)) {
-      while (!run.isOver()) {
+      while (!run.isFinished()) {
         run.advanceTo(
             steps.nextInt(4) == 0
                 ? (run.nowNanos() / SimTime.SECOND + 1) * SimTime.SECOND
                 : run.nowNanos() + steps.nextInt(700_000_000));
-        if (!run.isOver() && steps.nextInt(5) == 0) {
+        if (!run.isFinished() && steps.nextInt(5) == 0) {
           for (String line : LINES.subList(steps.nextInt(2), 3)) {
             run.perform(line);
             typed.add(new TimedCommand(run.nowNanos(), line));
@@ -79,9 +79,11 @@ class RunTest {
     assertThat(new Simulation().run(replayed, RunListener.NONE)).isEqualTo(live);
   }
 
-  /** What has not been judged yet fails no run, whatever it is worth so far. */
+  /**
+   * An expectation that is not yet decided does not fail the run, regardless of its current value.
+   */
   @Test
-  void runCutShortIsHeldOnlyToWhatItCameTo() {
+  void truncatedRunFailsOnlyOnDecidedExpectations() {
     String expectations =
         """
         expect:
@@ -90,11 +92,14 @@ class RunTest {
           - { measure: leaders, comparator: equal, value: 1, start: 10s }
           - { invariant: acknowledged-writes }
         """;
-    RunRequest cut =
+    RunRequest truncated =
         new RunRequest(
-            Plays.read(SCENARIO + expectations), 9, List.of(), OptionalLong.of(3 * SimTime.SECOND));
+            TestScenarios.read(SCENARIO + expectations),
+            9,
+            List.of(),
+            OptionalLong.of(3 * SimTime.SECOND));
 
-    Report report = new Simulation().run(cut, RunListener.NONE);
+    Report report = new Simulation().run(truncated, RunListener.NONE);
 
     assertThat(report.expectations())
         .extracting(ExpectationResult::scope)
@@ -108,7 +113,7 @@ class RunTest {
   }
 
   @Test
-  void refusesWhatNobodyUnderstandsAndStandsStill() {
+  void invalidCommandIsRejectedWithoutAdvancing() {
     try (Run run = Run.begin(REQUEST, RunListener.NONE)) {
       run.advanceTo(2 * SimTime.SECOND);
 

@@ -6,8 +6,8 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.shell.Desk;
 import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How steps tick, as whoever types {@code runbook} sees it. All is well in the cluster. */
+/** Checks step completion as the {@code runbook} command shows it, on a healthy cluster. */
 class ChecklistsTest {
 
   private static final String SCENARIO =
@@ -46,35 +46,36 @@ class ChecklistsTest {
       - do: Tell somebody
       """;
 
-  private Desk desk;
+  private SingleUserShell shell;
 
   @BeforeEach
-  void sitDown() throws ScenarioException, BadFileException {
-    desk = desk(RUNBOOK);
+  void setUp() throws ScenarioException, BadFileException {
+    shell = shell(RUNBOOK);
   }
 
-  private static Desk desk(String runbook) throws ScenarioException, BadFileException {
-    return new Desk(
+  private static SingleUserShell shell(String runbook) throws ScenarioException, BadFileException {
+    return new SingleUserShell(
         RunRequest.of(ScenarioReader.read("calm.yaml", SCENARIO), 1),
         30 * SimTime.SECOND,
-        List.of(Runbook.read("own.yml", runbook, Shell::complaintOn)),
+        List.of(Runbook.read("own.yml", runbook, Shell::validate)),
         RunListener.NONE);
   }
 
   @AfterEach
-  void leave() {
-    desk.close();
+  void tearDown() {
+    shell.close();
   }
 
-  /** The mark of each step: x for done, ~ for begun, &gt; for next, - for not needed. */
+  /** The mark of each step: x for done, ~ for started, &gt; for next, - for not needed. */
   private String marks() {
-    return marks(desk);
+    return marks(shell);
   }
 
-  private static String marks(Desk desk) {
+  private static String marks(SingleUserShell shell) {
     return String.join(
         "",
-        desk.type("runbook own")
+        shell
+            .type("runbook own")
             .out()
             .lines()
             .filter(line -> line.matches("\\[.] +\\d.*"))
@@ -83,52 +84,52 @@ class ChecklistsTest {
   }
 
   @Test
-  void whatWasDoneBeforeTheStepBeforeItDoesNotCount() {
+  void actionsBeforeThePreviousStepDoNotCount() {
     assertThat(marks()).isEqualTo(">     ");
 
-    desk.type("chaos writes resume; etcdctl endpoint status; sleep 10");
+    shell.type("chaos writes resume; etcdctl endpoint status; sleep 10");
     assertThat(marks()).isEqualTo(">     ");
 
-    desk.type("chaos writes freeze; sleep 10");
+    shell.type("chaos writes freeze; sleep 10");
     assertThat(marks()).isEqualTo("x>    ");
   }
 
   @Test
-  void whoeverHasGoneOnHasSeenEnoughAndChosen() {
-    desk.type("chaos writes freeze; etcdctl endpoint status");
+  void laterActionCompletesInspectionsAndSelectsTheBranch() {
+    shell.type("chaos writes freeze; etcdctl endpoint status");
     assertThat(marks()).isEqualTo("xx>>  ");
 
-    desk.type("runbook own again; sleep 1; chaos writes freeze; sleep 1; chaos writes resume");
+    shell.type("runbook own again; sleep 1; chaos writes freeze; sleep 1; chaos writes resume");
     assertThat(marks()).isEqualTo("xxx-> ");
 
-    desk.type("sleep 5; chaos writes freeze");
+    shell.type("sleep 5; chaos writes freeze");
     assertThat(marks()).isEqualTo("xxx-x>");
   }
 
-  /** A member that steps down ends, and one that leads is a while in coming. */
+  /** A leader that steps down exits, and electing a new one takes time. */
   @Test
-  void anActIsBegunUntilItIsSeenToWork() {
-    desk.type("chaos writes freeze; chaos raft step-down --nodes leader");
+  void stepIsInProgressUntilItsEffectIsObserved() {
+    shell.type("chaos writes freeze; chaos raft step-down --nodes leader");
     assertThat(marks()).isEqualTo("xx-~  ");
 
-    desk.type("sleep 30");
+    shell.type("sleep 30");
     assertThat(marks()).isEqualTo("xx-x> ");
   }
 
   @Test
-  void handsTickWhatNobodyCanSee() {
-    desk.type("runbook own done 1");
-    desk.type("runbook own done 6");
+  void stepsCanBeCheckedOffManually() {
+    shell.type("runbook own done 1");
+    shell.type("runbook own done 6");
 
     assertThat(marks()).isEqualTo("x>   x");
-    assertThat(desk.type("runbook own done 7").err())
+    assertThat(shell.type("runbook own done 7").err())
         .isEqualTo("runbook: own has steps 1 to 6, got 7\n");
-    assertThat(desk.type("runbook onw").err())
+    assertThat(shell.type("runbook onw").err())
         .isEqualTo("runbook: unknown runbook \"onw\"; did you mean own?\n");
   }
 
   @Test
-  void aConditionWithoutAnAnswerSaysWhy() throws ScenarioException, BadFileException {
+  void unevaluableConditionReportsTheReason() throws ScenarioException, BadFileException {
     String runbook =
         """
         runbook: own
@@ -136,7 +137,7 @@ class ChecklistsTest {
         steps:
         - { do: Count, done: { typed: count, sql: SELECT 5 } }
         """;
-    try (Desk other = desk(runbook)) {
+    try (SingleUserShell other = shell(runbook)) {
       other.type("echo count");
 
       assertThat(other.type("runbook own").out())

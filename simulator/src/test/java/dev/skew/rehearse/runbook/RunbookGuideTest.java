@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.shell.Desk;
 import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.nio.file.Files;
@@ -17,37 +17,37 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The runbook in docs/runbooks.md is followed, and the guide shows what the shell prints; {@code
- * -Dupdate=true} writes it anew.
+ * Follows the runbook in docs/runbooks.md and checks the shell output shown there. Run with {@code
+ * -Dupdate=true} to regenerate it.
  */
 class RunbookGuideTest {
 
   private static final Path GUIDE = Path.of("../docs/runbooks.md");
   private static final Pattern EXAMPLE = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
-  private static final Pattern SHOWN = Pattern.compile("```text\n.*?```", Pattern.DOTALL);
+  private static final Pattern OUTPUT_BLOCK = Pattern.compile("```text\n.*?```", Pattern.DOTALL);
 
   @Test
-  void theGuideShowsWhatTheShellPrints() throws Exception {
+  void guideMatchesTheShellOutput() throws Exception {
     String guide = Files.readString(GUIDE);
-    Iterator<String> answers = answers(guide).iterator();
-    String written =
-        SHOWN
+    Iterator<String> outputs = outputs(guide).iterator();
+    String expected =
+        OUTPUT_BLOCK
             .matcher(guide)
-            .replaceAll(shown -> Matcher.quoteReplacement("```text\n" + answers.next() + "```"));
+            .replaceAll(shown -> Matcher.quoteReplacement("```text\n" + outputs.next() + "```"));
     if (Boolean.getBoolean("update")) {
-      Files.writeString(GUIDE, written);
+      Files.writeString(GUIDE, expected);
     } else {
-      assertThat(guide).isEqualTo(written);
+      assertThat(guide).isEqualTo(expected);
     }
-    assertThat(answers).isExhausted();
+    assertThat(outputs).isExhausted();
   }
 
-  private static List<String> answers(String guide) throws Exception {
+  private static List<String> outputs(String guide) throws Exception {
     Matcher example = EXAMPLE.matcher(guide);
     assertThat(example.find()).isTrue();
-    Runbook own = Runbook.read("the guide", example.group(1), Shell::complaintOn);
-    try (Desk crisis = desk("truth-crisis", 120, RunbookPack.standard());
-        Desk lag = desk("consistency-lag", 55, List.of(own))) {
+    Runbook own = Runbook.read("the guide", example.group(1), Shell::validate);
+    try (SingleUserShell crisis = shell("truth-crisis", 120, RunbookPack.standard());
+        SingleUserShell lag = shell("consistency-lag", 55, List.of(own))) {
       lag.type(own.steps().get(0).command() + "; " + own.steps().get(1).command());
       String catchingUp = lag.type("runbook stale-reads").out();
       lag.type("sleep 40");
@@ -57,10 +57,10 @@ class RunbookGuideTest {
     }
   }
 
-  private static Desk desk(String scenario, int atSeconds, List<Runbook> runbooks)
+  private static SingleUserShell shell(String scenario, int atSeconds, List<Runbook> runbooks)
       throws Exception {
     Path file = Path.of("../scenarios", scenario + ".yaml");
-    return new Desk(
+    return new SingleUserShell(
         RunRequest.of(ScenarioReader.read(file.toString(), Files.readString(file)), 42),
         atSeconds * SimTime.SECOND,
         runbooks,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RunbookTest {
 
   @Test
-  void everyProblemIsToldAtOnceWithItsPlaceAndWhatWouldBeRight() {
+  void allErrorsAreReportedWithPositionsAndHints() {
     String text =
         """
         runbook: Split Brain
@@ -32,7 +32,7 @@ class RunbookTest {
 
     BadFileException failure =
         catchThrowableOfType(
-            BadFileException.class, () -> Runbook.read("own.yml", text, Shell::complaintOn));
+            BadFileException.class, () -> Runbook.read("own.yml", text, Shell::validate));
 
     assertThat(failure.problems().stream().map(Problem::toString))
         .containsExactly(
@@ -63,7 +63,7 @@ class RunbookTest {
   }
 
   @Test
-  void alertsThatPointToShippedRunbooksAreThoseOfShippedRules() {
+  void builtInRunbooksReferOnlyToBuiltInAlerts() {
     assertThat(RunbookPack.standard())
         .allSatisfy(
             each -> assertThat(RulePack.alertNames()).as(each.name()).containsAll(each.alerts()));

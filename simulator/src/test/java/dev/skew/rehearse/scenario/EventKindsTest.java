@@ -13,19 +13,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The list of events is that of the sources; run with {@code -Dupdate=true} to write it anew, and
- * then compile again.
+ * Checks the list of events against the sources. Run with {@code -Dupdate=true} to regenerate it,
+ * and then recompile.
  */
 class EventKindsTest {
 
   private static final Path LIST =
       Path.of("src/main/resources/dev/skew/rehearse/scenario", EventKinds.FILE);
 
-  /** An event that only stands behind a log line and is never recorded. */
+  /** An event that only backs a log line and is never traced. */
   private static final String LOG_ONLY = "ProcessStarting.java";
 
   @Test
-  void theListOfEventsIsThatOfTheSources() throws IOException {
+  void eventListMatchesTheSources() throws IOException {
     String events =
         EventSources.read(sources()).entrySet().stream()
             .map(event -> event.getKey() + " " + String.join(" ", event.getValue()) + "\n")
@@ -38,7 +38,7 @@ class EventKindsTest {
   }
 
   @Test
-  void anEventHasTheFieldsThatItAndThoseInItPut() {
+  void eventIncludesItsOwnAndNestedFields() {
     Map<String, List<String>> fields = EventKinds.fields();
 
     assertThat(fields.get("fault-refused")).containsExactly("command", "entry", "reason");
@@ -47,7 +47,7 @@ class EventKindsTest {
     assertThat(fields.get("message-delivered")).contains("channel", "sent-nanos", "error");
   }
 
-  /** Those whose events reach the trace of a run. */
+  /** The sources whose events reach the trace of a run. */
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (String part : List.of("kernel", "world", "system")) {

@@ -27,32 +27,36 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The kinds of trace events and the fields of each, as sources have them: the literals of {@code
- * kind} and {@code describe}, found with the compiler's own parser.
+ * Extracts the kinds of trace events and their fields from the literals in {@code kind} and {@code
+ * describe} methods, using the compiler's parser.
  */
-final class EventSources extends TreeScanner<Void, EventSources.Teller> {
+final class EventSources extends TreeScanner<Void, EventSources.FieldSource> {
 
   /**
    * A type, or a method that types share.
    *
-   * @param above the types that it extends
-   * @param kinds what it calls itself
-   * @param fields that it puts itself
-   * @param others whom it has put theirs: how the names of their types end
+   * @param supertypes its supertypes
+   * @param kinds the kinds that it returns
+   * @param fields the fields that it writes itself
+   * @param delegates the name suffixes of the types to which it delegates
    */
-  record Teller(
-      String name, Set<String> above, Set<String> kinds, Set<String> fields, Set<String> others) {
+  record FieldSource(
+      String name,
+      Set<String> supertypes,
+      Set<String> kinds,
+      Set<String> fields,
+      Set<String> delegates) {
 
-    Teller(String name, Set<String> above) {
-      this(name, above, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    FieldSource(String name, Set<String> supertypes) {
+      this(name, supertypes, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
     }
   }
 
-  private final List<Teller> tellers = new ArrayList<>();
+  private final List<FieldSource> fieldSources = new ArrayList<>();
 
   private EventSources() {}
 
-  /** The names of fields by kind, both in the order of the alphabet. */
+  /** The field names by kind, both in alphabetical order. */
   static Map<String, Set<String>> read(List<Path> files) throws IOException {
     EventSources sources = new EventSources();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
@@ -67,7 +71,7 @@ final class EventSources extends TreeScanner<Void, EventSources.Teller> {
                   null,
                   manager.getJavaFileObjectsFromPaths(files));
       for (CompilationUnitTree unit : task.parse()) {
-        sources.scan(unit, new Teller("", Set.of()));
+        sources.scan(unit, new FieldSource("", Set.of()));
       }
     }
     return sources.events();
@@ -75,90 +79,94 @@ final class EventSources extends TreeScanner<Void, EventSources.Teller> {
 
   private Map<String, Set<String>> events() {
     Map<String, Set<String>> events = new TreeMap<>();
-    for (Teller event : family("TraceEvent")) {
-      // One without a name of its own has that of what it tells of: a line of etcd's log.
-      List<Teller> named =
+    for (FieldSource event : typesEndingWith("TraceEvent")) {
+      // An event without its own kind takes that of its payload, such as an etcd log line.
+      List<FieldSource> named =
           event.kinds().isEmpty()
-              ? event.others().stream().flatMap(other -> family(other).stream()).toList()
+              ? event.delegates().stream()
+                  .flatMap(delegate -> typesEndingWith(delegate).stream())
+                  .toList()
               : List.of(event);
-      for (Teller teller : named) {
-        for (String kind : teller.kinds()) {
+      for (FieldSource source : named) {
+        for (String kind : source.kinds()) {
           Set<String> fields = events.computeIfAbsent(kind, name -> new TreeSet<>());
           fields.addAll(event.fields());
-          addFields(teller, fields, new HashSet<>());
+          addFields(source, fields, new HashSet<>());
         }
       }
     }
     return events;
   }
 
-  private void addFields(Teller teller, Set<String> fields, Set<Teller> seen) {
-    if (seen.add(teller)) {
-      fields.addAll(teller.fields());
-      for (String other : teller.others()) {
-        family(other).forEach(one -> addFields(one, fields, seen));
+  private void addFields(FieldSource source, Set<String> fields, Set<FieldSource> seen) {
+    if (seen.add(source)) {
+      fields.addAll(source.fields());
+      for (String delegate : source.delegates()) {
+        typesEndingWith(delegate).forEach(one -> addFields(one, fields, seen));
       }
     }
   }
 
-  /** Those with a name that ends so, and all that extend them. */
-  private List<Teller> family(String ending) {
-    return tellers.stream()
-        .filter(teller -> teller.name().endsWith(ending))
-        .flatMap(this::withHeirs)
+  /** The types whose name has this suffix, and all their subtypes. */
+  private List<FieldSource> typesEndingWith(String suffix) {
+    return fieldSources.stream()
+        .filter(source -> source.name().endsWith(suffix))
+        .flatMap(this::withSubtypes)
         .toList();
   }
 
-  private Stream<Teller> withHeirs(Teller teller) {
+  private Stream<FieldSource> withSubtypes(FieldSource source) {
     return Stream.concat(
-        Stream.of(teller),
-        tellers.stream()
-            .filter(heir -> heir.above().contains(teller.name()))
-            .flatMap(this::withHeirs));
+        Stream.of(source),
+        fieldSources.stream()
+            .filter(subtype -> subtype.supertypes().contains(source.name()))
+            .flatMap(this::withSubtypes));
   }
 
   @Override
-  public Void visitClass(ClassTree type, Teller outer) {
-    Set<String> above = new TreeSet<>();
-    type.getImplementsClause().forEach(parent -> above.add(simpleName(parent)));
-    Teller teller = new Teller(type.getSimpleName().toString(), above);
-    tellers.add(teller);
-    return super.visitClass(type, teller);
+  public Void visitClass(ClassTree type, FieldSource outer) {
+    Set<String> supertypes = new TreeSet<>();
+    type.getImplementsClause().forEach(parent -> supertypes.add(simpleName(parent)));
+    FieldSource source = new FieldSource(type.getSimpleName().toString(), supertypes);
+    fieldSources.add(source);
+    return super.visitClass(type, source);
   }
 
   @Override
-  public Void visitMethod(MethodTree method, Teller type) {
+  public Void visitMethod(MethodTree method, FieldSource type) {
     String name = method.getName().toString();
     boolean describes =
         method.getParameters().stream()
             .map(VariableTree::getType)
             .anyMatch(of -> of != null && simpleName(of).equals("TraceFields"));
     if (name.equals("kind") && method.getBody() != null) {
-      method.getBody().accept(new Texts(), type.kinds());
+      method.getBody().accept(new LiteralCollector(), type.kinds());
     } else if (describes && name.equals("describe")) {
       return super.visitMethod(method, type);
     } else if (describes) {
-      Teller shared = new Teller(name, Set.of());
-      tellers.add(shared);
+      FieldSource shared = new FieldSource(name, Set.of());
+      fieldSources.add(shared);
       return super.visitMethod(method, shared);
     }
     return null;
   }
 
   @Override
-  public Void visitMethodInvocation(MethodInvocationTree call, Teller teller) {
-    List<? extends ExpressionTree> given = call.getArguments();
+  public Void visitMethodInvocation(MethodInvocationTree call, FieldSource source) {
+    List<? extends ExpressionTree> arguments = call.getArguments();
     String name = simpleName(call.getMethodSelect());
-    if (name.startsWith("put") && !given.isEmpty() && given.get(0) instanceof LiteralTree literal) {
-      teller.fields().add(String.valueOf(literal.getValue()));
-    } else if (!given.isEmpty() && simpleName(given.get(0)).equals("fields")) {
-      teller.others().add(name.equals("describe") ? ending(call.getMethodSelect()) : name);
+    if (name.startsWith("put")
+        && !arguments.isEmpty()
+        && arguments.get(0) instanceof LiteralTree literal) {
+      source.fields().add(String.valueOf(literal.getValue()));
+    } else if (!arguments.isEmpty() && simpleName(arguments.get(0)).equals("fields")) {
+      source.delegates().add(name.equals("describe") ? typeSuffix(call.getMethodSelect()) : name);
     }
-    return super.visitMethodInvocation(call, teller);
+    return super.visitMethodInvocation(call, source);
   }
 
-  /** A field is called after its type, or after the end of its name: a {@code notice}. */
-  private static String ending(ExpressionTree describe) {
+  /** The type name suffix that a receiver implies, such as {@code Notice} for {@code notice}. */
+  private static String typeSuffix(ExpressionTree describe) {
     ExpressionTree receiver = ((MemberSelectTree) describe).getExpression();
     String name =
         simpleName(
@@ -173,8 +181,8 @@ final class EventSources extends TreeScanner<Void, EventSources.Teller> {
     return tree instanceof IdentifierTree identifier ? identifier.getName().toString() : "";
   }
 
-  /** Collects the texts that a method returns. */
-  private static final class Texts extends TreeScanner<Void, Set<String>> {
+  /** Collects the string literals in a method. */
+  private static final class LiteralCollector extends TreeScanner<Void, Set<String>> {
 
     @Override
     public Void visitLiteral(LiteralTree literal, Set<String> texts) {

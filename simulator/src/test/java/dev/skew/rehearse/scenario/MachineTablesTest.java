@@ -33,7 +33,7 @@ class MachineTablesTest {
               profile: lab
             """);
 
-    assertThat(nodes.of("etcd-1").disk().fsync()).isEqualTo(Times.micros(5_000));
+    assertThat(nodes.of("etcd-1").disk().fsync()).isEqualTo(Distributions.micros(5_000));
     assertThat(nodes.of("etcd-1").queueBound()).isEqualTo(7);
     assertThat(nodes.of("etcd-1").service()).isEqualTo(lab.standard().service());
     assertThat(nodes.of("etcd-0").disk()).isEqualTo(lab.standard().disk());

@@ -9,17 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/**
- * The table of scenarios is made of the files themselves; run with {@code -Dupdate=true} to write
- * it anew.
- */
+/** Checks the scenario table against the files. Run with {@code -Dupdate=true} to regenerate it. */
 class ScenarioCatalogPageTest {
 
   private static final String BEGIN = "<!-- catalog: written from the files -->\n";
   private static final String END = "<!-- end of catalog -->";
 
   @Test
-  void everyShippedScenarioSaysWhatItTeaches() throws IOException, ScenarioException {
+  void everyBuiltInScenarioHasATakeaway() throws IOException, ScenarioException {
     for (Path file : listed()) {
       assertThat(ScenarioReader.read(file).teaches()).as(file.toString()).isNotBlank();
     }
@@ -27,8 +24,8 @@ class ScenarioCatalogPageTest {
 
   @Test
   @ResourceLock("scenarios/README.md")
-  void theTableOfScenariosIsThatOfTheFiles() throws IOException, ScenarioException {
-    Path file = ScenarioSchemaTest.FOLDER.resolve("README.md");
+  void scenarioTableMatchesTheFiles() throws IOException, ScenarioException {
+    Path file = ScenarioSchemaTest.DIRECTORY.resolve("README.md");
     String page = Files.readString(file);
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     assertThat(begin).isBetween(BEGIN.length(), page.indexOf(END));
@@ -43,7 +40,7 @@ class ScenarioCatalogPageTest {
   private static String table() throws IOException, ScenarioException {
     StringBuilder table = new StringBuilder("| Scenario | Takeaway |\n| --- | --- |\n");
     for (Path file : listed()) {
-      String path = ScenarioSchemaTest.FOLDER.relativize(file).toString();
+      String path = ScenarioSchemaTest.DIRECTORY.relativize(file).toString();
       Scenario scenario = ScenarioReader.read(file);
       String name = path.substring(0, path.length() - ".yaml".length());
       table.append("| [%s](%s) ".formatted(name, path));

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a scenario file says arrives in the records, and what it leaves out is filled in. */
+/** Scenario files are parsed into records, with defaults for omitted keys. */
 class ScenarioReaderTest {
 
   static final String SMALL =
@@ -37,7 +37,7 @@ class ScenarioReaderTest {
       """;
 
   @Test
-  void whatIsLeftOutHasItsDefault() throws ScenarioException {
+  void omittedKeysGetDefaults() throws ScenarioException {
     Scenario scenario = ScenarioReader.read("small.yaml", SMALL);
 
     assertThat(scenario.duration()).isEqualTo(Duration.ofMinutes(1));
@@ -50,7 +50,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void nodesAreNumberedByRoleAndDealtToRegions() throws ScenarioException {
+  void nodesAreNumberedByRoleAndSpreadOverRegions() throws ScenarioException {
     Scenario scenario =
         read(
             """
@@ -75,7 +75,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void aRuleForSomeIsFilledInFromTheDefaultOfAll() throws ScenarioException {
+  void overridesInheritFromTheDefault() throws ScenarioException {
     Scenario scenario =
         read(
             """
@@ -106,13 +106,13 @@ class ScenarioReaderTest {
     assertThat(clock.driftPpm()).isEqualTo(5);
     assertThat(clock.ntp().minPollExponent()).isEqualTo(5);
     NodeSettings.Disk disk = scenario.machinery().nodes().of("etcd-2").disk();
-    assertThat(disk.append()).isEqualTo(Times.micros(20));
-    assertThat(disk.fsync()).isEqualTo(Times.micros(5_000));
+    assertThat(disk.append()).isEqualTo(Distributions.micros(20));
+    assertThat(disk.fsync()).isEqualTo(Distributions.micros(5_000));
     assertThat(link(scenario, 0, 1).loss()).isEqualTo(new LinkSettings.Loss(0.05, 0, 4));
-    assertThat(link(scenario, 0, 1).latency()).isEqualTo(Times.micros(2_000));
-    assertThat(link(scenario, 1, 0).latency()).isEqualTo(Times.micros(40_000));
+    assertThat(link(scenario, 0, 1).latency()).isEqualTo(Distributions.micros(2_000));
+    assertThat(link(scenario, 1, 0).latency()).isEqualTo(Distributions.micros(40_000));
     assertThat(link(scenario, 1, 0).loss()).isEqualTo(new LinkSettings.Loss(0.01, 0, 1));
-    assertThat(link(scenario, 0, 2).latency()).isEqualTo(Times.micros(2_000));
+    assertThat(link(scenario, 0, 2).latency()).isEqualTo(Distributions.micros(2_000));
     assertThat(link(scenario, 3, 0).latency())
         .isEqualTo(
             new Distribution.Spread(
@@ -125,7 +125,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void protocolsAreReadWhole() throws ScenarioException {
+  void readsProtocolSettings() throws ScenarioException {
     Scenario scenario =
         read(
             """
@@ -159,7 +159,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void workloadsAreReadWhole() throws ScenarioException {
+  void readsWorkloads() throws ScenarioException {
     Scenario scenario =
         read(
             """
@@ -206,7 +206,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void theTimelineKnowsWindowsRepeatsAndNodes() throws Exception {
+  void timelineSupportsWindowsRepeatsAndNodes() throws Exception {
     Scenario scenario =
         read(
             """
@@ -271,7 +271,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void anAliasMayStandForWhatItNames() throws ScenarioException {
+  void yamlAliasesAreResolved() throws ScenarioException {
     Scenario scenario =
         read(
             """

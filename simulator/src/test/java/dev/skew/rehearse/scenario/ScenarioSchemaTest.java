@@ -7,7 +7,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +22,12 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * The published schema and the reference of keys are those of the tables that the reader reads by;
- * run with {@code -Dupdate=true} to write them anew.
+ * The published schema and key reference match the reader's tables; {@code -Dupdate=true}
+ * regenerates them.
  */
 class ScenarioSchemaTest {
 
-  static final Path FOLDER = scenarios();
+  static final Path DIRECTORY = scenarios();
   private static final String BEGIN = "<!-- reference: written from the reader's tables -->";
   private static final String END = "<!-- end of reference -->";
   private static final Schema SCHEMA =
@@ -47,8 +47,8 @@ class ScenarioSchemaTest {
       """;
 
   @Test
-  void thePublishedSchemaIsThatOfTheTables() throws IOException {
-    Path file = FOLDER.resolve("schema/scenario.schema.json");
+  void publishedSchemaIsUpToDate() throws IOException {
+    Path file = DIRECTORY.resolve("schema/scenario.schema.json");
     if (Boolean.getBoolean("update")) {
       Files.writeString(file, ScenarioSchema.json());
     }
@@ -58,8 +58,8 @@ class ScenarioSchemaTest {
 
   @Test
   @ResourceLock("scenarios/README.md")
-  void theReferenceOfKeysIsThatOfTheTables() throws IOException {
-    Path file = FOLDER.resolve("README.md");
+  void keyReferenceIsUpToDate() throws IOException {
+    Path file = DIRECTORY.resolve("README.md");
     String page = Files.readString(file);
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     int end = page.indexOf(END);
@@ -76,15 +76,15 @@ class ScenarioSchemaTest {
 
   /** These are tested by their responders, and listed in docs/course.md. */
   static boolean isCourseDrill(Path file) {
-    return FOLDER.relativize(file).startsWith("course");
+    return DIRECTORY.relativize(file).startsWith("course");
   }
 
   static List<Path> shipped() throws IOException {
-    try (Stream<Path> files = Files.walk(FOLDER)) {
+    try (Stream<Path> files = Files.walk(DIRECTORY)) {
       return files
           .filter(file -> file.toString().endsWith(".yaml"))
-          .filter(file -> !FOLDER.relativize(file).startsWith("target"))
-          .filter(file -> !FOLDER.relativize(file).startsWith("src"))
+          .filter(file -> !DIRECTORY.relativize(file).startsWith("target"))
+          .filter(file -> !DIRECTORY.relativize(file).startsWith("src"))
           .sorted()
           .toList();
     }
@@ -92,7 +92,7 @@ class ScenarioSchemaTest {
 
   @ParameterizedTest
   @MethodSource("shipped")
-  void everyShippedScenarioIsRightByReaderAndSchema(Path file) throws Exception {
+  void everyBundledScenarioPassesReaderAndSchema(Path file) throws Exception {
     Scenario scenario = ScenarioReader.read(file);
 
     assertThat(isCourseDrill(file) ? scenario.timeline() : scenario.expect()).isNotEmpty();
@@ -189,9 +189,9 @@ class ScenarioSchemaTest {
         "expect: [{ metric: up }]",
         "drill: { gold: 2m }",
       })
-  void readerAndSchemaBothRefuse(String more) {
+  void readerAndSchemaBothReject(String more) {
     assertThat(schemaErrors(HEAD + more)).isNotEmpty();
-    assertThat(Plays.problems(HEAD + more)).isNotEmpty();
+    assertThat(TestScenarios.problems(HEAD + more)).isNotEmpty();
   }
 
   private static List<String> schemaErrors(String yaml) {
@@ -203,14 +203,14 @@ class ScenarioSchemaTest {
   }
 
   private static Path scenarios() {
-    Path folder = Path.of("").toAbsolutePath();
-    while (!Files.exists(folder.resolve("scenarios/schema"))) {
-      Path parent = folder.getParent();
+    Path directory = Path.of("").toAbsolutePath();
+    while (!Files.exists(directory.resolve("scenarios/schema"))) {
+      Path parent = directory.getParent();
       if (parent == null) {
-        throw new AssertionError("no folder with scenarios/schema above the working one");
+        throw new AssertionError("no scenarios/schema above the working directory");
       }
-      folder = parent;
+      directory = parent;
     }
-    return folder.resolve("scenarios");
+    return directory.resolve("scenarios");
   }
 }

@@ -8,7 +8,7 @@ import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scene.Chronicle.Phase;
-import dev.skew.rehearse.scene.FaultHistory.Spell;
+import dev.skew.rehearse.scene.FaultHistory.FaultPeriod;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
@@ -35,7 +35,7 @@ class ChronicleTest {
   private final Chronicle chronicle = new Chronicle();
   private final FaultHistory faults = new FaultHistory();
 
-  private void live() throws ScenarioException {
+  private void run() throws ScenarioException {
     RunRequest request = RunRequest.of(ScenarioReader.read("crash.yaml", SCENARIO), 1);
     SiteRecorder site = new SiteRecorder(request.scenario());
     new Simulation()
@@ -61,21 +61,21 @@ class ChronicleTest {
   }
 
   @Test
-  void tellsWhoLedAndWhatWasBroken() throws ScenarioException {
-    live();
+  void recordsLeadersAndFaults() throws ScenarioException {
+    run();
 
-    List<Phase> led =
+    List<Phase> leaderPhases =
         chronicle.phases().stream().filter(each -> each.state().equals("leader")).toList();
-    Spell cut = faults.spells().get(0);
-    Spell crash = faults.spells().get(1);
+    FaultPeriod cut = faults.periods().get(0);
+    FaultPeriod crash = faults.periods().get(1);
     assertThat(cut.toNanos()).hasValue(cut.fromNanos() + 20 * SimTime.SECOND);
-    assertThat(cut.nodes()).containsExactly(led.get(0).node());
-    assertThat(led)
+    assertThat(cut.nodes()).containsExactly(leaderPhases.get(0).node());
+    assertThat(leaderPhases)
         .anyMatch(
             each ->
                 each.toNanos().equals(OptionalLong.of(crash.fromNanos()))
                     && crash.nodes().equals(List.of(each.node())));
-    assertThat(chronicle.landmarks()).hasSameSizeAs(led);
+    assertThat(chronicle.landmarks()).hasSameSizeAs(leaderPhases);
     assertThat(Arrays.stream(chronicle.campaigns(crash.fromNanos())).sum()).isPositive();
   }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LineCountsTest {
 
   @Test
-  void countsLongRunsInLongerStretches() {
+  void usesWiderBinsForLongRuns() {
     LineCounts counts = new LineCounts(2);
     counts.add(0, 0);
     counts.add(3 * SimTime.SECOND, 0);

@@ -29,15 +29,15 @@ class SceneRecorderTest {
         - { at: 10s, for: 20s, fault: chaos network partition --nodes etcd-0 }
       """;
 
-  /** A run and who looks at it. */
-  private static final class Watched implements RunListener {
+  /** A run with its recorders. */
+  private static final class RecordedRun implements RunListener {
 
     private final SiteRecorder site;
     private @Nullable SceneRecorder scenes;
     private @Nullable LinkRecorder links;
     final Run run;
 
-    Watched() throws ScenarioException {
+    RecordedRun() throws ScenarioException {
       RunRequest request = RunRequest.of(ScenarioReader.read("cut.yaml", SCENARIO), 1);
       site = new SiteRecorder(request.scenario());
       run = Run.begin(request, this);
@@ -62,43 +62,43 @@ class SceneRecorderTest {
   }
 
   @Test
-  void remembersWhatMembersBelieved() throws ScenarioException {
-    Watched watched = new Watched();
-    watched.run.advanceTo(25 * SimTime.SECOND);
-    watched.run.advanceTo(60 * SimTime.SECOND);
+  void recordsEachMembersViewOfItsPeers() throws ScenarioException {
+    RecordedRun recorded = new RecordedRun();
+    recorded.run.advanceTo(25 * SimTime.SECOND);
+    recorded.run.advanceTo(60 * SimTime.SECOND);
 
-    Scene then = watched.scenes().at(25 * SimTime.SECOND + 1);
+    Scene then = recorded.scenes().at(25 * SimTime.SECOND + 1);
     assertThat(then.atNanos()).isEqualTo(25 * SimTime.SECOND);
-    assertThat(missed(then)).containsExactly("[etcd-1, etcd-2]", "[etcd-0]", "[etcd-0]");
-    assertThat(missed(watched.scenes().now())).containsExactly("[]", "[]", "[]");
-    watched.run.close();
+    assertThat(missingPeers(then)).containsExactly("[etcd-1, etcd-2]", "[etcd-0]", "[etcd-0]");
+    assertThat(missingPeers(recorded.scenes().now())).containsExactly("[]", "[]", "[]");
+    recorded.run.close();
   }
 
   @Test
-  void remembersWhichLinksFaultsTouched() throws ScenarioException {
-    Watched watched = new Watched();
-    watched.run.advanceTo(60 * SimTime.SECOND);
+  void recordsLinksAffectedByFaults() throws ScenarioException {
+    RecordedRun recorded = new RecordedRun();
+    recorded.run.advanceTo(60 * SimTime.SECOND);
 
-    assertThat(watched.links().at(9 * SimTime.SECOND)).isEmpty();
-    assertThat(watched.links().at(25 * SimTime.SECOND)).hasSize(4).allMatch(TouchedLink::isCut);
-    assertThat(watched.links().at(31 * SimTime.SECOND)).isEmpty();
-    assertThat(watched.links().now()).isEmpty();
-    watched.run.close();
+    assertThat(recorded.links().at(9 * SimTime.SECOND)).isEmpty();
+    assertThat(recorded.links().at(25 * SimTime.SECOND)).hasSize(4).allMatch(TouchedLink::isCut);
+    assertThat(recorded.links().at(31 * SimTime.SECOND)).isEmpty();
+    assertThat(recorded.links().now()).isEmpty();
+    recorded.run.close();
   }
 
-  private static List<String> missed(Scene scene) {
-    return scene.nodes().stream().map(node -> node.misses().toString()).toList();
+  private static List<String> missingPeers(Scene scene) {
+    return scene.nodes().stream().map(node -> node.missingPeers().toString()).toList();
   }
 
   @Test
-  void remembersLongRunsInCoarserSteps() throws ScenarioException {
-    Watched watched = new Watched();
-    watched.run.advanceTo(120 * SimTime.MINUTE);
-    Scene then = watched.scenes().at(3_601 * SimTime.SECOND);
+  void downsamplesLongRuns() throws ScenarioException {
+    RecordedRun recorded = new RecordedRun();
+    recorded.run.advanceTo(120 * SimTime.MINUTE);
+    Scene then = recorded.scenes().at(3_601 * SimTime.SECOND);
     assertThat(then.atNanos())
         .isGreaterThan(3_590 * SimTime.SECOND)
         .isLessThanOrEqualTo(3_601 * SimTime.SECOND);
-    assertThat(watched.scenes().at(0).atNanos()).isLessThan(10 * SimTime.SECOND);
-    watched.run.close();
+    assertThat(recorded.scenes().at(0).atNanos()).isLessThan(10 * SimTime.SECOND);
+    recorded.run.close();
   }
 }

@@ -2,7 +2,7 @@ package dev.skew.rehearse.scene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.scene.WriteStory.Copy;
+import dev.skew.rehearse.scene.WriteTrace.Copy;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.raft.Entry;
@@ -22,7 +22,7 @@ class WriteReaderTest {
 
   private final WriteReader reader = new WriteReader(100);
 
-  /** The leader sends an entry, or none, and says up to where the log is committed. */
+  /** Delivers an append with the commit index and one entry, or none for index 0. */
   private void append(NodeId to, long index, long commit, long sent, long arrived) {
     EntryList entries =
         index == 0
@@ -38,7 +38,7 @@ class WriteReaderTest {
   }
 
   @Test
-  void aWriteIsSafeWhenTheLeaderSaysSoAndNotWhenTheLastMemberHasIt() {
+  void quorumTimeIsTheLeadersCommitNotTheLastAcknowledgment() {
     append(NEAR, 7, 6, 100, 110);
     accept(NEAR, 7, 111, 120);
     append(NEAR, 0, 7, 120, 130);
@@ -47,7 +47,7 @@ class WriteReaderTest {
 
     assertThat(reader.latest())
         .containsExactly(
-            new WriteStory(
+            new WriteTrace(
                 LEADER,
                 "entry 7",
                 100,
@@ -58,7 +58,7 @@ class WriteReaderTest {
   }
 
   @Test
-  void aWriteOfWhichSomethingMayBeForgottenIsNotTold() {
+  void partiallyObservedWriteIsOmitted() {
     append(NEAR, 7, 6, 99, 110);
     accept(NEAR, 7, 111, 120);
     append(NEAR, 0, 7, 120, 130);
@@ -67,12 +67,12 @@ class WriteReaderTest {
   }
 
   @Test
-  void aWriteWithAllAnswersIsToldBeforeALaterOneWithout() {
+  void fullyAcknowledgedWriteIsPreferredToALaterOne() {
     append(NEAR, 7, 6, 100, 110);
     accept(NEAR, 7, 111, 120);
     append(NEAR, 8, 7, 125, 135);
     append(FAR, 8, 8, 140, 150);
 
-    assertThat(reader.latest()).extracting(WriteStory::what).containsExactly("entry 7");
+    assertThat(reader.latest()).extracting(WriteTrace::subject).containsExactly("entry 7");
   }
 }

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rules with one known hole each, searched until something is found. Three that take few runs are
- * searched by default; {@code -Dskew.planted=2000} searches all, each in so many runs at most.
+ * Searches rule files with one known blind spot each. Three quick ones run by default; {@code
+ * -Dskew.planted=2000} searches all, with that limit on runs.
  */
 @Tag("soak") // SearchCommandTest finds one of these by default
 class PlantedBlindSpotsTest {
@@ -44,7 +44,7 @@ class PlantedBlindSpotsTest {
 
   @ParameterizedTest
   @MethodSource("planted")
-  void aHoleInTheRulesIsFoundAndItsScenarioIsSmall(String name)
+  void blindSpotIsFoundAndMinimized(String name)
       throws IOException, BadFileException, ScenarioException, NothingToSearchException {
     SearchResult result = search(name);
 
@@ -61,7 +61,7 @@ class PlantedBlindSpotsTest {
         new SearchRequest(
             "plain-cluster.yaml",
             text,
-            Set.of(PromiseKind.ALERT),
+            Set.of(PropertyKind.ALERT),
             RuleFile.read(name, rules, RuleFile.Dialect.DEFAULT).groups(),
             name,
             Duration.ofMinutes(2),
@@ -71,7 +71,7 @@ class PlantedBlindSpotsTest {
         request,
         ScenarioReader.read("plain-cluster.yaml", text),
         new Simulation(),
-        Crew.ALONE,
-        soFar -> soFar.findings().stream().noneMatch(Finding::isSmallest));
+        BatchExecutor.SEQUENTIAL,
+        soFar -> soFar.findings().stream().noneMatch(Finding::isMinimal));
   }
 }

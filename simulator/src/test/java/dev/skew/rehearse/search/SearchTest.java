@@ -45,14 +45,14 @@ class SearchTest {
           value: 10s
       """;
 
-  /** Whatever is done last here was to be done first. */
-  private static final Crew BACKWARDS =
-      new Crew() {
+  /** Runs tasks in reverse order. */
+  private static final BatchExecutor BACKWARDS =
+      new BatchExecutor() {
         @Override
-        public <T> List<T> all(List<Supplier<T>> work) {
+        public <T> List<T> runAll(List<Supplier<T>> tasks) {
           List<T> results = new ArrayList<>();
-          for (int i = work.size() - 1; i >= 0; i--) {
-            results.add(work.get(i).get());
+          for (int i = tasks.size() - 1; i >= 0; i--) {
+            results.add(tasks.get(i).get());
           }
           Collections.reverse(results);
           return results;
@@ -60,8 +60,8 @@ class SearchTest {
       };
 
   @Test
-  void whatIsFoundFailsAgainAsAScenarioOfItsOwn() throws Exception {
-    SearchResult result = search(SMALL, Crew.ALONE);
+  void findingsReproduceAsStandaloneScenarios() throws Exception {
+    SearchResult result = search(SMALL, BatchExecutor.SEQUENTIAL);
 
     assertThat(result.findings()).isNotEmpty();
     for (Finding each : result.findings()) {
@@ -89,28 +89,32 @@ class SearchTest {
     String text =
         SMALL.replace("etcd, count: 3", role + ", count: " + count).replace("consensus", target);
 
-    SearchResult result = search(text, Crew.ALONE);
+    SearchResult result = search(text, BatchExecutor.SEQUENTIAL);
 
     assertThat(result.runs()).isEqualTo(Soak.ENABLED ? 32 : 8);
-    assertThat(FaultMenu.of(ScenarioReader.read("small.yaml", text)))
+    assertThat(FaultCandidates.of(ScenarioReader.read("small.yaml", text)))
         .flatMap(FaultKind::targets)
         .contains("all", "majority")
         .doesNotContain("minority");
   }
 
-  private static SearchResult search(String text, Crew crew)
+  private static SearchResult search(String text, BatchExecutor executor)
       throws ScenarioException, BadFileException, NothingToSearchException {
     SearchRequest request =
         new SearchRequest(
             "small.yaml",
             text,
-            Set.of(PromiseKind.SERVICE_LEVEL),
+            Set.of(PropertyKind.SERVICE_LEVEL),
             List.of(),
             "",
             Duration.ofMinutes(2),
             Soak.ENABLED ? 32 : 8,
             1);
     return Search.run(
-        request, ScenarioReader.read("small.yaml", text), new Simulation(), crew, soFar -> true);
+        request,
+        ScenarioReader.read("small.yaml", text),
+        new Simulation(),
+        executor,
+        soFar -> true);
   }
 }

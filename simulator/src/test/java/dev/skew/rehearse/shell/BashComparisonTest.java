@@ -18,7 +18,7 @@ class BashComparisonTest {
   private static final Path CORPUS = Path.of("src/test/resources/shell/bash-corpus.txt");
   private static final Path BASH = Path.of("/usr/bin/bash");
 
-  /** What must agree. The wording of errors need not. */
+  /** The compared values; the wording of errors may differ. */
   private record Result(String out, boolean hasErrors, int exitCode) {}
 
   @Test
@@ -28,15 +28,15 @@ class BashComparisonTest {
         Files.readAllLines(CORPUS).stream().filter(line -> !line.startsWith("#")).toList();
     SoftAssertions all = new SoftAssertions();
 
-    try (Desk desk = Shells.desk()) {
+    try (SingleUserShell session = Shells.open()) {
       for (String line : lines) {
         String script = line.replace('⏎', '\n');
-        desk.type("cd; bash");
-        desk.type("cd $(mktemp -d)");
-        String prompt = desk.shell().prompt();
-        ShellAnswer answer = desk.type(script);
+        session.type("cd; bash");
+        session.type("cd $(mktemp -d)");
+        String prompt = session.shell().prompt();
+        ShellAnswer answer = session.type(script);
         if (!script.endsWith("exit 5")) {
-          desk.type("exit");
+          session.type("exit");
         }
 
         all.assertThat(new Result(answer.out(), !answer.err().isEmpty(), answer.exitCode()))

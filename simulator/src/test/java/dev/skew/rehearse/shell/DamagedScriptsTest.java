@@ -10,7 +10,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Mistyped scripts get an answer from the simulated shell, never an exception. */
+/** Mistyped scripts never make the shell throw. */
 class DamagedScriptsTest {
 
   private static final Path CORPUS = Path.of("src/test/resources/shell/bash-corpus.txt");
@@ -25,14 +25,14 @@ class DamagedScriptsTest {
     SoftAssertions all = new SoftAssertions();
 
     for (String line : lines) {
-      try (Desk desk = Shells.desk()) {
+      try (SingleUserShell session = Shells.open()) {
         for (int i = 0; i < 20; i++) {
           String script = damaged(line.replace('⏎', '\n'), random);
           all.assertThatCode(
                   () -> {
-                    desk.shell().complete(script, random.nextInt(script.length() + 1));
+                    session.shell().complete(script, random.nextInt(script.length() + 1));
                     if (!Shell.isUnfinished(script)) {
-                      desk.type("(" + script + "\n)");
+                      session.type("(" + script + "\n)");
                     }
                   })
               .as(script)

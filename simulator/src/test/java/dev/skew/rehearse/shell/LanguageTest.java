@@ -11,25 +11,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * What the shell does that cannot be compared with bash: hosts, virtual time, limits and terminals.
- */
+/** Behavior that cannot be compared with bash: hosts, virtual time, limits and terminals. */
 class LanguageTest {
 
-  private final Desk desk = Shells.desk();
-  private final Shell shell = desk.shell();
+  private final SingleUserShell session = Shells.open();
+  private final Shell shell = session.shell();
 
   @AfterEach
-  void leave() {
-    desk.close();
+  void close() {
+    session.close();
   }
 
   private String type(String line) {
-    return desk.type(line).text();
+    return session.type(line).text();
   }
 
   private long seconds() {
-    return desk.run().nowNanos() / SimTime.SECOND - 20;
+    return session.run().nowNanos() / SimTime.SECOND - 20;
   }
 
   private List<String> complete(String line) {
@@ -49,7 +47,7 @@ class LanguageTest {
 
   @Test
   void outputKeepsItsOrderAcrossStreams() {
-    ShellAnswer answer = desk.type("echo a; echo b >&2; echo c");
+    ShellAnswer answer = session.type("echo a; echo b >&2; echo c");
 
     assertThat(answer.text()).isEqualTo("a\nb\nc\n");
     assertThat(answer.out()).isEqualTo("a\nc\n");
@@ -71,7 +69,7 @@ class LanguageTest {
   }
 
   @Test
-  void sshUsesUpItsInputUnlessToldNotTo() {
+  void sshConsumesItsInputByDefault() {
     String loop = "printf 'store-0\\nstore-1\\n' | while read h; do ssh OPTION $h echo $h; done";
 
     assertThat(type(loop.replace("OPTION", ""))).isEqualTo("store-0\n");
@@ -82,7 +80,7 @@ class LanguageTest {
   void sshToADeadMachineTimesOut() {
     type("chaos node crash --nodes store-1");
 
-    assertThat(desk.type("ssh -o ConnectTimeout=2 store-1 true"))
+    assertThat(session.type("ssh -o ConnectTimeout=2 store-1 true"))
         .isEqualTo(
             ShellAnswer.failure(255, "ssh: connect to host store-1 port 22: Connection timed out"));
     assertThat(seconds()).isEqualTo(2);
@@ -105,9 +103,9 @@ class LanguageTest {
             "oncall@store-0:/tmp$ ",
             "oncall@store-0:/tmp$ ",
             "oncall@skew:~$ ");
-    assertThat(shell.isLeft()).isFalse();
+    assertThat(shell.hasExited()).isFalse();
     type("exit");
-    assertThat(shell.isLeft()).isTrue();
+    assertThat(shell.hasExited()).isTrue();
   }
 
   @Test
@@ -139,7 +137,7 @@ class LanguageTest {
     List<String> seen = new ArrayList<>();
 
     ShellAnswer answer =
-        desk.type(
+        session.type(
             "x=1; f() { local x=2; ticks | grep -v 2; }; f; echo no",
             soFar -> seen.add(soFar.text()) && seen.size() < 3);
 
@@ -150,7 +148,7 @@ class LanguageTest {
   }
 
   @Test
-  void aCancelledLineDoesNotResume() {
+  void aCanceledLineDoesNotResume() {
     Turn.Sleep sleep = (Turn.Sleep) shell.type("echo a; sleep 1; x=1");
 
     assertThat(shell.output().text()).isEqualTo("a\n");
@@ -186,7 +184,7 @@ class LanguageTest {
   }
 
   @Test
-  void completionKnowsCommandsArgumentsNodesVariablesAndFiles() {
+  void completesCommandsArgumentsNodesVariablesAndFiles() {
     type("my_node=1; echo > notes.txt; ssh store-1 'echo > /tmp/remote'");
 
     assertThat(complete("date | sudo kubec")).containsExactly("kubectl");
@@ -202,7 +200,7 @@ class LanguageTest {
   }
 
   @Test
-  void pastedQueriesAreToldFromShellLines() {
+  void pastedQueriesAreDistinguishedFromShellLines() {
     List<String> queries =
         List.of(
             "up",
@@ -235,15 +233,15 @@ class LanguageTest {
             "a_b.sh");
 
     assertThat(queries)
-        .allMatch(line -> Pasted.isExpression(line, name -> Manual.find(name).isPresent()));
+        .allMatch(line -> QueryDetector.isExpression(line, name -> Manual.find(name).isPresent()));
     assertThat(commands)
-        .noneMatch(line -> Pasted.isExpression(line, name -> Manual.find(name).isPresent()));
+        .noneMatch(line -> QueryDetector.isExpression(line, name -> Manual.find(name).isPresent()));
     type("is_up() { echo mine; }");
     assertThat(type("is_up")).isEqualTo("mine\n");
   }
 
   @Test
-  void openConstructsAskForAnotherLine() {
+  void openConstructsRequireAnotherLine() {
     assertThat(
             List.of(
                 "for h in a b; do",
@@ -283,8 +281,8 @@ class LanguageTest {
         "echo {1..999}{1..999}                  ~ brace expansion is limited",
         "for i in {1..2000}; do : >$i || exit; done ~ Disk quota exceeded",
       })
-  void whatIsUnsupportedOrUnboundedSaysSo(String line, String reason) {
-    ShellAnswer answer = desk.type(line);
+  void unsupportedOrUnboundedCommandsReportAnError(String line, String reason) {
+    ShellAnswer answer = session.type(line);
 
     assertThat(answer.err()).contains(reason);
     assertThat(answer.exitCode()).isNotZero();

@@ -22,9 +22,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Whoever pastes a block of docs/operations gets the answer that stands below it. Blocks are typed
- * one after the other, in the run that the page names after them; {@code -Dupdate=true} writes the
- * answers anew.
+ * Each command block in docs/operations prints the output shown below it. Blocks run in order, in
+ * the run that the page names after them; {@code -Dupdate=true} regenerates the output.
  */
 class OperationsPagesTest {
 
@@ -37,12 +36,12 @@ class OperationsPagesTest {
   private static final Pattern RUN =
       Pattern.compile("skew shell --scenario (\\S+) --seed (\\d+) --at (\\w+)");
 
-  /** What experiments need; whoever mends does without. */
-  private static final Pattern BREAKS =
+  /** Fault injections, which only experiments may use. */
+  private static final Pattern INJECTION =
       Pattern.compile("^chaos (?:clear|network|node lie|time|deploy|throttle) ?");
 
   @TestFactory
-  Stream<DynamicTest> everyBlockAnswersAsItsPageSays() {
+  Stream<DynamicTest> everyBlockPrintsItsDocumentedOutput() {
     Handbook handbook = Handbook.read();
     return Stream.concat(Stream.of(handbook.index()), handbook.pages().stream())
         .map(page -> DynamicTest.dynamicTest(page.name(), () -> check(page.name())));
@@ -51,51 +50,53 @@ class OperationsPagesTest {
   private static void check(String name) throws IOException, ScenarioException {
     Path file = PAGES.resolve(name + ".md");
     String page = Files.readString(file);
-    String written = written(page);
+    String regenerated = regenerate(page);
     if (Boolean.getBoolean("update")) {
-      Files.writeString(file, written);
+      Files.writeString(file, regenerated);
     }
 
-    assertThat(Files.readString(file)).isEqualTo(written);
+    assertThat(Files.readString(file)).isEqualTo(regenerated);
   }
 
-  private static String written(String page) throws IOException, ScenarioException {
-    StringBuilder written = new StringBuilder();
+  private static String regenerate(String page) throws IOException, ScenarioException {
+    StringBuilder result = new StringBuilder();
     int from = 0;
     for (MatchResult run : RUN.matcher(page).results().toList()) {
-      written.append(answered(page.substring(from, run.end()), run));
+      result.append(withOutput(page.substring(from, run.end()), run));
       from = run.end();
     }
     String rest = page.substring(from);
     assertThat(BLOCK.matcher(rest).find()).as("a block without a run after it").isFalse();
-    return written.append(rest).toString();
+    return result.append(rest).toString();
   }
 
-  private static String answered(String part, MatchResult run)
+  private static String withOutput(String part, MatchResult run)
       throws IOException, ScenarioException {
     String scenario = Files.readString(Path.of("../scenarios", run.group(1) + ".yaml"));
     RunRequest request =
         RunRequest.of(ScenarioReader.read(run.group(1), scenario), Long.parseLong(run.group(2)));
-    try (Desk desk =
-        new Desk(
+    try (SingleUserShell session =
+        new SingleUserShell(
             request,
             Quantities.duration(run.group(3)).toNanos(),
             RunbookPack.standard(),
             RunListener.NONE)) {
       return BLOCK
           .matcher(part)
-          .replaceAll(block -> Matcher.quoteReplacement(answered(block, desk)));
+          .replaceAll(block -> Matcher.quoteReplacement(withOutput(block, session)));
     }
   }
 
-  /** A block with what is printed, where the page shows that; it must work where it does not. */
-  private static String answered(MatchResult block, Desk desk) {
+  /**
+   * The block with its actual output, if the page shows output; otherwise it only has to succeed.
+   */
+  private static String withOutput(MatchResult block, SingleUserShell session) {
     StringBuilder printed = new StringBuilder();
     for (String line : lines(block.group(1))) {
-      assertThat(desk.shell().type(line) instanceof Turn.Act act && act.isInjection())
+      assertThat(session.shell().type(line) instanceof Turn.Act act && act.isInjection())
           .as("%s is for trainers", line)
-          .isEqualTo(BREAKS.matcher(line).find());
-      ShellAnswer answer = desk.type(line);
+          .isEqualTo(INJECTION.matcher(line).find());
+      ShellAnswer answer = session.type(line);
       printed.append(answer.text());
       if (block.group(2) == null) {
         assertThat(answer.exitCode()).as(line + "\n" + answer.text()).isZero();
@@ -106,7 +107,7 @@ class OperationsPagesTest {
         : block.group().substring(0, block.start(2) - block.start()) + printed + "```";
   }
 
-  /** As a terminal takes them, which asks for more where a line is not at its end. */
+  /** Joins continuation lines, as a terminal does. */
   private static List<String> lines(String typed) {
     List<String> lines = new ArrayList<>();
     String open = "";
@@ -117,7 +118,7 @@ class OperationsPagesTest {
         open = "";
       }
     }
-    assertThat(open).as("goes on after its block").isEmpty();
+    assertThat(open).as("unfinished at the end of its block").isEmpty();
     return lines;
   }
 }

@@ -62,7 +62,7 @@ class OptionsTest {
         "--batch=x | top: option '--batch' doesn't allow an      | error: invalid argument",
         "--zero    | top: option --zero is not supported in Skew | error: option --zero is not supported in Skew",
       })
-  void errorsAreWordedAsTheLibraryWordsThem(String line, String gnu, String cobra) {
+  void errorsMatchTheRealLibrary(String line, String gnu, String cobra) {
     assertThatThrownBy(() -> parse(Options.gnu("top"), line)).hasMessageStartingWith(gnu);
     assertThatThrownBy(() -> parse(Options.cobra("kubectl"), line)).hasMessageStartingWith(cobra);
   }

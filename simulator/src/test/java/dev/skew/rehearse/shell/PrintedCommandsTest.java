@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
-/** Whoever pastes a line of a runbook is answered, or told what is missing in it. */
+/** Each command pasted from a runbook works or reports what is missing. */
 class PrintedCommandsTest {
 
   private static final Path LIST = Path.of("src/test/resources/printed/commands.txt");
@@ -26,27 +26,28 @@ class PrintedCommandsTest {
   private static final Pattern COMMAND = Pattern.compile("(?ms)^\\$ (.*?)\\n= ?(.*?)$");
 
   @Test
-  void everyPrintedCommandIsAnswered() throws IOException, ScenarioException {
+  void everyCommandPrintsItsExpectedOutput() throws IOException, ScenarioException {
     SoftAssertions all = new SoftAssertions();
     for (MatchResult run : RUN.matcher(Files.readString(LIST)).results().toList()) {
       Path file = Path.of("../scenarios", run.group(1) + ".yaml");
       RunRequest request =
           RunRequest.of(ScenarioReader.read(run.group(1), Files.readString(file)), 42);
       long atNanos = Quantities.duration(run.group(2)).toNanos();
-      try (Desk desk = new Desk(request, atNanos, RunbookPack.standard(), RunListener.NONE)) {
-        COMMAND.matcher(run.group(3)).results().forEach(each -> check(each, desk, all));
+      try (SingleUserShell session =
+          new SingleUserShell(request, atNanos, RunbookPack.standard(), RunListener.NONE)) {
+        COMMAND.matcher(run.group(3)).results().forEach(each -> check(each, session, all));
       }
     }
 
     all.assertAll();
   }
 
-  private static void check(MatchResult command, Desk desk, SoftAssertions all) {
+  private static void check(MatchResult command, SingleUserShell session, SoftAssertions all) {
     String line = command.group(1);
     String pattern = command.group(2);
-    String answer = desk.type(line).text();
+    String answer = session.type(line).text();
 
-    all.assertThat(Shell.isUnfinished(line)).as("goes on: " + line).isFalse();
+    all.assertThat(Shell.isUnfinished(line)).as("unfinished: " + line).isFalse();
     if (pattern.isEmpty()) {
       all.assertThat(answer).as(line).isEmpty();
     } else {
@@ -55,15 +56,15 @@ class PrintedCommandsTest {
   }
 
   @Test
-  void theListIsReadWhole() throws IOException {
+  void everyCommandInTheListIsParsed() throws IOException {
     String list = Files.readString(LIST);
-    long asked =
+    long parsed =
         RUN.matcher(list)
             .results()
             .mapToLong(run -> COMMAND.matcher(run.group(3)).results().count())
             .sum();
 
-    assertThat(asked)
+    assertThat(parsed)
         .isEqualTo(list.lines().filter(line -> line.startsWith("$ ")).count())
         .isGreaterThan(50);
   }

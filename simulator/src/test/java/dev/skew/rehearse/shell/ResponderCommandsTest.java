@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Types the lines that responders type into one shell, in order, at a cluster with known faults.
- * Each row has a command and a model-labelled pattern that its output must contain.
+ * Runs typical responder commands in one shell, in order, against a cluster with known faults. Each
+ * row has a command and a model-labelled pattern that its output must contain.
  */
 class ResponderCommandsTest {
 
@@ -30,19 +30,21 @@ class ResponderCommandsTest {
     "runbook-commands.tsv, responder.yaml",
     "fault-commands.tsv, faults.yaml"
   })
-  void everyLineGetsItsAnswer(String file, String scenario) throws IOException, ScenarioException {
+  void everyCommandPrintsItsExpectedOutput(String file, String scenario)
+      throws IOException, ScenarioException {
     RunRequest request =
         RunRequest.of(ScenarioReader.read(scenario, Files.readString(CASES.resolve(scenario))), 1);
     List<String> rows = Files.readAllLines(CASES.resolve(file));
     SoftAssertions all = new SoftAssertions();
 
-    try (Desk desk =
-        new Desk(request, 90 * SimTime.SECOND, RunbookPack.standard(), RunListener.NONE)) {
+    try (SingleUserShell session =
+        new SingleUserShell(
+            request, 90 * SimTime.SECOND, RunbookPack.standard(), RunListener.NONE)) {
       for (String row : rows.subList(1, rows.size())) {
         String[] cells = row.split("\t", -1);
         // The patterns have the syntax of Python, whose \Z is Java's \z.
         Pattern expected = Pattern.compile(cells[1].replace("\\Z", "\\z"), Pattern.MULTILINE);
-        all.assertThat(desk.type(cells[0]).text()).as(cells[0]).containsPattern(expected);
+        all.assertThat(session.type(cells[0]).text()).as(cells[0]).containsPattern(expected);
       }
     }
 

@@ -14,36 +14,37 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 
-/** What docs/shell.md shows is what the shell prints; {@code -Dupdate=true} writes it anew. */
+/** The output in docs/shell.md matches the shell's; {@code -Dupdate=true} regenerates it. */
 class ShellGuideTest {
 
   private static final Path GUIDE = Path.of("../docs/shell.md");
   private static final Path SCENARIO = Path.of("../scenarios/truth-crisis.yaml");
 
   @Test
-  void theGuideShowsWhatTheShellPrints() throws IOException, ScenarioException {
+  void guideMatchesShellOutput() throws IOException, ScenarioException {
     String guide = Files.readString(GUIDE);
-    String written = written(guide);
+    String regenerated = regenerate(guide);
     if (Boolean.getBoolean("update")) {
-      Files.writeString(GUIDE, written);
+      Files.writeString(GUIDE, regenerated);
     } else {
-      assertThat(guide).isEqualTo(written);
+      assertThat(guide).isEqualTo(regenerated);
     }
   }
 
-  private static String written(String guide) throws IOException, ScenarioException {
+  private static String regenerate(String guide) throws IOException, ScenarioException {
     RunRequest request =
         RunRequest.of(ScenarioReader.read("truth-crisis.yaml", Files.readString(SCENARIO)), 42);
-    try (Desk desk =
-        new Desk(request, 2 * SimTime.MINUTE, RunbookPack.standard(), RunListener.NONE)) {
-      String status = desk.type("etcdctl endpoint status --cluster -w table").text();
-      String syntax = desk.type("man shell | sed -n '/^x=1/,/^if/p'").text();
-      return block(block(guide, "\\+--", status), "x=1", syntax);
+    try (SingleUserShell session =
+        new SingleUserShell(
+            request, 2 * SimTime.MINUTE, RunbookPack.standard(), RunListener.NONE)) {
+      String status = session.type("etcdctl endpoint status --cluster -w table").text();
+      String syntax = session.type("man shell | sed -n '/^x=1/,/^if/p'").text();
+      return replaceBlock(replaceBlock(guide, "\\+--", status), "x=1", syntax);
     }
   }
 
-  /** Puts an answer into the block that begins like it. */
-  private static String block(String guide, String beginning, String answer) {
+  /** Replaces the block that has the given beginning. */
+  private static String replaceBlock(String guide, String beginning, String answer) {
     return guide.replaceFirst(
         "(?s)```text\n" + beginning + ".*?```",
         Matcher.quoteReplacement("```text\n" + answer + "```"));

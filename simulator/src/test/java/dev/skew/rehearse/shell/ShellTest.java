@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One member of three is cut off and one store lives in the future when somebody sits down. */
+/** The shell opens while one of three members is partitioned and one store's clock is ahead. */
 class ShellTest {
 
   private static final String SCENARIO =
@@ -42,8 +42,8 @@ class ShellTest {
         - { at: 10s, nodes: store-1, fault: date -s '+5 minutes' }
       """;
 
-  /** What the two pages for operators print, with a value for each placeholder. */
-  private static final List<String> PRINTED =
+  /** The commands of the two operator pages, with placeholders filled in. */
+  private static final List<String> RUNBOOK_COMMANDS =
       List.of(
           "chaos network partition --duration 60s --nodes 40%",
           "chaos deploy --version mixed --ratio 50:50",
@@ -67,28 +67,30 @@ class ShellTest {
           "promql 'max by (instance) (node_ntp_offset_seconds * 1000)'",
           "POD=etcd-0; kubectl exec $POD -- kill -TERM 1");
 
-  private Desk desk;
+  private SingleUserShell session;
 
   private static RunRequest request() throws ScenarioException {
     return RunRequest.of(ScenarioReader.read("on-call.yaml", SCENARIO), 7);
   }
 
   @BeforeEach
-  void sitDown() throws ScenarioException {
-    desk = new Desk(request(), 30 * SimTime.SECOND, RunbookPack.standard(), RunListener.NONE);
+  void open() throws ScenarioException {
+    session =
+        new SingleUserShell(
+            request(), 30 * SimTime.SECOND, RunbookPack.standard(), RunListener.NONE);
   }
 
   @AfterEach
-  void leave() {
-    desk.close();
+  void close() {
+    session.close();
   }
 
   private String type(String line) {
-    return desk.type(line).text();
+    return session.type(line).text();
   }
 
   private long now() {
-    return desk.run().nowNanos() / SimTime.SECOND;
+    return session.run().nowNanos() / SimTime.SECOND;
   }
 
   private static String id(int member) {
@@ -102,7 +104,7 @@ class ShellTest {
   }
 
   @Test
-  void whatRunbooksPrintWorks() {
+  void runbookCommandsWork() {
     // The two partitions leave etcd without a quorum.
     Map<String, String> failures =
         Map.of(
@@ -111,10 +113,10 @@ class ShellTest {
             "kubectl drain store-1 --force",
             "error when evicting");
 
-    assertThat(PRINTED)
+    assertThat(RUNBOOK_COMMANDS)
         .allSatisfy(
             line -> {
-              ShellAnswer answer = desk.type(line);
+              ShellAnswer answer = session.type(line);
               String failure = failures.get(line);
               assertThat(answer.exitCode()).as(answer.text()).isEqualTo(failure == null ? 0 : 1);
               if (failure != null) {
@@ -126,7 +128,7 @@ class ShellTest {
   }
 
   @Test
-  void theCutOffMemberAnswersTheBastionAndKnowsNoLeader() {
+  void isolatedMemberRespondsToTheBastionWithNoLeader() {
     List<String> lines = type("etcdctl endpoint status --cluster").lines().toList();
 
     assertThat(lines).hasSize(3);
@@ -137,9 +139,10 @@ class ShellTest {
   }
 
   @Test
-  void fromInsideTheOtherSideIsSilentUntilTheTimeOut() {
+  void requestAcrossThePartitionTimesOut() {
     ShellAnswer answer =
-        desk.type("kubectl exec etcd-0 -- etcdctl endpoint status --cluster --command-timeout=2s");
+        session.type(
+            "kubectl exec etcd-0 -- etcdctl endpoint status --cluster --command-timeout=2s");
 
     assertThat(answer.exitCode()).isEqualTo(1);
     assertThat(answer.out().lines()).hasSize(2);
@@ -152,9 +155,9 @@ class ShellTest {
 
   @Test
   void aMemberThatIsDownRefusesTheConnection() {
-    desk.type("chaos node crash --nodes etcd-1 --kind kill");
+    session.type("chaos node crash --nodes etcd-1 --kind kill");
 
-    assertThat(desk.type("etcdctl endpoint status --cluster").err())
+    assertThat(session.type("etcdctl endpoint status --cluster").err())
         .isEqualTo(
             """
             {"level":"warn","ts":"2026-11-01T09:00:35.000Z","caller":"clientv3/retry_interceptor.go:62","msg":"retrying of unary invoker failed","target":"passthrough:///http://etcd-1:2379","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \\"transport: Error while dialing dial tcp etcd-1:2379: connect: connection refused\\""}
@@ -163,7 +166,7 @@ class ShellTest {
   }
 
   @Test
-  void theLeadershipIsHandedOver() {
+  void moveLeaderTransfersLeadership() {
     int from = leader();
     int to = 1 - from;
 
@@ -173,10 +176,10 @@ class ShellTest {
   }
 
   @Test
-  void moveLeaderComplainsAsTheRealOneDoes() {
+  void moveLeaderErrorsMatchTheRealTool() {
     String follower = "--endpoints=http://etcd-" + (1 - leader()) + ":2379 ";
 
-    assertThat(desk.type("etcdctl " + follower + "move-leader " + id(0)))
+    assertThat(session.type("etcdctl " + follower + "move-leader " + id(0)))
         .isEqualTo(
             ShellAnswer.failure(
                 128,
@@ -188,7 +191,7 @@ class ShellTest {
   }
 
   @Test
-  void aClockIsSetRight() {
+  void ntpdateCorrectsTheClock() {
     assertThat(type("ssh store-1 date")).isEqualTo("Sun Nov  1 09:05:30 UTC 2026\n");
 
     assertThat(type("ssh store-1 sudo ntpdate -b pool.ntp.org"))
@@ -199,7 +202,7 @@ class ShellTest {
   }
 
   @Test
-  void aClockThatWasSetIsInTheLogOfItsMachineAndNotInThatOfItsPod() {
+  void clockStepIsLoggedByTheMachineButNotThePod() {
     String lines = "SELECT node_id FROM events WHERE message LIKE 'Clock change detected%'";
 
     assertThat(type(lines)).contains("store-1").doesNotContain("store-0");
@@ -207,7 +210,7 @@ class ShellTest {
   }
 
   @Test
-  void writesAreFrozenWithTheirFront() {
+  void apiServerScalesToZeroAndBack() {
     type("kubectl scale deployment api-server --replicas=0");
     assertThat(type("kubectl get deploy | grep api-server")).contains("0/0");
 
@@ -229,9 +232,9 @@ class ShellTest {
     assertThat(type("mysql -e 'START REPLICA'")).contains("use -h NODE");
   }
 
-  /** The partition of the scenario cuts etcd-2 off, but for who sits at the bastion. */
+  /** The scenario's partition isolates etcd-2 from everything but the bastion. */
   @Test
-  void pingTellsWhoIsCutOff() {
+  void pingShowsThePartition() {
     long before = now();
 
     assertThat(type("ssh etcd-0 ping etcd-1")).contains("3 received, 0% packet loss");
@@ -242,7 +245,7 @@ class ShellTest {
   }
 
   @Test
-  void processesAnswerUnderHttp() {
+  void processesServeHttp() {
     assertThat(type("curl http://etcd-0:2379/health")).isEqualTo("{\"health\":\"true\"}");
     assertThat(type("curl -s http://etcd-2:2379/health")).isEqualTo("{\"health\":\"false\"}\n");
     assertThat(type("curl -s etcd-0:2379/metrics | grep ^etcd_server_has_leader"))
@@ -254,14 +257,14 @@ class ShellTest {
   }
 
   @Test
-  void serverTellsOnlyItsOwnStateAsAReplica() {
+  void serverReportsOnlyItsOwnReplicaStatus() {
     assertThat(type("mysql -h mysql-1 -e 'SHOW REPLICA STATUS\\G'"))
         .contains("Source_Host: mysql-0");
     assertThat(type("ssh mysql-0 \"mysql -e 'SHOW SLAVE STATUS'\"")).isEmpty();
   }
 
   @Test
-  void mysqlSaysWhyItDoesNotReachAServer() {
+  void mysqlReportsConnectionErrors() {
     assertThat(type("mysql -h mysql-9 -e 'SHOW REPLICA STATUS'"))
         .startsWith("ERROR 2005 (HY000): Unknown MySQL server host 'mysql-9'");
     assertThat(type("mysql -h etcd-0 -e 'SHOW REPLICA STATUS'"))
@@ -286,13 +289,13 @@ class ShellTest {
   }
 
   @Test
-  void anUnknownCommandNamesTheNearest() {
-    assertThat(desk.type("ectdctl member list"))
+  void unknownCommandGetsASuggestion() {
+    assertThat(session.type("ectdctl member list"))
         .isEqualTo(ShellAnswer.failure(127, "ectdctl: command not found; did you mean etcdctl?"));
   }
 
   @Test
-  void aLineGoesOnWhereAShellOrMysqlWouldWait() {
+  void lineIsUnfinishedWhereBashOrMysqlWouldWait() {
     assertThat(List.of("sql 'SELECT", "date |", "date &&", "date \\", "SELECT 1", "WITH a AS ("))
         .allMatch(Shell::isUnfinished);
     assertThat(List.of("date", "SELECT 1;", "SHOW SLAVE STATUS\\G", "echo it\\'s", "show", ""))
@@ -300,8 +303,8 @@ class ShellTest {
   }
 
   @Test
-  void onlyAFaultThatNoToolMakesIsForTrainers() {
-    assertThat(desk.shell().type("chaos node pause --nodes store-0"))
+  void onlyFaultInjectionRequiresATrainer() {
+    assertThat(session.shell().type("chaos node pause --nodes store-0"))
         .isInstanceOfSatisfying(Turn.Act.class, act -> assertThat(act.isInjection()).isTrue());
     assertThat(
             List.of(
@@ -310,13 +313,13 @@ class ShellTest {
                 "kubectl delete pod store-0"))
         .allSatisfy(
             line ->
-                assertThat(desk.shell().type(line))
+                assertThat(session.shell().type(line))
                     .isInstanceOfSatisfying(
                         Turn.Act.class, act -> assertThat(act.isInjection()).isFalse()));
   }
 
   @Test
-  void noLineIsTooMuch() {
+  void pathologicalLinesAreBounded() {
     assertThat(type("export A='sh -c \"$A\"'; sh -c \"$A\"")).contains("nesting depth exceeded");
     assertThat(type("A=aaaa;" + "A=$A$A;".repeat(21))).contains("too long");
     assertThat(type("a;".repeat(2_000)).lines()).hasSize(2_000);
@@ -338,9 +341,9 @@ class ShellTest {
     assertThat(type("etcdctl move-leader zzz 2>&1 | grep -v x")).isEmpty();
   }
 
-  /** Each as its tool would, and none of them reaches the cluster or the machine below it. */
+  /** Each fails as the real tool would, without affecting the cluster or the real machine. */
   @Test
-  void whatMakesNoSenseIsAnsweredAndTheRunGoesOn() {
+  void invalidCommandsFailWithoutAffectingTheRun() {
     Map<String, String> answers =
         Map.ofEntries(
             Map.entry("cat /etc/passwd", "No such file or directory"),
@@ -360,22 +363,22 @@ class ShellTest {
     assertThat(answers)
         .allSatisfy(
             (line, reason) -> {
-              ShellAnswer answer = desk.type(line);
+              ShellAnswer answer = session.type(line);
               assertThat(answer.exitCode()).as(line).isNotZero();
               assertThat(answer.err()).as(line).contains(reason);
             });
-    assertThat(desk.run().commands()).isEmpty();
+    assertThat(session.run().commands()).isEmpty();
     assertThat(type("date; date").lines()).hasSize(2);
   }
 
   @Test
-  void whatIsNoTextIsRefused() {
-    assertThat(desk.type("date \u001b[A").exitCode()).isEqualTo(2);
+  void controlCharactersAndOverlongLinesAreRejected() {
+    assertThat(session.type("date \u001b[A").exitCode()).isEqualTo(2);
     assertThat(type("x".repeat(70_000))).contains("limited to 65536 characters");
   }
 
   @Test
-  void lookingChangesNothing() throws ScenarioException {
+  void readOnlyCommandsKeepTheTraceHash() throws ScenarioException {
     List.of(
             "etcdctl endpoint status --cluster -w table; etcdctl endpoint health --cluster",
             "etcdctl get --prefix ''; etcdctl member list -w json",
@@ -384,10 +387,10 @@ class ShellTest {
             "promql up",
             "SHOW SLAVE STATUS\\G",
             "SELECT count(*) FROM events")
-        .forEach(desk::type);
-    desk.run().advanceTo(desk.run().endNanos());
+        .forEach(session::type);
+    session.run().advanceTo(session.run().endNanos());
 
-    assertThat(desk.run().report().traceHash())
+    assertThat(session.run().report().traceHash())
         .isEqualTo(new Simulation().run(request(), RunListener.NONE).traceHash());
   }
 }

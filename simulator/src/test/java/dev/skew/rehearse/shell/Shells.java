@@ -22,10 +22,10 @@ final class Shells {
 
   private Shells() {}
 
-  static Desk desk() {
+  static SingleUserShell open() {
     try {
       RunRequest request = RunRequest.of(ScenarioReader.read("idle.yaml", SCENARIO), 1);
-      return new Desk(request, 20 * SimTime.SECOND, List.of(), RunListener.NONE);
+      return new SingleUserShell(request, 20 * SimTime.SECOND, List.of(), RunListener.NONE);
     } catch (ScenarioException e) {
       throw new AssertionError(e);
     }

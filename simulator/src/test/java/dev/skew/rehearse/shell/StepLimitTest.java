@@ -13,22 +13,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The step limit counts the work of a pass, and not only its commands. */
+/** The step limit counts the work of an iteration, not only its commands. */
 class StepLimitTest {
 
   private static final String STOPPED =
       "skew: step limit exceeded; end the loop, or sleep between its passes\n";
 
-  private final Desk desk = Shells.desk();
+  private final SingleUserShell session = Shells.open();
 
   @AfterEach
   void close() {
-    desk.close();
+    session.close();
   }
 
   @Test
   void aLoopThatAppendsEndsAtTheStepLimit() {
-    assertThat(desk.type("while :; do seq 100000 >> out.txt; done").err())
+    assertThat(session.type("while :; do seq 100000 >> out.txt; done").err())
         .contains("Disk quota exceeded")
         .endsWith(STOPPED);
   }
@@ -36,10 +36,10 @@ class StepLimitTest {
   /** Copying the file for each line would take more than the limit. */
   @Test
   void appendingDoesNotCopyTheFile() {
-    desk.type("seq 500000 > f");
+    session.type("seq 500000 > f");
 
     ShellAnswer answer =
-        desk.type("for i in {1..1000}; do echo é >> f; done; tail -1 f; wc -c < f");
+        session.type("for i in {1..1000}; do echo é >> f; done; tail -1 f; wc -c < f");
 
     assertThat(answer.text()).isEqualTo("é\n" + (3_388_895 + 3_000) + "\n");
   }
@@ -57,20 +57,20 @@ class StepLimitTest {
         ":                        ~ awk 'BEGIN { while (1) x++ }'            ~ 5",
         ":                        ~ promql 'count_over_time(vector(1)[10d:1s])' ~ 100",
       })
-  void costlyPassesAreFew(String setup, String pass, int most) {
-    desk.type(setup);
+  void costlyLoopsStopAfterFewIterations(String setup, String body, int maxIterations) {
+    session.type(setup);
 
-    ShellAnswer answer = desk.type("n=0; while :; do " + pass + " >/dev/null; ((n++)); done");
+    ShellAnswer answer = session.type("n=0; while :; do " + body + " >/dev/null; ((n++)); done");
 
     assertThat(answer.err()).endsWith(STOPPED);
-    assertThat(Integer.parseInt(desk.type("echo $n").out().strip())).isBetween(1, most);
+    assertThat(Integer.parseInt(session.type("echo $n").out().strip())).isBetween(1, maxIterations);
   }
 
   @Test
   void aQueryCostsMoreThanAnotherTool() {
-    desk.type("n=0; while :; do sql 'SHOW TABLES' >/dev/null; ((n++)); done");
+    session.type("n=0; while :; do sql 'SHOW TABLES' >/dev/null; ((n++)); done");
 
-    assertThat(Integer.parseInt(desk.type("echo $n").out().strip())).isBetween(200, 250);
+    assertThat(Integer.parseInt(session.type("echo $n").out().strip())).isBetween(200, 250);
   }
 
   @Test
@@ -85,9 +85,10 @@ class StepLimitTest {
 
   @Test
   void onASharedThreadQueriesAreLeftToTheCaller() {
-    desk.shell().shareThread(() -> 0);
+    session.shell().shareThread(() -> 0);
 
-    Turn.Offload query = (Turn.Offload) desk.shell().type("sql 'SHOW TABLES' | grep -c raft_log");
+    Turn.Offload query =
+        (Turn.Offload) session.shell().type("sql 'SHOW TABLES' | grep -c raft_log");
 
     assertThat(((Turn.Done) query.work().get().get()).answer().out()).isEqualTo("1\n");
   }
@@ -95,8 +96,9 @@ class StepLimitTest {
   @Test
   void onASharedThreadUncountedWorkIsLimitedBetweenWaits() {
     AtomicLong cpuNanos = new AtomicLong();
-    desk.shell().shareThread(cpuNanos::get);
-    desk.shell()
+    session.shell().shareThread(cpuNanos::get);
+    session
+        .shell()
         .install(
             "slow",
             "takes four seconds",
@@ -106,7 +108,7 @@ class StepLimitTest {
               return Turn.print("done");
             });
 
-    assertThat(desk.type("for i in 1 2 3 4; do slow; sleep 1; done").err()).isEmpty();
-    assertThat(desk.type("while :; do slow; done").text()).isEqualTo("done\ndone\n" + STOPPED);
+    assertThat(session.type("for i in 1 2 3 4; do slow; sleep 1; done").err()).isEmpty();
+    assertThat(session.type("while :; do slow; done").text()).isEqualTo("done\ndone\n" + STOPPED);
   }
 }

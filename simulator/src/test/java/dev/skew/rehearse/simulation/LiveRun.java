@@ -22,7 +22,7 @@ public final class LiveRun implements AutoCloseable {
     List<Cluster> built = new ArrayList<>();
     run =
         Run.begin(
-            RunRequest.of(Plays.read(scenario), 1),
+            RunRequest.of(TestScenarios.read(scenario), 1),
             new RunListener() {
               @Override
               public List<Onlooker> onlookers(Cluster watched) {
@@ -45,8 +45,8 @@ public final class LiveRun implements AutoCloseable {
   public void perform(String line) {
     try {
       run.perform(line);
-    } catch (FaultSyntaxException wrong) {
-      throw new AssertionError(line, wrong);
+    } catch (FaultSyntaxException e) {
+      throw new AssertionError(line, e);
     }
   }
 

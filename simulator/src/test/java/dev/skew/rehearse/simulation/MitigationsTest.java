@@ -1,13 +1,13 @@
 package dev.skew.rehearse.simulation;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What operators set to keep clients served, from the command to what clients see. */
+/** Operator mitigations, from the command to the effect on clients. */
 class MitigationsTest {
 
   private static final String STORE =
@@ -64,25 +64,25 @@ class MitigationsTest {
 
   private static final String SLOW_LINKS = "chaos network delay --nodes role:store --latency 60ms";
 
-  /** A write takes two delays there and two back, of a link that is slow at both ends. */
+  /** A write crosses the link twice, and the link is delayed at both ends. */
   @Test
-  void coordinatorsThatWaitLongerAcknowledgeWhatTheyGaveUp() {
-    Report patient =
-        play(
+  void longerTimeoutsLetSlowWritesSucceed() {
+    Report extended =
+        simulate(
             STORE,
             at(2, SLOW_LINKS),
             at(2, "chaos store timeout --factor 3"),
             at(2, "chaos client timeout --name carts --factor 3"));
-    Report hasty = play(STORE, at(2, SLOW_LINKS));
+    Report unchanged = simulate(STORE, at(2, SLOW_LINKS));
 
-    assertThat(measured(hasty, "write-availability")).isZero();
-    assertThat(measured(patient, "write-availability")).isEqualTo(1);
+    assertThat(measured(unchanged, "write-availability")).isZero();
+    assertThat(measured(extended, "write-availability")).isEqualTo(1);
   }
 
   @Test
-  void clientsThatWaitNoLongerThanBeforeHaveGivenUpMeanwhile() {
+  void longerServerTimeoutAloneDoesNotHelpClients() {
     Report report =
-        play(
+        simulate(
             STORE,
             at(2, "chaos network delay --nodes role:store --latency 200ms"),
             at(2, "chaos store timeout --factor 20"));
@@ -91,9 +91,9 @@ class MitigationsTest {
   }
 
   @Test
-  void whatEndsLeavesTheTimeoutsAsTheyWere() {
+  void expiredMitigationRestoresTheTimeouts() {
     Report report =
-        play(
+        simulate(
             STORE,
             at(2, "chaos store timeout --factor 3 --duration 8s"),
             at(2, "chaos client timeout --factor 3 --duration 8s"),
@@ -104,9 +104,9 @@ class MitigationsTest {
   }
 
   @Test
-  void aNodeThatStartsMeanwhileWaitsAsLongAsTheOthers() {
+  void restartedNodeGetsTheLongerTimeout() {
     Report report =
-        play(
+        simulate(
             STORE,
             at(0, "chaos node crash --nodes store-0 --duration 1500ms"),
             at(1, "chaos store timeout --factor 3"),
@@ -117,19 +117,19 @@ class MitigationsTest {
   }
 
   @Test
-  void nobodyAsksANodeThatIsCordoned() {
+  void cordonedNodeGetsNoRequests() {
     String stuck = "chaos node pause --nodes store-0 --duration 20s";
-    Report asked = play(STORE, at(5, stuck));
-    Report cordoned = play(STORE, at(4, "chaos node cordon --nodes store-0"), at(5, stuck));
+    Report uncordoned = simulate(STORE, at(5, stuck));
+    Report cordoned = simulate(STORE, at(4, "chaos node cordon --nodes store-0"), at(5, stuck));
 
-    assertThat(measured(asked, "operations-unknown")).isGreaterThan(100);
+    assertThat(measured(uncordoned, "operations-unknown")).isGreaterThan(100);
     assertThat(measured(cordoned, "operations-unknown")).isZero();
   }
 
   @Test
-  void aNodeIsAskedAgainWhenItsCordonIsLifted() {
+  void uncordonedNodeGetsRequestsAgain() {
     Report report =
-        play(
+        simulate(
             STORE,
             at(4, "chaos node cordon --nodes store-0"),
             at(8, "chaos node uncordon --nodes store-0"),
@@ -139,8 +139,8 @@ class MitigationsTest {
   }
 
   @Test
-  void whereAllAreCordonedAnyIsAsked() {
-    Report report = play(STORE, at(4, "chaos node cordon --nodes role:store"));
+  void cordonIsIgnoredWhenAllNodesAreCordoned() {
+    Report report = simulate(STORE, at(4, "chaos node cordon --nodes role:store"));
 
     assertThat(measured(report, "write-availability")).isEqualTo(1);
   }
@@ -148,37 +148,38 @@ class MitigationsTest {
   @Test
   void callersOfAServiceChooseAnotherInstance() {
     String stuck = "chaos node pause --nodes cart-0 --duration 15s";
-    Report asked = play(SHOP, at(5, stuck));
-    Report cordoned = play(SHOP, at(4, "chaos node cordon --nodes cart-0"), at(5, stuck));
+    Report uncordoned = simulate(SHOP, at(5, stuck));
+    Report cordoned = simulate(SHOP, at(4, "chaos node cordon --nodes cart-0"), at(5, stuck));
 
-    assertThat(measured(asked, "request-success")).isLessThan(0.8);
+    assertThat(measured(uncordoned, "request-success")).isLessThan(0.8);
     assertThat(measured(cordoned, "request-success")).isEqualTo(1);
   }
 
   @Test
-  void callersThatWaitLongerOutlastASlowService() {
+  void longerTimeoutsTolerateASlowService() {
     String slow = "chaos service slow --service db --factor 35";
-    Report hasty = play(SHOP, at(5, slow));
-    Report patient = play(SHOP, at(4, "chaos service patience --factor 2"), at(5, slow));
+    Report unchanged = simulate(SHOP, at(5, slow));
+    Report extended = simulate(SHOP, at(4, "chaos service patience --factor 2"), at(5, slow));
 
-    assertThat(measured(hasty, "request-success")).isLessThan(0.4);
-    assertThat(measured(patient, "request-success")).isEqualTo(1);
+    assertThat(measured(unchanged, "request-success")).isLessThan(0.4);
+    assertThat(measured(extended, "request-success")).isEqualTo(1);
   }
 
-  /** The gateway gets a second and a half for what may take one second below it. */
+  /** The gateway gets 1.5 s for a downstream call that may take 1 s. */
   @Test
-  void aTimeoutBudgetIsTheSumOfWhatIsBelowAndAMargin() {
+  void timeoutBudgetIsTheDownstreamSumPlusAMargin() {
     String slow = "chaos service slow --service db --factor 22";
     String tight = "chaos service timeout --edge web:cart --to 500ms";
-    Report upsideDown = play(SHOP, at(4, tight), at(5, slow));
-    Report budgeted = play(SHOP, at(4, tight), at(4, "chaos service timeout-budget"), at(5, slow));
+    Report inverted = simulate(SHOP, at(4, tight), at(5, slow));
+    Report budgeted =
+        simulate(SHOP, at(4, tight), at(4, "chaos service timeout-budget"), at(5, slow));
     Report tooLate =
-        play(
+        simulate(
             SHOP,
             at(4, "chaos service timeout-budget"),
             at(5, "chaos service slow --service db --factor 30"));
 
-    assertThat(measured(upsideDown, "request-success")).isLessThan(0.4);
+    assertThat(measured(inverted, "request-success")).isLessThan(0.4);
     assertThat(measured(budgeted, "request-success")).isEqualTo(1);
     assertThat(measured(tooLate, "request-success")).isLessThan(0.4);
   }

@@ -26,16 +26,16 @@ class OnlookerTest {
         - { at: 4s, for: 3s, fault: chaos network partition --nodes 1 }
       """;
 
-  /** Looks every so often, and reads what there is to read. */
-  private static final class Curious implements RunListener, Onlooker {
+  /** Polls the leader's commit index at a fixed interval. */
+  private static final class Poller implements RunListener, Onlooker {
 
     private final long intervalNanos;
-    private final List<Long> looks = new ArrayList<>();
+    private final List<Long> pollTimes = new ArrayList<>();
     private final List<Long> commits = new ArrayList<>();
     private long nextNanos;
     private @Nullable Cluster cluster;
 
-    Curious(long intervalNanos) {
+    Poller(long intervalNanos) {
       this.intervalNanos = intervalNanos;
       this.nextNanos = intervalNanos;
     }
@@ -54,7 +54,7 @@ class OnlookerTest {
     @Override
     public void look(long atNanos) {
       Cluster watched = Objects.requireNonNull(cluster);
-      looks.add(watched.queue().nowNanos());
+      pollTimes.add(watched.queue().nowNanos());
       watched
           .deployment("etcd")
           .leader()
@@ -64,23 +64,23 @@ class OnlookerTest {
   }
 
   @Test
-  void whoLooksAtARunDoesNotChangeIt() {
+  void pollingDoesNotChangeTheRun() {
     Report alone = run(RunListener.NONE);
 
-    Curious curious = new Curious(7 * SimTime.MILLISECOND);
-    Report watched = run(curious);
+    Poller poller = new Poller(7 * SimTime.MILLISECOND);
+    Report watched = run(poller);
 
-    assertThat(curious.commits).hasSizeGreaterThan(500).isSorted();
+    assertThat(poller.commits).hasSizeGreaterThan(500).isSorted();
     assertThat(watched).isEqualTo(alone);
   }
 
   @Test
-  void looksComeAtTheirInstants() {
-    Curious curious = new Curious(2_500 * SimTime.MILLISECOND);
+  void pollsHappenAtTheRequestedTimes() {
+    Poller poller = new Poller(2_500 * SimTime.MILLISECOND);
 
-    run(curious);
+    run(poller);
 
-    assertThat(curious.looks)
+    assertThat(poller.pollTimes)
         .containsExactly(
             2_500 * SimTime.MILLISECOND,
             5_000 * SimTime.MILLISECOND,
@@ -89,7 +89,8 @@ class OnlookerTest {
   }
 
   private static Report run(RunListener listener) {
-    RunRequest request = new RunRequest(Plays.read(SCENARIO), 5, List.of(), OptionalLong.empty());
+    RunRequest request =
+        new RunRequest(TestScenarios.read(SCENARIO), 5, List.of(), OptionalLong.empty());
     return new Simulation().run(request, listener);
   }
 }

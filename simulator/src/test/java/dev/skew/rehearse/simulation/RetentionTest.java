@@ -3,7 +3,7 @@ package dev.skew.rehearse.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.measure.VitalSigns;
+import dev.skew.rehearse.measure.HealthSampler;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.RetentionSettings;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -112,7 +112,7 @@ class RetentionTest {
 
   @Test
   void vitalSignsStoreOnlyChangesAndReturnEverySecond() throws ScenarioException {
-    List<VitalSigns> signs = new ArrayList<>();
+    List<HealthSampler> signs = new ArrayList<>();
 
     new Simulation()
         .run(
@@ -121,16 +121,16 @@ class RetentionTest {
             new RunListener() {
               @Override
               public List<Onlooker> onlookers(Cluster cluster) {
-                signs.add(VitalSigns.of(cluster));
+                signs.add(HealthSampler.of(cluster));
                 return List.copyOf(signs);
               }
             });
 
-    List<VitalSigns.Second> seconds = signs.get(0).seconds();
+    List<HealthSampler.Sample> seconds = signs.get(0).samples();
     assertThat(seconds).hasSize(26);
     assertThat(seconds.get(5).atNanos()).isEqualTo(10 * SimTime.SECOND);
-    assertThat(seconds.get(5).silenced()).containsExactly("mysql-2");
-    assertThat(seconds.get(25).silenced()).isEmpty();
+    assertThat(seconds.get(5).excluded()).containsExactly("mysql-2");
+    assertThat(seconds.get(25).excluded()).isEmpty();
     assertThat(signs.get(0).estimatedBytes()).isLessThan(1_000);
   }
 

@@ -57,7 +57,7 @@ class SimulationTest {
         - invariant: linearizability
       """;
 
-  private static final String APART =
+  private static final String DIVERGED =
       """
       name: apart
       description: nobody repairs what a cut leaves apart
@@ -90,18 +90,18 @@ class SimulationTest {
       """;
 
   @Test
-  void aHealthyClusterAnswersEverybody() throws ScenarioException {
+  void healthyClusterServesAllRequests() throws ScenarioException {
     Report report = run(HEALTHY, 7);
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
     assertThat(report.violations()).isEmpty();
-    assertThat(criterion(report, "operations")).isGreaterThan(2_000);
-    assertThat(criterion(report, "operations-unknown")).isZero();
-    assertThat(criterion(report, "leader-changes")).isZero();
+    assertThat(measure(report, "operations")).isGreaterThan(2_000);
+    assertThat(measure(report, "operations-unknown")).isZero();
+    assertThat(measure(report, "leader-changes")).isZero();
   }
 
   @Test
-  void theClusterOutlivesItsLeader() throws ScenarioException {
+  void clusterSurvivesALeaderCrash() throws ScenarioException {
     Report report = run(HEALTHY + CRASH, 3);
 
     assertThat(report.expectations())
@@ -121,8 +121,8 @@ class SimulationTest {
   }
 
   @Test
-  void aClockThatWasSetIsNoFaultThatReplicasMayWaitFor() throws ScenarioException {
-    Report report = run(APART, 1);
+  void clockJumpDoesNotExtendTheConvergenceDeadline() throws ScenarioException {
+    Report report = run(DIVERGED, 1);
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
     assertThat(report.expectations().get(0).detail())
@@ -154,7 +154,7 @@ class SimulationTest {
   }
 
   @Test
-  void aFaultAddedLaterLeavesWhatCameBeforeAsItWas() throws ScenarioException {
+  void laterFaultLeavesEarlierCheckpointsUnchanged() throws ScenarioException {
     String later =
         CRASH.replace(
             "expect:", "  - at: 20s\n    fault: chaos network loss --probability 20%\nexpect:");
@@ -181,7 +181,7 @@ class SimulationTest {
     return checkpoints;
   }
 
-  private static double criterion(Report report, String name) {
+  private static double measure(Report report, String name) {
     return Objects.requireNonNull(report.measures().get(name), name).doubleValue();
   }
 

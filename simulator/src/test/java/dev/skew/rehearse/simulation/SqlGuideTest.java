@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * docs/sql.md asks what it says it asks, of the scenarios that it names, and lists the tables as
- * they are; run with {@code -Dupdate=true} to write that list anew.
+ * Checks the queries of docs/sql.md against their scenarios, and its list of tables; {@code
+ * -Dupdate=true} regenerates that list.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SqlGuideTest {
@@ -38,7 +38,7 @@ class SqlGuideTest {
   private static final String LIST_OF_TABLES = "## Tables\n";
   private static final Pattern SCENARIO_OR_QUERY =
       Pattern.compile("in `([\\w-]+)`:|```sql\\n(.*?)```", Pattern.DOTALL);
-  private static final String CLASHING_KEY = "carts:key-2";
+  private static final String CONFLICTING_KEY = "carts:key-2";
 
   /** The scenario that each query of the guide is about. */
   private final Map<String, String> queries = new LinkedHashMap<>();
@@ -46,7 +46,7 @@ class SqlGuideTest {
   private final Map<String, SqlDatabase> databases = new LinkedHashMap<>();
 
   @BeforeAll
-  void liveThroughTheScenarios() throws IOException, ScenarioException {
+  void runScenarios() throws IOException, ScenarioException {
     String scenario = "";
     Matcher found = SCENARIO_OR_QUERY.matcher(Files.readString(GUIDE));
     while (found.find()) {
@@ -71,10 +71,10 @@ class SqlGuideTest {
   }
 
   @Test
-  void everyQuestionFindsSomethingOrSaysWhyItCannot() throws SqlQueryException {
+  void everyQueryReturnsRowsOrAHint() throws SqlQueryException {
     assertThat(queries).hasSizeGreaterThan(10);
     for (String query : queries.keySet()) {
-      SqlAnswer answer = ask(query);
+      SqlAnswer answer = runQuery(query);
 
       assertThat(answer.rows().isEmpty()).as(query).isEqualTo(!answer.hints().isEmpty());
     }
@@ -82,7 +82,7 @@ class SqlGuideTest {
 
   @Test
   void entitiesWithSeveralValuesAreCounted() throws SqlQueryException {
-    List<?> row = ask("Conflict Detection").rows().get(0);
+    List<?> row = runQuery("Conflict Detection").rows().get(0);
 
     assertThat(number(row.get(0))).isGreaterThan(100);
     assertThat(number(row.get(1))).isGreaterThan(2);
@@ -90,8 +90,8 @@ class SqlGuideTest {
   }
 
   @Test
-  void lagIsToldInMillisecondsByRegion() throws SqlQueryException {
-    List<? extends List<?>> rows = ask("Replication Lag by Region").rows();
+  void lagIsReportedInMillisecondsByRegion() throws SqlQueryException {
+    List<? extends List<?>> rows = runQuery("Replication Lag by Region").rows();
 
     assertThat(rows).extracting(row -> String.valueOf(row.get(0))).contains("us-east", "eu-west");
     assertThat(number(rows.get(0).get(1))).as("two are delayed").isBetween(9_000.0, 12_000.0);
@@ -100,47 +100,47 @@ class SqlGuideTest {
 
   @Test
   void aGroupByVersionCannotHaveTwoVersions() throws SqlQueryException {
-    SqlAnswer answer = ask("Version Skew Detection");
+    SqlAnswer answer = runQuery("Version Skew Detection");
 
     assertThat(answer.rows()).isEmpty();
     assertThat(answer.hints()).singleElement().asString().contains("grouped by app_version");
-    assertThat(ask("SELECT role, app_version").rows()).hasSizeGreaterThanOrEqualTo(2);
+    assertThat(runQuery("SELECT role, app_version").rows()).hasSizeGreaterThanOrEqualTo(2);
   }
 
   @Test
   void aClockFiveMinutesAheadIsFound() throws SqlQueryException {
-    double offsetMillis = number(ask("Max clock skew").rows().get(0).get(0));
+    double offsetMillis = number(runQuery("Max clock skew").rows().get(0).get(0));
 
     assertThat(offsetMillis).isBetween(299_000.0, 301_000.0);
   }
 
   @Test
   void timeoutsOfRetriesAreCounted() throws SqlQueryException {
-    assertThat(number(ask("Timeout loops").rows().get(0).get(0))).isPositive();
+    assertThat(number(runQuery("Timeout loops").rows().get(0).get(0))).isPositive();
   }
 
   @Test
   void writesOfOneEntityThroughTwoServersAtOnceAreFound() throws SqlQueryException {
-    assertThat(ask("Concurrent writes").rows())
+    assertThat(runQuery("Concurrent writes").rows())
         .isNotEmpty()
         .allSatisfy(row -> assertThat(number(row.get(1))).isGreaterThan(1));
   }
 
   @Test
   void everyMemberHasACommittedIndex() throws SqlQueryException {
-    assertThat(ask("divergence point").rows()).hasSize(5);
+    assertThat(runQuery("divergence point").rows()).hasSize(5);
   }
 
   @Test
   void theVersionsOfAnEntityAreListed() throws SqlQueryException {
-    assertThat(ask("FROM conflicts\nWHERE").rows())
+    assertThat(runQuery("FROM conflicts\nWHERE").rows())
         .isNotEmpty()
-        .allSatisfy(row -> assertThat(row.get(0)).isEqualTo(CLASHING_KEY));
+        .allSatisfy(row -> assertThat(row.get(0)).isEqualTo(CONFLICTING_KEY));
   }
 
   @Test
-  void replicasAnswerAsMysqlDoes() throws SqlQueryException {
-    SqlAnswer answer = ask("SHOW SLAVE STATUS");
+  void replicaStatusMatchesMysql() throws SqlQueryException {
+    SqlAnswer answer = runQuery("SHOW SLAVE STATUS");
 
     assertThat(answer.isVertical()).isTrue();
     assertThat(answer.columns())
@@ -153,41 +153,41 @@ class SqlGuideTest {
   void theListOfTablesIsUpToDate() throws IOException, SqlQueryException {
     String guide = Files.readString(GUIDE);
     int end = guide.indexOf(LIST_OF_TABLES) + LIST_OF_TABLES.length();
-    String written = guide.substring(0, end) + listOfTables();
+    String regenerated = guide.substring(0, end) + listOfTables();
     if (Boolean.getBoolean("update")) {
-      Files.writeString(GUIDE, written);
+      Files.writeString(GUIDE, regenerated);
     }
 
-    assertThat(Files.readString(GUIDE)).isEqualTo(written);
+    assertThat(Files.readString(GUIDE)).isEqualTo(regenerated);
   }
 
   private String listOfTables() throws SqlQueryException {
     SqlDatabase any = databases.values().iterator().next();
     StringBuilder list = new StringBuilder();
-    for (List<?> table : any.ask("SHOW TABLES", List.of()).rows()) {
+    for (List<?> table : any.execute("SHOW TABLES", List.of()).rows()) {
       list.append("\n### %s\n\n%s\n\n".formatted(table.get(0), table.get(1)));
       list.append("| Column | Type | Description |\n| --- | --- | --- |\n");
-      for (List<?> column : any.ask("DESCRIBE " + table.get(0), List.of()).rows()) {
+      for (List<?> column : any.execute("DESCRIBE " + table.get(0), List.of()).rows()) {
         list.append("| `%s` | %s | %s |\n".formatted(column.get(0), column.get(1), column.get(3)));
       }
     }
     return list.toString();
   }
 
-  /** Asks the query of the guide that has these words in it. */
-  private SqlAnswer ask(String words) throws SqlQueryException {
+  /** Runs the guide's query that contains these words. */
+  private SqlAnswer runQuery(String words) throws SqlQueryException {
     List<String> found = new ArrayList<>(queries.keySet());
     found.removeIf(query -> !query.contains(words));
     assertThat(found).as(words).hasSize(1);
     String query = found.get(0);
     SqlDatabase database = Objects.requireNonNull(databases.get(queries.get(query)));
-    return database.ask(query, query.contains("?") ? List.of(CLASHING_KEY) : List.of());
+    return database.execute(query, query.contains("?") ? List.of(CONFLICTING_KEY) : List.of());
   }
 
   private static double number(@Nullable Object value) {
     if (value instanceof Number number) {
       return number.doubleValue();
     }
-    throw new AssertionError(value + " is no number");
+    throw new AssertionError(value + " is not a number");
   }
 }

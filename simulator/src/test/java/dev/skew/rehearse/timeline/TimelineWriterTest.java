@@ -34,11 +34,11 @@ class TimelineWriterTest {
   private final TimelineWriter timeline = new TimelineWriter();
 
   @Test
-  void aFewViolationsOfAnInvariantAreToldAndTheOthersCounted() {
+  void firstViolationsAreListedAndTheRestCounted() {
     for (int i = 1; i <= 8; i++) {
-      timeline.violated(violation("acknowledged-writes", "write " + i + " is lost"));
+      timeline.onViolation(violation("acknowledged-writes", "write " + i + " is lost"));
     }
-    timeline.violated(violation("causality", "an answer before its question"));
+    timeline.onViolation(violation("causality", "an answer before its question"));
 
     assertThat(timeline.entries(END))
         .extracting(TimelineEntry::text)
@@ -53,7 +53,7 @@ class TimelineWriterTest {
   }
 
   @Test
-  void whereNotesAreManyTheRepeatedOnesGiveWayAndNothingElseDoes() throws FaultSyntaxException {
+  void onlyRepeatedNotesAreDropped() throws FaultSyntaxException {
     FaultCommand command =
         FaultGrammar.parse("chaos node crash --nodes 1").steps().get(0).command();
 
@@ -74,7 +74,7 @@ class TimelineWriterTest {
     assertThat(texts).filteredOn(text -> text.startsWith("refused: ")).hasSize(300);
     assertThat(texts)
         .filteredOn("store-0 marked store-1 as down"::equals)
-        .hasSize(TimelineLines.MOST_NOTES - 1);
+        .hasSize(TimelineLines.MAX_NOTES - 1);
     assertThat(texts)
         .endsWith(
             "store-0 marked store-1 as up",

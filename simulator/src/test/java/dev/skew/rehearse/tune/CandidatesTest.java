@@ -46,16 +46,16 @@ class CandidatesTest {
     "x and on () y > 5",
     "x unless y > 5"
   })
-  void whatHasNoThresholdKeepsItsExpression(String expression) throws Exception {
+  void expressionWithoutAThresholdIsUnchanged(String expression) throws Exception {
     assertThat(expressions(expression)).containsExactly(expression);
   }
 
   @Test
   void theRuleItselfComesFirst() throws Exception {
-    List<Version> versions = versions("x > 1");
+    List<RuleVariant> variants = variants("x > 1");
 
-    assertThat(versions.get(0).steps()).isZero();
-    assertThat(versions.subList(1, versions.size())).allMatch(each -> each.steps() > 0);
+    assertThat(variants.get(0).steps()).isZero();
+    assertThat(variants.subList(1, variants.size())).allMatch(each -> each.steps() > 0);
   }
 
   @ParameterizedTest
@@ -85,19 +85,19 @@ class CandidatesTest {
   }
 
   private static List<String> expressions(String expression) throws BadFileException {
-    return versions(expression).stream()
+    return variants(expression).stream()
         .map(each -> PromqlEngine.format(each.rule().expression()))
         .distinct()
         .toList();
   }
 
-  private static List<Version> versions(String expression) throws BadFileException {
+  private static List<RuleVariant> variants(String expression) throws BadFileException {
     Candidates candidates = candidates(expression);
-    return candidates.settings().stream().map(candidates::version).toList();
+    return candidates.settings().stream().map(candidates::variant).toList();
   }
 
   private static Candidates candidates(String expression) {
-    RuleBook book = Tunings.book("{alert: A, expr: '%s', for: 1m}".formatted(expression));
-    return Candidates.of(book.alerts().get(0), book.groups().get(0), 0, true);
+    RuleSet ruleSet = Tunings.ruleSet("{alert: A, expr: '%s', for: 1m}".formatted(expression));
+    return Candidates.of(ruleSet.alerts().get(0), ruleSet.groups().get(0), 0, true);
   }
 }

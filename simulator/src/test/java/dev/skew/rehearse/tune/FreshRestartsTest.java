@@ -45,16 +45,16 @@ class FreshRestartsTest {
                 .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"),
             "mixins/etcd-alerts.yaml");
     assumeTrue(Files.exists(file), "set SKEW_MONITORING_FILES to the public monitoring files");
-    RuleBook book = Tunings.read(Files.readString(file), Routing.usual());
+    RuleSet ruleSet = Tunings.read(Files.readString(file), Routing.usual());
     TuningPlan plan =
-        TuningPlan.of(book, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+        TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
 
-    Tuning tuning = Tunings.tune(plan.setup(book, Seeds.of(1, TuningPlan.DEFAULT_SEEDS)));
+    Tuning tuning = Tunings.tune(plan.setup(ruleSet, Seeds.of(1, TuningPlan.DEFAULT_SEEDS)));
 
     List<Rule> recommended = new ArrayList<>();
     tuning
         .rules()
-        .forEach(rule -> rule.advice().ifPresent(each -> recommended.add(each.version().rule())));
+        .forEach(rule -> rule.advice().ifPresent(each -> recommended.add(each.variant().rule())));
     for (Addition each : tuning.additions().values()) {
       recommended.addAll(each.reads());
       recommended.add(each.rule());

@@ -15,29 +15,29 @@ class HeartbeatTuningTest {
 
   @Test
   void aFrozenPrimaryIsDetectedAndOnlyTheNewestRowIsQuietAfterASwitchover() {
-    RuleBook book =
-        Tunings.book(
+    RuleSet ruleSet =
+        Tunings.ruleSet(
             "{alert: EachRow, expr: '" + AGE + " > 30', for: 1m}",
             "{alert: NewestRow, expr: 'min without (server_id) (" + AGE + ") > 30', for: 1m}");
     TuningPlan plan =
-        TuningPlan.of(book, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT)
+        TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT)
             .only(List.of("mysql-primary-frozen"));
 
-    List<Tuning.OfRule> rules =
+    List<Tuning.RuleTuning> rules =
         Tunings.tune(
-                plan.setup(book, Tuning.Seeds.of(1, 2)),
+                plan.setup(ruleSet, Tuning.Seeds.of(1, 2)),
                 "rolling-restart=0,deploy=0,pause=0,missed-scrape=0,traffic-swing=0")
             .rules();
 
     assertThat(rules)
         .allSatisfy(
             rule ->
-                assertThat(rule.score().found().values())
+                assertThat(rule.score().detections().values())
                     .singleElement()
-                    .extracting(Score.Found::times)
+                    .extracting(Score.Detection::detectedCount)
                     .isEqualTo(2));
     assertThat(rules.get(0).advice()).isEmpty();
     assertThat(rules.get(0).notes()).anyMatch(note -> note.contains("still getting worse"));
-    assertThat(rules.get(1).score().inVainOnQuiet()).isZero();
+    assertThat(rules.get(1).score().baselineFalsePositives()).isZero();
   }
 }

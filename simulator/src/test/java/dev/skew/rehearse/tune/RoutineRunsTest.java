@@ -1,9 +1,9 @@
 package dev.skew.rehearse.tune;
 
-import static dev.skew.rehearse.tune.Tunings.book;
 import static dev.skew.rehearse.tune.Tunings.etcd;
 import static dev.skew.rehearse.tune.Tunings.fired;
 import static dev.skew.rehearse.tune.Tunings.parse;
+import static dev.skew.rehearse.tune.Tunings.ruleSet;
 import static dev.skew.rehearse.tune.Tunings.scenario;
 import static dev.skew.rehearse.tune.Tunings.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +42,7 @@ class RoutineRunsTest {
 
   @Test
   void oneSeedCoversEveryEventAtItsConfiguredRate() {
-    List<Trial> trials = trials(parse(MIXED), "deploy=9");
+    List<TuningTrial> trials = trials(parse(MIXED), "deploy=9");
 
     assertThat(
             trials.stream()
@@ -75,7 +75,7 @@ class RoutineRunsTest {
           }
         };
 
-    for (Trial trial : trials(parse(MIXED), "missed-scrape=0")) {
+    for (TuningTrial trial : trials(parse(MIXED), "missed-scrape=0")) {
       assertThat(new Simulation().run(trial.request(), listener).virtualNanos())
           .as(trial.label())
           .isEqualTo(trial.scenario().duration().toNanos());
@@ -86,15 +86,15 @@ class RoutineRunsTest {
 
   @Test
   void aRollingRestartTakesDownEveryMemberAndKeepsTheQuorum() {
-    RuleBook book =
-        book(
+    RuleSet ruleSet =
+        ruleSet(
             "{alert: Down, expr: 'min_over_time(up{job=\"etcd\"}[1h]) == 0'}",
             "{alert: NoQuorum, expr: 'count(up{job=\"etcd\"} == 0) > 2'}");
 
-    for (Trial trial :
+    for (TuningTrial trial :
         trials(
             parse(text("outage.yaml").replace("count: 3", "count: 5")), "off,rolling-restart=1")) {
-      assertThat(fired(book.groups().get(0).rules(), 15_000, trial.scenario(), trial.seed()))
+      assertThat(fired(ruleSet.groups().get(0).rules(), 15_000, trial.scenario(), trial.seed()))
           .hasSize(5)
           .containsOnly("Down");
     }
@@ -110,7 +110,7 @@ class RoutineRunsTest {
             "{benign: true, perWeek: 5, at: 4m, fault: chaos node restart --nodes 1}");
 
     assertThat(trials(scenario, "off"))
-        .extracting(Trial::label)
+        .extracting(TuningTrial::label)
         .containsExactly("a+b", "timeline-pause", "timeline-4");
   }
 
@@ -125,7 +125,7 @@ class RoutineRunsTest {
     assertThatThrownBy(() -> RoutineRates.parse(text)).hasMessageContaining(message);
   }
 
-  private static List<Trial> trials(Scenario scenario, String rates) {
+  private static List<TuningTrial> trials(Scenario scenario, String rates) {
     return new RoutineRuns(Experiment.byClass(scenario), RoutineRates.parse(rates), List.of())
         .trials(1, 1, false);
   }

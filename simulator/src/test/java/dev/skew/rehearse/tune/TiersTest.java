@@ -43,11 +43,11 @@ class TiersTest {
 
   private static List<Advice> option(String severity, String setting) {
     return List.of(
-        new Advice(new Version(rule(severity, setting), 1), NOTHING, NOTHING, List.of()));
+        new Advice(new RuleVariant(rule(severity, setting), 1), NOTHING, NOTHING, List.of()));
   }
 
   private static Rule.Alerting rule(String severity, String setting) {
-    return Tunings.book(
+    return Tunings.ruleSet(
             "{alert: %s, labels: {severity: %s}, expr: %s}"
                 .formatted(severity, severity, setting.replace(";", ", for:")))
         .alerts()

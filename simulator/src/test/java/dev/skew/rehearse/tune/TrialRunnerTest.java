@@ -13,7 +13,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.Outcome.Presence;
+import dev.skew.rehearse.tune.TrialOutcome.FaultWindow;
 import dev.skew.world.fault.spi.FaultClass;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +44,12 @@ class TrialRunnerTest {
         - { at: [60s, 70s], fault: chaos time jump --by +2s --nodes 1 }
       """;
 
-  /** Afterwards rules find what they would have found while it went on. */
+  /** Replaying rules after a run gives the same alerts as evaluating them live. */
   @Test
-  void hindsightAgreesWithRulesThatWatched() throws ScenarioException {
+  void replayAgreesWithLiveEvaluation() throws ScenarioException {
     RunRequest request = RunRequest.of(scenario(), 3);
-    Monitoring watching = new Monitoring(request, RulePack.standard());
-    long endNanos = new Simulation().run(request, watching).virtualNanos();
+    Monitoring live = new Monitoring(request, RulePack.standard());
+    long endNanos = new Simulation().run(request, live).virtualNanos();
     Monitoring afterwards = new Monitoring(request, List.of());
     new Simulation().run(request, afterwards);
 
@@ -62,43 +62,43 @@ class TrialRunnerTest {
                 afterwards.millisAt(endNanos)));
 
     assertThat(episodes).hasSizeGreaterThan(3);
-    assertThat(episodes).isEqualTo(watching.alerts(Routing.usual(), endNanos).episodes());
+    assertThat(episodes).isEqualTo(live.alerts(Routing.usual(), endNanos).episodes());
   }
 
   @Test
-  void oneFaultIsThereAtATimeWhereItIsInTheWholeScenario() throws ScenarioException {
+  void eachTrialInjectsOneFaultAtItsScenarioTime() throws ScenarioException {
     Experiment experiment = Experiment.byClass(scenario());
     TrialRunner runner = new TrialRunner(new Simulation(), List.of());
 
-    List<Outcome> outcomes =
+    List<TrialOutcome> outcomes =
         experiment.trials(3, 4, false).stream().limit(2).map(runner::run).toList();
 
     assertThat(outcomes).extracting(each -> each.key().seed()).containsExactly(3L, 3L);
     assertThat(outcomes.get(0).fault()).contains(NamedFault.of(FaultClass.CLOCK));
-    assertThat(outcomes.get(0).presences()).hasSize(1);
-    assertThat(outcomes.get(0).presences().get(0).beganMillis()).isBetween(60_000L, 70_000L);
-    assertThat(outcomes.get(1).presences()).isEmpty();
-    assertThat(outcomes.get(1).lastedMillis())
+    assertThat(outcomes.get(0).faultWindows()).hasSize(1);
+    assertThat(outcomes.get(0).faultWindows().get(0).startMillis()).isBetween(60_000L, 70_000L);
+    assertThat(outcomes.get(1).faultWindows()).isEmpty();
+    assertThat(outcomes.get(1).durationMillis())
         .isEqualTo(240 * SimTime.SECOND / SimTime.MILLISECOND);
   }
 
   @ParameterizedTest
   @CsvSource({"--duration 2m, 150000", "'', " + Long.MAX_VALUE})
-  void aFaultThatUsersDoNotNoticeIsPresentUntilItIsCleared(String duration, long overMillis) {
+  void aFaultThatUsersDoNotNoticeIsPresentUntilItIsCleared(String duration, long recoveredMillis) {
     String timeline = "timeline: [{at: 30s, fault: chaos workload --factor 2 " + duration + "}]";
     Scenario masked = Tunings.parse(SCENARIO.replaceFirst("(?s)timeline:.*", timeline));
 
-    Outcome outcome =
+    TrialOutcome outcome =
         new TrialRunner(new Simulation(), List.of())
             .run(Experiment.byClass(masked).trials(1, 1, false).get(0));
 
-    assertThat(outcome.presences()).containsExactly(new Presence(30_000, overMillis));
+    assertThat(outcome.faultWindows()).containsExactly(new FaultWindow(30_000, recoveredMillis));
   }
 
   @Test
   void everyFaultRunsEvenWithOneSeed() throws ScenarioException {
     assertThat(Experiment.byClass(scenario()).trials(2, 2, false))
-        .extracting(Trial::label)
+        .extracting(TuningTrial::label)
         .containsExactly("partition", "clock-skew", "quiet");
     assertThat(Experiment.byEntry(scenario()).trials(1, 3, false)).hasSize(9);
   }
@@ -106,21 +106,21 @@ class TrialRunnerTest {
   @Test
   void alarmsDerivedFromEpisodesEqualThoseOfTheRuleEngine() throws Exception {
     List<String> rules = new ArrayList<>();
-    for (int hold : List.of(0, 15, 20, 30, 45, 60)) {
-      for (int keep : List.of(0, 10, 15, 30, 40)) {
+    for (int forSeconds : List.of(0, 15, 20, 30, 45, 60)) {
+      for (int keepSeconds : List.of(0, 10, 15, 30, 40)) {
         rules.add(
             "{alert: A%d, expr: up == 0, for: %ds, keep_firing_for: %ds}"
-                .formatted(rules.size(), hold, keep));
+                .formatted(rules.size(), forSeconds, keepSeconds));
       }
     }
     RuleEvaluator evaluator =
         RuleEvaluator.of(
-            Tunings.book(rules.toArray(String[]::new)), true, rule -> Optional.empty());
+            Tunings.ruleSet(rules.toArray(String[]::new)), true, rule -> Optional.empty());
     Scenario flapping =
         Tunings.etcd(
             "{at: 30s, every: 70s, until: 5m, for: 50s, fault: chaos node crash --nodes 1}");
 
-    Outcome outcome =
+    TrialOutcome outcome =
         new TrialRunner(new Simulation(), List.of(evaluator))
             .run(Experiment.byClass(flapping).trials(1, 1, false).get(0));
 

@@ -35,7 +35,7 @@ class TuningPlanTest {
         "redis_up > 0; ''"
       })
   void systemsFollowFromTheSelectors(String expression, String systems) throws BadFileException {
-    List<Experiment> experiments = plan(book(expression, "1m")).experiments();
+    List<Experiment> experiments = plan(ruleSet(expression, "1m")).experiments();
 
     assertThat(String.join(" ", experiments.stream().map(each -> each.scenario().name()).toList()))
         .isEqualTo(systems);
@@ -44,7 +44,7 @@ class TuningPlanTest {
   @Test
   void runsCoverTheRangesOfRecordingRulesAndFor() throws BadFileException {
     PlanTiming timing =
-        plan(book("min_over_time(errors:rate5m[10m] offset 3m) > 0", "20m"))
+        plan(ruleSet("min_over_time(errors:rate5m[10m] offset 3m) > 0", "20m"))
             .scenarios()
             .get(0)
             .timing();
@@ -59,32 +59,32 @@ class TuningPlanTest {
     "up == 0, 61m, for: 1h1m",
     "sum(mysql_up) < sum(etcd_server_has_leader), 0s, several systems"
   })
-  void aRuleThatNoPlanFitsIsNotTested(String expression, String hold, String reason)
+  void aRuleThatNoPlanFitsIsNotTested(String expression, String forDuration, String reason)
       throws BadFileException {
-    RuleBook book = book(expression, hold);
-    TuningPlan plan = plan(book);
+    RuleSet ruleSet = ruleSet(expression, forDuration);
+    TuningPlan plan = plan(ruleSet);
 
     assertThat(plan.scenarios()).isEmpty();
-    assertThat(plan.untested(book.alerts().get(0)).orElseThrow().reason()).contains(reason);
+    assertThat(plan.untested(ruleSet.alerts().get(0)).orElseThrow().reason()).contains(reason);
   }
 
   @Test
   void theProfileAndTheEarlierRulesAreTakenIntoAccount() throws BadFileException {
     TuningPlan plan =
         TuningPlan.of(
-            book("up{job=\"kube-etcd\"} == 0", "1m"),
-            Optional.of(book("mysql_up == 0", "1m")),
+            ruleSet("up{job=\"kube-etcd\"} == 0", "1m"),
+            Optional.of(ruleSet("mysql_up == 0", "1m")),
             MonitoringProfile.builtIn("kube-prometheus").orElseThrow(),
             Model.DEFAULT);
 
     assertThat(plan.scenarios()).extracting(PlannedScenario::name).containsExactly("etcd", "mysql");
   }
 
-  private static TuningPlan plan(RuleBook book) {
-    return TuningPlan.of(book, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+  private static TuningPlan plan(RuleSet ruleSet) {
+    return TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
   }
 
-  private static RuleBook book(String expression, String hold) throws BadFileException {
+  private static RuleSet ruleSet(String expression, String forDuration) throws BadFileException {
     String text =
         """
         groups:
@@ -94,7 +94,7 @@ class TuningPlanTest {
             expr: rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[5m])
           - {alert: A, expr: '%s', for: %s}
         """
-            .formatted(expression, hold);
-    return RuleBook.of(RuleFile.read("r.yml", text, RuleFile.Dialect.DEFAULT), Routing.usual());
+            .formatted(expression, forDuration);
+    return RuleSet.of(RuleFile.read("r.yml", text, RuleFile.Dialect.DEFAULT), Routing.usual());
   }
 }

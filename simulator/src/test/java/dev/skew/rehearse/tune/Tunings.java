@@ -16,7 +16,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.Tuning.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,22 +57,22 @@ final class Tunings {
     }
   }
 
-  static RuleBook book(String... rules) {
+  static RuleSet ruleSet(String... rules) {
     return read(
         "groups: [{name: g, interval: 15s, rules: [%s]}]".formatted(String.join(",", rules)),
         Routing.usual());
   }
 
-  static RuleBook read(String text, Routing routing) {
+  static RuleSet read(String text, Routing routing) {
     try {
-      return RuleBook.of(RuleFile.read("rules.yml", text, RuleFile.Dialect.DEFAULT), routing);
+      return RuleSet.of(RuleFile.read("rules.yml", text, RuleFile.Dialect.DEFAULT), routing);
     } catch (BadFileException e) {
       throw new AssertionError(e);
     }
   }
 
-  static Tuner.Setup setup(RuleBook book, Scenario scenario, int seeds) {
-    return Tuner.Setup.of(book, List.of(Experiment.byClass(scenario)), Seeds.of(1, seeds));
+  static Tuner.Setup setup(RuleSet ruleSet, Scenario scenario, int seeds) {
+    return Tuner.Setup.of(ruleSet, List.of(Experiment.byClass(scenario)), Seeds.of(1, seeds));
   }
 
   static Tuning tune(Tuner.Setup setup, String rates) {
@@ -87,9 +87,9 @@ final class Tunings {
     return tuner.tuning();
   }
 
-  static Rule.Alerting recommended(OfRule rule) {
+  static Rule.Alerting recommended(RuleTuning rule) {
     assertThat(rule.advice()).as("%s: %s", rule.name(), rule.notes()).isPresent();
-    return rule.advice().orElseThrow().version().rule();
+    return rule.advice().orElseThrow().variant().rule();
   }
 
   /** The names of the alerts that fire in a run. */

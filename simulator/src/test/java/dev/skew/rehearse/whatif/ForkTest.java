@@ -38,7 +38,7 @@ class ForkTest {
   private final RunRequest base = group(RESTART, STOP);
 
   @Test
-  void anAddedCommandIsTheFirstThatDiffers() throws ForkException {
+  void addedCommandIsTheFirstDifference() throws ForkException {
     Fork fork =
         Fork.of(base, seconds(15), List.of(at(17, "chaos node pause --nodes etcd-1")), List.of());
 
@@ -51,48 +51,49 @@ class ForkTest {
   }
 
   @Test
-  void whatIsLeftOutChangesNoOtherChoice() throws ForkException {
+  void omittingACommandChangesNoOtherRandomChoice() throws ForkException {
     Fork fork = Fork.of(base, seconds(15), List.of(), List.of("command-0"));
 
     assertThat(differences(fork)).isNotEmpty().noneMatch(line -> line.contains("node crash"));
   }
 
-  /** Two entries that say the same are told apart by their order alone. */
+  /** Identical entries are distinguished only by their order. */
   @Test
-  void aTwinThatIsLeftOutLeavesTheOtherAsItWas() throws ForkException {
+  void omittingADuplicateLeavesTheOtherUnchanged() throws ForkException {
     String first = "12s chaos node crash --nodes 1 --duration 2s";
 
     RunComparison comparison = compare(Fork.of(base, seconds(10), List.of(), List.of(first)));
 
-    List<String> crashes = begun(comparison.base(), "chaos node crash --nodes 1 --duration 2s");
+    List<String> crashes =
+        injections(comparison.base(), "chaos node crash --nodes 1 --duration 2s");
     assertThat(crashes).hasSize(2).doesNotHaveDuplicates();
-    assertThat(begun(comparison.forked(), "chaos node crash --nodes 1 --duration 2s"))
+    assertThat(injections(comparison.forked(), "chaos node crash --nodes 1 --duration 2s"))
         .containsExactly(crashes.get(1));
   }
 
   @Test
-  void whatComesAgainAndAgainKeepsItsPast() throws ForkException {
+  void repeatingEntryKeepsItsEarlierOccurrences() throws ForkException {
     Fork fork = Fork.of(base, seconds(10), List.of(), List.of("beat"));
 
-    List<Long> begins =
+    List<Long> starts =
         compare(fork).forked().report().timeline().stream()
             .filter(entry -> entry.text().startsWith("chaos network delay"))
             .map(TimelineEntry::atNanos)
             .toList();
 
-    assertThat(begins).containsExactly(seconds(4));
+    assertThat(starts).containsExactly(seconds(4));
   }
 
   @Test
-  void everythingThatIsWrongIsSaidAtOnce() {
+  void allProblemsAreReportedAtOnce() {
     List<TimedCommand> with = List.of(at(9, "chaos network heel"));
     List<String> without = List.of("pause", "crash", "flood");
 
     assertThatThrownBy(() -> Fork.of(base, seconds(10), with, without))
         .isInstanceOfSatisfying(
             ForkException.class,
-            wrong ->
-                assertThat(wrong.problems())
+            e ->
+                assertThat(e.problems())
                     .satisfiesExactly(
                         early -> assertThat(early).contains("at or after the fork at 10s"),
                         unknown -> assertThat(unknown).contains("did you mean heal?"),
@@ -103,21 +104,21 @@ class ForkTest {
   }
 
   @Test
-  void aRunHasNoFutureAfterItsEnd() {
+  void forkAtTheEndIsRejected() {
     assertThatThrownBy(() -> Fork.of(base, seconds(30), List.of(), List.of("beat")))
         .hasMessage(
             "the fork time must be at least 0s and before the end of the run at 30s, got 30s");
   }
 
-  private static List<String> begun(Future future, String line) {
-    return future.report().timeline().stream()
+  private static List<String> injections(Branch branch, String line) {
+    return branch.report().timeline().stream()
         .map(TimelineEntry::text)
         .filter(text -> text.startsWith(line))
         .toList();
   }
 
   private static List<String> differences(Fork fork) throws ForkException {
-    return compare(fork).timeline().stream().map(EventDifference::what).toList();
+    return compare(fork).timeline().stream().map(EventDifference::description).toList();
   }
 
   private static RunComparison compare(Fork fork) throws ForkException {
@@ -129,8 +130,8 @@ class ForkTest {
     try {
       return new RunRequest(
           ScenarioReader.read("group.yaml", GROUP), 3, List.of(commands), OptionalLong.empty());
-    } catch (ScenarioException wrong) {
-      throw new AssertionError(wrong);
+    } catch (ScenarioException e) {
+      throw new AssertionError(e);
     }
   }
 

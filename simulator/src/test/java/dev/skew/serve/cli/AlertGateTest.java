@@ -73,7 +73,7 @@ class AlertGateTest {
   }
 
   @Test
-  void everyFormatSaysWhy() throws IOException {
+  void everyFormatReportsTheReason() throws IOException {
     String rule = "{ alert: A, expr: absent(missing) }";
     Path page = directory.resolve("run.html");
 
@@ -87,7 +87,7 @@ class AlertGateTest {
         "<failure message=\"not tested: missing");
     assertFails(run(SILENT, rule, "--seeds", "1..2"), "1 expectation not tested", NO_MATCH);
     assertFails(
-        new Terminal(new Simulation()).watched().type(arguments("run", SILENT, rule)),
+        new Terminal(new Simulation()).interactive().type(arguments("run", SILENT, rule)),
         "NOT TESTED",
         "missing data");
   }

@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * docs/cli.md is what the commands say of themselves; run with {@code -Dupdate=true} to write it
- * anew.
- */
+/** docs/cli.md matches the commands' help; {@code -Dupdate=true} regenerates it. */
 class CommandReferenceTest {
 
   private static final Path DOCUMENT = Path.of("../docs/cli.md");
@@ -63,12 +60,12 @@ class CommandReferenceTest {
           "generate-completion");
 
   @Test
-  void theDocumentIsWhatTheCommandsSay() throws IOException {
+  void documentMatchesTheHelpOutput() throws IOException {
     if (Boolean.getBoolean("update")) {
-      Files.writeString(DOCUMENT, written());
+      Files.writeString(DOCUMENT, generate());
     }
 
-    assertThat(Files.readString(DOCUMENT)).isEqualTo(written());
+    assertThat(Files.readString(DOCUMENT)).isEqualTo(generate());
   }
 
   @Test
@@ -88,7 +85,7 @@ class CommandReferenceTest {
     return Stream.concat(COMMANDS.stream(), Stream.of("help")).toList();
   }
 
-  private static String written() {
+  private static String generate() {
     StringBuilder page = new StringBuilder(HEAD);
     append(page, "skew", help("--help"));
     for (String command : COMMANDS) {
@@ -104,6 +101,6 @@ class CommandReferenceTest {
   }
 
   private static String help(String... words) {
-    return new Terminal(new FakeWorld()).type(words).out();
+    return new Terminal(new FakeRunner()).type(words).out();
   }
 }

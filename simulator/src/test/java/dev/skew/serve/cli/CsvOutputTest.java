@@ -23,32 +23,32 @@ class CsvOutputTest {
       """;
 
   @Test
-  void printedCsvEscapesFormulasButNotNumbers(@TempDir Path folder) throws IOException {
-    assertThat(sql(folder, QUERY, "--format=csv")).isEqualTo(EXPECTED.replace("\n", "\r\n"));
+  void printedCsvEscapesFormulasButNotNumbers(@TempDir Path directory) throws IOException {
+    assertThat(sql(directory, QUERY, "--format=csv")).isEqualTo(EXPECTED.replace("\n", "\r\n"));
   }
 
   @Test
-  void exportedCsvEscapesFormulasButNotNumbers(@TempDir Path folder) throws IOException {
-    Path file = folder.resolve("out.csv");
+  void exportedCsvEscapesFormulasButNotNumbers(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("out.csv");
 
-    sql(folder, QUERY, "--export=" + file);
+    sql(directory, QUERY, "--export=" + file);
 
     assertThat(Files.readString(file)).isEqualTo(EXPECTED);
   }
 
   @Test
-  void exportedCsvKeepsRowOrderAndDuplicateColumns(@TempDir Path folder) throws IOException {
-    Path file = folder.resolve("out.csv");
+  void exportedCsvKeepsRowOrderAndDuplicateColumns(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("out.csv");
 
-    sql(folder, "SELECT range a, -range a FROM range(3) ORDER BY 2", "--export=" + file);
+    sql(directory, "SELECT range a, -range a FROM range(3) ORDER BY 2", "--export=" + file);
 
     assertThat(Files.readString(file)).isEqualTo("a,a_1\n2,-2\n1,-1\n0,0\n");
   }
 
-  private static String sql(Path folder, String query, String option) throws IOException {
+  private static String sql(Path directory, String query, String option) throws IOException {
     Path scenario =
         Files.writeString(
-            folder.resolve("a.yaml"),
+            directory.resolve("a.yaml"),
             "{name: a, duration: 1s, topology: {nodes: [{role: etcd, count: 1}]}}");
     Terminal.Answer answer =
         new Terminal(new Simulation()).type("sql", query, "--scenario=" + scenario, option);

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Types every {@code skew} line that stands in a {@code console} block of a document, in the order
- * of the documents. What they write goes to another folder, and of a sweep or a search two runs are
- * enough. Each command must give its {@link ExpectedResult}.
+ * Runs every {@code skew} line in a {@code console} block of the docs, in order. Output files go to
+ * a temporary directory, and sweeps and searches are cut to two runs. Each command must give its
+ * {@link ExpectedResult}.
  */
 @Order(3)
 class DocumentedCommandsTest {
@@ -40,14 +40,14 @@ class DocumentedCommandsTest {
   private static final String PROGRAM = "skew ";
   private static final String SCENARIOS = "skew.scenarios";
 
-  /** As a shell splits a line. */
+  /** Splits a line as a shell does. */
   private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
 
-  @TempDir private static Path written = Path.of("");
+  @TempDir private static Path outputDirectory = Path.of("");
 
   /** As the launcher does. Maven sets the same directory for all tests. */
   @BeforeAll
-  static void sayWhereScenariosAre() throws IOException {
+  static void setScenarioDirectory() throws IOException {
     System.setProperty(SCENARIOS, root().resolve("scenarios").toString());
   }
 
@@ -114,10 +114,10 @@ class DocumentedCommandsTest {
       } else if (word.contains("*")) {
         arguments.addAll(matching(word));
       } else if (word.matches(".*\\.(ya?ml|drill)|.+/.+\\.jsonl")) {
-        Path shipped = root().resolve(word);
-        arguments.add((Files.exists(shipped) ? shipped : written.resolve(word)).toString());
+        Path bundled = root().resolve(word);
+        arguments.add((Files.exists(bundled) ? bundled : outputDirectory.resolve(word)).toString());
       } else if (option.equals("--out") || word.matches("[\\w-]+\\.\\w+")) {
-        arguments.add(written.resolve(word).toString());
+        arguments.add(outputDirectory.resolve(word).toString());
       } else {
         arguments.add(word);
       }
@@ -125,7 +125,7 @@ class DocumentedCommandsTest {
     return arguments.toArray(String[]::new);
   }
 
-  /** As a shell would do it. */
+  /** Expands a glob as a shell does. */
   private static List<String> matching(String pattern) throws IOException {
     Path path = root().resolve(pattern);
     List<String> matching = new ArrayList<>();
@@ -155,8 +155,8 @@ class DocumentedCommandsTest {
         root(),
         new SimpleFileVisitor<>() {
           @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return SKIPPED.contains(String.valueOf(folder.getFileName()))
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            return SKIPPED.contains(String.valueOf(directory.getFileName()))
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;
           }
@@ -172,7 +172,7 @@ class DocumentedCommandsTest {
     return documents.stream().sorted().toList();
   }
 
-  /** Surefire starts tests in the folder of their module. */
+  /** Surefire starts tests in their module's directory. */
   private static Path root() {
     return Path.of("..").toAbsolutePath().normalize();
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A scenario that expects alerts is a test of whatever rules it is run with. */
+/** A scenario with alert expectations tests the rules that it is run with. */
 class ExpectedAlertsTest {
 
   private static final String SCENARIO =
@@ -36,37 +36,38 @@ class ExpectedAlertsTest {
         rules: [{ alert: Gone, expr: 'up{job="etcd"} == 0', for: %s }]
       """;
 
-  @TempDir Path folder = Path.of("");
+  @TempDir Path directory = Path.of("");
 
   private final Terminal terminal = new Terminal(new Simulation());
 
   @BeforeEach
   void writeScenariosAndRules() throws IOException {
-    Files.writeString(folder.resolve("silent.yaml"), SCENARIO);
-    Files.writeString(folder.resolve("crash.yaml"), SCENARIO + "expect: [{ alert: Gone }]\n");
-    Files.writeString(folder.resolve("quick.yml"), RULES.formatted("15s"));
-    Files.writeString(folder.resolve("slow.yml"), RULES.formatted("5m"));
+    Files.writeString(directory.resolve("silent.yaml"), SCENARIO);
+    Files.writeString(directory.resolve("crash.yaml"), SCENARIO + "expect: [{ alert: Gone }]\n");
+    Files.writeString(directory.resolve("quick.yml"), RULES.formatted("15s"));
+    Files.writeString(directory.resolve("slow.yml"), RULES.formatted("5m"));
   }
 
   @Test
-  void rulesAreJudgedByEveryRunOfASweep() {
+  void everyRunOfASweepEvaluatesTheRules() {
     Answer quick = run("crash.yaml", "quick.yml", "--seeds=1..3");
     Answer slow = run("crash.yaml", "slow.yml", "--seeds=1..3");
 
     assertThat(quick.exitCode()).as(quick.err()).isEqualTo(ExitCode.MET);
     assertThat(slow.exitCode()).as(slow.err()).isEqualTo(ExitCode.FAILED);
-    assertThat(slow.out()).endsWith(" --rules %s --seed 1\n".formatted(folder.resolve("slow.yml")));
+    assertThat(slow.out())
+        .endsWith(" --rules %s --seed 1\n".formatted(directory.resolve("slow.yml")));
   }
 
   @Test
-  void oneRunNeedsNobodyWhoWatches() {
+  void singleRunNeedsNoAlertsOption() {
     assertThat(run("crash.yaml", "quick.yml").out()).contains("alert Gone at-least 1");
     assertThat(run("crash.yaml", "quick.yml").exitCode()).isEqualTo(ExitCode.MET);
     assertThat(run("crash.yaml", "slow.yml", "--alerts").exitCode()).isEqualTo(ExitCode.FAILED);
   }
 
   @Test
-  void rulesThatNobodyAsksForAreAMistake() {
+  void unusedRulesAreAnError() {
     Answer answer = run("silent.yaml", "quick.yml");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
@@ -75,8 +76,8 @@ class ExpectedAlertsTest {
 
   private Answer run(String scenario, String rules, String... options) {
     List<String> words = new ArrayList<>();
-    words.addAll(List.of("run", folder.resolve(scenario).toString()));
-    words.addAll(List.of("--rules", folder.resolve(rules).toString()));
+    words.addAll(List.of("run", directory.resolve(scenario).toString()));
+    words.addAll(List.of("--rules", directory.resolve(rules).toString()));
     words.addAll(List.of(options));
     return terminal.type(words.toArray(String[]::new));
   }

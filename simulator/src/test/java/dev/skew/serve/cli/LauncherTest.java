@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher's first start in a fresh checkout, where a JDK and Maven only say what they get. */
+/** The launcher's first start in a fresh checkout, with stubs for the JDK and Maven. */
 @DisabledOnOs(OS.WINDOWS)
 class LauncherTest {
 
@@ -37,7 +37,7 @@ class LauncherTest {
   }
 
   @Test
-  void firstStartBuildsTheProgramWithItsPage() throws Exception {
+  void firstStartBuildsTheProgramWithTheWebUi() throws Exception {
     assertThat(start())
         .contains("building (the first build takes a minute or two)")
         .endsWith("started\n");
@@ -49,7 +49,7 @@ class LauncherTest {
   }
 
   @Test
-  void pageIsLeftOutWhereNodeIsTooOld() throws Exception {
+  void webUiIsSkippedIfNodeIsTooOld() throws Exception {
     program("node", "exit 1");
 
     assertThat(start()).contains("no Node.js 20 or later on PATH: building without the web UI");
@@ -81,8 +81,8 @@ class LauncherTest {
     assertThat(start("jdk:nope.jar")).endsWith("no such file or directory: nope.jar\n");
   }
 
-  private void program(String name, String does) throws IOException {
-    Path file = Files.writeString(programs.resolve(name), "#!/bin/sh\n" + does + "\n");
+  private void program(String name, String script) throws IOException {
+    Path file = Files.writeString(programs.resolve(name), "#!/bin/sh\n" + script + "\n");
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
@@ -91,16 +91,16 @@ class LauncherTest {
   }
 
   private String start(String classPath) throws IOException, InterruptedException {
-    ProcessBuilder starting =
+    ProcessBuilder builder =
         new ProcessBuilder(List.of("sh", checkout.resolve("skew").toString(), "--version"))
             .directory(checkout.toFile())
             .redirectErrorStream(true);
-    starting.environment().put("SKEW_CLASSPATH", classPath);
-    starting.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
-    starting.environment().merge("PATH", programs + ":", (path, first) -> first + path);
-    Process started = starting.start();
-    String said = new String(started.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(started.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    return said;
+    builder.environment().put("SKEW_CLASSPATH", classPath);
+    builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
+    builder.environment().merge("PATH", programs + ":", (path, first) -> first + path);
+    Process process = builder.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+    return output;
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MainTest {
 
-  private final Terminal terminal = new Terminal(new FakeWorld());
+  private final Terminal terminal = new Terminal(new FakeRunner());
 
   @Test
   void listsItsCommandsAndExitCodes() {
@@ -40,7 +40,7 @@ class MainTest {
   }
 
   @Test
-  void tellsItsVersion() {
+  void printsItsVersion() {
     assertThat(terminal.type("--version").out()).isEqualTo("skew 1.2.3\n");
     assertThat(terminal.type("run", "--version").out()).isEqualTo("skew 1.2.3\n");
   }
@@ -54,7 +54,7 @@ class MainTest {
   }
 
   @Test
-  void asksForACommand() {
+  void requiresACommand() {
     Answer answer = terminal.type();
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
@@ -62,7 +62,7 @@ class MainTest {
   }
 
   @Test
-  void refusesWhatItDoesNotKnow() {
+  void rejectsUnknownCommandsAndOptions() {
     List<Answer> answers =
         List.of(
             terminal.type("walk"),
@@ -81,19 +81,20 @@ class MainTest {
   }
 
   @Test
-  void checksSeveralFilesAndCountsTheirProblems(@TempDir Path folder) throws IOException {
-    String good = FakeWorld.scenarioIn(folder).toString();
-    Path wrong = Files.writeString(folder.resolve("wrong.yaml"), "name: wrong\nduration: soon\n");
+  void checksSeveralFilesAndCountsTheirProblems(@TempDir Path directory) throws IOException {
+    String good = FakeRunner.scenarioIn(directory).toString();
+    Path invalid =
+        Files.writeString(directory.resolve("wrong.yaml"), "name: wrong\nduration: soon\n");
 
     Answer fine = terminal.type("check", good);
-    Answer mixed = terminal.type("check", good, wrong.toString(), "absent.yaml");
+    Answer mixed = terminal.type("check", good, invalid.toString(), "absent.yaml");
 
     assertThat(fine.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(fine.out()).isEqualTo(good + ": ok\n");
     assertThat(mixed.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(mixed.out()).isEqualTo(good + ": ok\n");
     assertThat(mixed.err())
-        .contains(wrong + ":2:11: duration: ")
+        .contains(invalid + ":2:11: duration: ")
         .contains("absent.yaml: no such file")
         .endsWith("3 problems\n");
   }
@@ -110,16 +111,16 @@ class MainTest {
   }
 
   @Test
-  void listsWhatIsWrongWithAFolderOfRecordings(@TempDir Path folder) throws IOException {
-    Answer empty = terminal.type("fidelity", folder.toString());
-    Files.writeString(folder.resolve("A_failover.csv"), "nothing,useful\n1,2\n");
-    Answer wrong = terminal.type("fidelity", folder.toString());
-    Answer absent = terminal.type("fidelity", folder.resolve("absent").toString());
+  void reportsInvalidRecordingDirectories(@TempDir Path directory) throws IOException {
+    Answer empty = terminal.type("fidelity", directory.toString());
+    Files.writeString(directory.resolve("A_failover.csv"), "nothing,useful\n1,2\n");
+    Answer invalid = terminal.type("fidelity", directory.toString());
+    Answer absent = terminal.type("fidelity", directory.resolve("absent").toString());
 
-    assertThat(List.of(empty, wrong, absent))
+    assertThat(List.of(empty, invalid, absent))
         .allMatch(answer -> answer.exitCode() == ExitCode.BAD_INPUT && answer.out().isEmpty());
     assertThat(empty.err()).contains("no recordings found");
-    assertThat(wrong.err()).contains("A_failover.csv");
+    assertThat(invalid.err()).contains("A_failover.csv");
     assertThat(absent.err()).contains("not a directory");
   }
 }

@@ -24,9 +24,9 @@ class RecordingDivergenceTest {
   private static final Path RELEASED = Path.of("src/test/resources/recordings");
 
   private final AtomicInteger runs = new AtomicInteger();
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
-  /** Arguments are separated by commas, and {@code @} stands for the temporary folder. */
+  /** Arguments are separated by commas, and {@code @} means the temporary directory. */
   static Stream<String> commands() {
     return Stream.of(
         "query,up,--recording",
@@ -45,13 +45,14 @@ class RecordingDivergenceTest {
   @BeforeEach
   void writeInputs() throws IOException {
     Files.writeString(
-        folder.resolve("s.yaml"),
+        directory.resolve("s.yaml"),
         "name: small\nduration: 20s\ntopology: { nodes: [{ role: etcd, count: 3 }] }\n");
     Files.writeString(
-        folder.resolve("script"), "1s ssh etcd-2 sudo systemctl restart etcd\n15s claim nothing\n");
-    Files.writeString(folder.resolve("claims"), "15s claim nothing\n");
+        directory.resolve("script"),
+        "1s ssh etcd-2 sudo systemctl restart etcd\n15s claim nothing\n");
+    Files.writeString(directory.resolve("claims"), "15s claim nothing\n");
     Files.writeString(
-        folder.resolve("incident.jsonl"),
+        directory.resolve("incident.jsonl"),
         "{\"offset_s\": 1, \"fault\": \"chaos node crash --nodes etcd-1\"}\n");
   }
 
@@ -69,7 +70,7 @@ class RecordingDivergenceTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void aChangedCheckpointChangesTheExitCodeButNotTheAnswer(String command) throws IOException {
+  void changedCheckpointChangesTheExitCodeButNotTheOutput(String command) throws IOException {
     String recording = record("20s");
     Answer intact = open(command, recording);
     Answer changed =
@@ -84,7 +85,7 @@ class RecordingDivergenceTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void aCutRecordingDoesNotDiverge(String command) throws IOException {
+  void truncatedRecordingDoesNotDiverge(String command) throws IOException {
     String recording = record("20s");
 
     Answer answer = open(command, recording.substring(0, recording.indexOf(":18000000000")));
@@ -133,11 +134,11 @@ class RecordingDivergenceTest {
 
   private String record(String until) throws IOException {
     skew("run,@s.yaml,--record,@run.recording,--until," + until);
-    return Files.readString(folder.resolve("run.recording"));
+    return Files.readString(directory.resolve("run.recording"));
   }
 
   private Answer open(String command, String recording) throws IOException {
-    Files.writeString(folder.resolve("run.recording"), recording);
+    Files.writeString(directory.resolve("run.recording"), recording);
     return skew(command + ",@run.recording");
   }
 
@@ -147,6 +148,6 @@ class RecordingDivergenceTest {
           runs.incrementAndGet();
           return new Simulation().run(request, listener);
         };
-    return new Terminal(counting).type(command.replace("@", folder + "/").split(",", -1));
+    return new Terminal(counting).type(command.replace("@", directory + "/").split(",", -1));
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands that work on a sandbox of a server, typed against a real one. */
+/** Runs the remote commands against a real server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RemoteCommandsTest {
 
@@ -44,11 +44,11 @@ class RemoteCommandsTest {
   private String id;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws JournalException, BadInputException {
+  void start(@TempDir Path directory) throws JournalException, BadInputException {
     server =
         Server.start(
                 ConfigFactory.parseMap(
-                        Map.of("skew.http.port", 0, "skew.journal.folder", folder.toString()))
+                        Map.of("skew.http.port", 0, "skew.journal.folder", directory.toString()))
                     .withFallback(ConfigFactory.load()),
                 "test")
             .toCompletableFuture()
@@ -57,7 +57,7 @@ class RemoteCommandsTest {
     RemoteSandbox remote = new RemoteSandbox(server.uri(), "", "", divergence -> {});
     id =
         remote.post("/api/sandboxes", Map.of("scenario", SCENARIO, "speed", 0)).path("id").asText();
-    RemoteSandbox sandbox = remote.inside(id);
+    RemoteSandbox sandbox = remote.forSandbox(id);
     sandbox.post("/clock", Map.of("action", "run-until", "until", "30s"));
     Poll.until(() -> sandbox.get("").path("virtualSeconds").asInt() >= 30);
   }
@@ -69,23 +69,23 @@ class RemoteCommandsTest {
   }
 
   private Answer type(String... words) {
-    Stream<String> where = Stream.of("--server", address, "--sandbox", id);
-    return terminal.type(Stream.concat(Stream.of(words), where).toArray(String[]::new));
+    Stream<String> target = Stream.of("--server", address, "--sandbox", id);
+    return terminal.type(Stream.concat(Stream.of(words), target).toArray(String[]::new));
   }
 
   @Test
-  void aFaultIsTypedAsScenariosHaveIt() {
-    Answer broken = type("chaos", "node", "pause", "--nodes", "etcd-1", "--duration", "1s");
-    assertThat(broken.out()).isEqualTo("chaos node pause --nodes etcd-1 --duration 1s: etcd-1\n");
-    assertThat(broken.exitCode()).isEqualTo(ExitCode.MET);
+  void chaosUsesTheScenarioFaultSyntax() {
+    Answer injected = type("chaos", "node", "pause", "--nodes", "etcd-1", "--duration", "1s");
+    assertThat(injected.out()).isEqualTo("chaos node pause --nodes etcd-1 --duration 1s: etcd-1\n");
+    assertThat(injected.exitCode()).isEqualTo(ExitCode.MET);
 
-    Answer wrong = type("chaos", "node", "puase", "--nodes", "etcd-1");
-    assertThat(wrong.err()).contains("did you mean pause?");
-    assertThat(wrong.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    Answer misspelled = type("chaos", "node", "puase", "--nodes", "etcd-1");
+    assertThat(misspelled.err()).contains("did you mean pause?");
+    assertThat(misspelled.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
   }
 
   @Test
-  void questionsAreAnsweredAsOfARunOnThisMachine() {
+  void queriesBehaveAsInALocalRun() {
     assertThat(type("query", "count(up{job=\"etcd\"})").out()).isEqualTo("{}  3\n");
     assertThat(type("query", "vector(1)", "--step", "10s").out()).contains("09:00:20Z  1");
     assertThat(type("sql", "SELECT now() AS now").out()).contains("2026-11-01 09:00:30");
@@ -93,41 +93,43 @@ class RemoteCommandsTest {
   }
 
   @Test
-  void whatATeamSaysOfItselfIsKeptOnTheServer(@TempDir Path folder) throws IOException {
-    Path answers = Files.writeString(folder.resolve("answers.yaml"), "playbooks: 3\n");
+  void selfAssessmentIsStoredOnTheServer(@TempDir Path directory) throws IOException {
+    Path answers = Files.writeString(directory.resolve("answers.yaml"), "playbooks: 3\n");
 
-    Answer told = type("maturity", "--answers", answers.toString());
-    assertThat(told.out()).startsWith("3 of 75 points: ").contains("next point: reach the level");
+    Answer printed = type("maturity", "--answers", answers.toString());
+    assertThat(printed.out())
+        .startsWith("3 of 75 points: ")
+        .contains("next point: reach the level");
 
-    assertThat(type("maturity").out()).isEqualTo(told.out());
+    assertThat(type("maturity").out()).isEqualTo(printed.out());
     assertThat(terminal.type("maturity", "--answers", answers.toString()).out())
         .as("without a server")
-        .isEqualTo(told.out());
+        .isEqualTo(printed.out());
   }
 
   @Test
-  void aDrillIsBegunAnsweredAndScored(@TempDir Path folder) throws IOException {
-    Path scenario = Files.writeString(folder.resolve("drill.yaml"), SCENARIO);
-    List<String> told =
+  void drillIsStartedDiagnosedAndScored(@TempDir Path directory) throws IOException {
+    Path scenario = Files.writeString(directory.resolve("drill.yaml"), SCENARIO);
+    List<String> printed =
         terminal.type("drill", scenario.toString(), "--server", address).out().lines().toList();
 
-    assertThat(typeAsTold(told, "skew drill --claim", "nothing").out()).contains("nothing");
-    assertThat(typeAsTold(told, "skew drill --claim", "ghosts").err()).contains("ghosts");
-    assertThat(typeAsTold(told, "skew chaos", "").exitCode()).isEqualTo(ExitCode.MET);
-    Answer score = typeAsTold(told, "skew drill --server", "");
+    assertThat(runSuggested(printed, "skew drill --claim", "nothing").out()).contains("nothing");
+    assertThat(runSuggested(printed, "skew drill --claim", "ghosts").err()).contains("ghosts");
+    assertThat(runSuggested(printed, "skew chaos", "").exitCode()).isEqualTo(ExitCode.MET);
+    Answer score = runSuggested(printed, "skew drill --server", "");
     assertThat(score.out()).contains("chaos node pause --nodes 1", "detection").endsWith("fail\n");
     assertThat(score.exitCode()).isEqualTo(ExitCode.FAILED);
   }
 
-  /** Types a line that was suggested, with another claim in the place of its own. */
-  private Answer typeAsTold(List<String> told, String beginning, String claim) {
+  /** Runs a suggested command line, replacing its claim. */
+  private Answer runSuggested(List<String> printed, String beginning, String claim) {
     String line =
-        told.stream().filter(each -> each.contains(beginning)).findFirst().orElseThrow().strip();
+        printed.stream().filter(each -> each.contains(beginning)).findFirst().orElseThrow().strip();
     return terminal.type(line.replaceFirst("^skew ", "").replaceFirst("'.*'", claim).split(" "));
   }
 
   @Test
-  void aServerThatIsNotThereIsSaidSo() throws IOException {
+  void unreachableServerIsReported() throws IOException {
     // Bound but not listening, so connections are refused.
     try (Socket reserved = new Socket()) {
       reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));

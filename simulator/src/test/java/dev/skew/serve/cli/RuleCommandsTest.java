@@ -22,12 +22,12 @@ class RuleCommandsTest {
         alert_rule_test: [{eval_time: 1m, alertname: A, exp_alerts: [{}]}]
       """;
 
-  @TempDir Path folder = Path.of("");
+  @TempDir Path directory = Path.of("");
 
-  private final Terminal terminal = new Terminal(new FakeWorld());
+  private final Terminal terminal = new Terminal(new FakeRunner());
 
   @Test
-  void checkKnowsFilesByTheirKeys() throws IOException {
+  void checkDetectsFileTypesByTheirKeys() throws IOException {
     write("rules.yml", RULES);
     write("tests.yml", TESTS);
     write("am.yml", "route: {receiver: r}\nreceivers: [{name: r}]\n");
@@ -39,7 +39,7 @@ class RuleCommandsTest {
   }
 
   @Test
-  void checkSaysWhatIsWrongWithRulesThatPrometheusTakes() throws IOException {
+  void checkLintsRulesThatPrometheusAccepts() throws IOException {
     write("rules.yml", RULES.replace(" > 1", ""));
 
     Answer text = terminal.type("check", path("rules.yml"));
@@ -66,16 +66,16 @@ class RuleCommandsTest {
   }
 
   @Test
-  void checkMeasuresWindowsByTheScrapesThatItIsTold() throws IOException {
+  void checkComparesWindowsWithTheGivenScrapeInterval() throws IOException {
     write("rules.yml", RULES.replace("x > 1", "'rate(x_total[1m]) > 1'"));
 
     Answer usual = terminal.type("check", path("rules.yml"));
     Answer slow = terminal.type("check", "--scrape=1m", path("rules.yml"));
-    Answer wrong = terminal.type("check", "--scrape=often", path("rules.yml"));
+    Answer invalid = terminal.type("check", "--scrape=often", path("rules.yml"));
 
     assertThat(usual.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(slow.out()).contains("(short-window)");
-    assertThat(wrong.err()).contains("--scrape must be a duration such as 15s, got often");
+    assertThat(invalid.err()).contains("--scrape must be a duration such as 15s, got often");
   }
 
   @Test
@@ -96,7 +96,7 @@ class RuleCommandsTest {
   }
 
   @Test
-  void testRulesNamesRuleFilesThatAreNotThere() throws IOException {
+  void testRulesReportsMissingRuleFiles() throws IOException {
     write("tests.yml", TESTS);
 
     Answer answer = terminal.type("test-rules", path("tests.yml"));
@@ -106,10 +106,10 @@ class RuleCommandsTest {
   }
 
   private String path(String name) {
-    return folder.resolve(name).toString();
+    return directory.resolve(name).toString();
   }
 
   private void write(String name, String text) throws IOException {
-    Files.writeString(folder.resolve(name), text);
+    Files.writeString(directory.resolve(name), text);
   }
 }

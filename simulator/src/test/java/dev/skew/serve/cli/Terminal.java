@@ -11,34 +11,34 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
-/** Types command lines into the program and keeps what it answers. */
+/** Runs command lines in process and captures their output. */
 public final class Terminal {
 
   private static final Pattern STACK_FRAME =
       Pattern.compile("^\\s+at [\\w.$]+\\(", Pattern.MULTILINE);
 
   private final SimulationRunner runner;
-  private boolean isWatched;
-  private InputStream typed = InputStream.nullInputStream();
+  private boolean isInteractive;
+  private InputStream stdin = InputStream.nullInputStream();
 
   public Terminal(SimulationRunner runner) {
     this.runner = runner;
   }
 
-  /** With the simulation that the real program uses. */
-  public static Terminal wired() {
+  /** Uses the production simulation runner. */
+  public static Terminal real() {
     return new Terminal(Wiring.runner());
   }
 
-  /** With a person in front of it, who sees colours and progress. */
-  public Terminal watched() {
-    isWatched = true;
+  /** Simulates an interactive terminal, with colors and progress. */
+  public Terminal interactive() {
+    isInteractive = true;
     return this;
   }
 
-  /** With a text on its standard input. */
+  /** Sets standard input. */
   public Terminal piped(String text) {
-    typed = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    stdin = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     return this;
   }
 
@@ -56,7 +56,13 @@ public final class Terminal {
             () -> clockNanos.addAndGet(1_000_000_000L));
     Console console =
         new Console(
-            typed, stream(out), stream(err), isWatched, isWatched, isWatched, isWatched ? 80 : 0);
+            stdin,
+            stream(out),
+            stream(err),
+            isInteractive,
+            isInteractive,
+            isInteractive,
+            isInteractive ? 80 : 0);
     int exitCode = new Main(services, console).run(arguments);
     return new Answer(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
@@ -66,7 +72,7 @@ public final class Terminal {
     return new PrintStream(out, true, StandardCharsets.UTF_8);
   }
 
-  /** What came of a command line. */
+  /** The exit code and output of a command line. */
   public record Answer(int exitCode, String out, String err) {
 
     public boolean showsAStackTrace() {

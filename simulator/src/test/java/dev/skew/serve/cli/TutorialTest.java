@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever types what the on-call guide types, at the instants of its headings, sees what it shows
- * and wins gold; run with {@code -Dupdate=true} to write down anew what is seen.
+ * The on-call guide's commands, run at the times in its headings, print the documented output and
+ * earn gold; {@code -Dupdate=true} regenerates the output.
  */
 class TutorialTest {
 
@@ -30,30 +30,30 @@ class TutorialTest {
   private static final long SEED = 666_664_789;
   private static final String TABLE = "| Category | Medal | Evidence |";
   private static final String PROMPT = "oncall@skew:~$ ";
-  private static final Pattern INSTANT = Pattern.compile("### (\\d+):(\\d\\d) .*");
+  private static final Pattern TIME_HEADING = Pattern.compile("### (\\d+):(\\d\\d) .*");
   private static final int SECONDS_PER_LINE = 5;
 
   @Test
-  void whoeverFollowsItWinsGold() throws Exception {
+  void followingTheGuideEarnsGold() throws Exception {
     List<String> page = Files.readAllLines(TUTORIAL);
     Scenario scenario = ScenarioReader.read(SCENARIO);
-    DrillScript script = DrillScript.read(TUTORIAL.toString(), typed(page), scenario);
+    DrillScript script = DrillScript.read(TUTORIAL.toString(), toScript(page), scenario);
 
     PlayedDrill drill = PlayedDrill.of(RunRequest.of(scenario, SEED), script, RunListener.NONE);
 
-    List<String> seen = withAnswers(page, drill.answers().iterator());
-    List<Score.Earned> earned = drill.score().earned();
-    replaceScorecard(seen, earned);
+    List<String> actual = withOutput(page, drill.answers().iterator());
+    List<Score.CategoryGrade> earned = drill.score().earned();
+    replaceScorecard(actual, earned);
     if (Boolean.getBoolean("update")) {
-      Files.write(TUTORIAL, seen);
+      Files.write(TUTORIAL, actual);
     }
-    assertThat(Files.readAllLines(TUTORIAL)).isEqualTo(seen);
+    assertThat(Files.readAllLines(TUTORIAL)).isEqualTo(actual);
     assertThat(earned)
         .hasSize(4)
         .allSatisfy(each -> assertThat(each.mark().medal()).as(each.label()).isEqualTo(Medal.GOLD));
   }
 
-  private static void replaceScorecard(List<String> page, List<Score.Earned> earned) {
+  private static void replaceScorecard(List<String> page, List<Score.CategoryGrade> earned) {
     int first = page.indexOf(TABLE) + 2;
     while (page.get(first).startsWith("|")) {
       page.remove(first);
@@ -69,14 +69,14 @@ class TutorialTest {
             .toList());
   }
 
-  /** A drill's script: each line a few seconds after the one before it. */
-  private static String typed(List<String> page) {
+  /** Builds a drill script with a few seconds between lines. */
+  private static String toScript(List<String> page) {
     StringBuilder script = new StringBuilder();
     int second = 0;
     for (String line : page) {
-      Matcher instant = INSTANT.matcher(line);
-      if (instant.matches()) {
-        second = Integer.parseInt(instant.group(1)) * 60 + Integer.parseInt(instant.group(2));
+      Matcher heading = TIME_HEADING.matcher(line);
+      if (heading.matches()) {
+        second = Integer.parseInt(heading.group(1)) * 60 + Integer.parseInt(heading.group(2));
       } else if (line.startsWith(PROMPT)) {
         script.append(second).append("s ").append(line.substring(PROMPT.length())).append('\n');
         second += SECONDS_PER_LINE;
@@ -85,24 +85,25 @@ class TutorialTest {
     return script.toString();
   }
 
-  /** The page with what is printed now below each line that is typed. */
-  private static List<String> withAnswers(List<String> page, Iterator<PlayedDrill.Answer> answers) {
-    List<String> seen = new ArrayList<>();
+  /** The page with the actual output below each command. */
+  private static List<String> withOutput(
+      List<String> page, Iterator<PlayedDrill.LineResult> answers) {
+    List<String> actual = new ArrayList<>();
     boolean isOld = false;
     for (String line : page) {
       isOld &= !line.startsWith("```") && !line.startsWith(PROMPT);
       if (!isOld) {
-        seen.add(line);
+        actual.add(line);
       }
       if (line.startsWith(PROMPT)) {
         isOld = true;
         if (line.startsWith(PROMPT + "claim")) {
-          seen.add("recorded: " + line.substring(PROMPT.length()));
+          actual.add("recorded: " + line.substring(PROMPT.length()));
         } else {
-          answers.next().answer().text().lines().forEach(seen::add);
+          answers.next().answer().text().lines().forEach(actual::add);
         }
       }
     }
-    return seen;
+    return actual;
   }
 }

@@ -1,4 +1,4 @@
-/** Tests of the command line, typed as a user would type it, on a world that is made up. */
+/** Tests that run command lines as a user would, on real or fake simulations. */
 @NullMarked
 package dev.skew.serve.cli;
 

@@ -81,7 +81,7 @@ final class ClusterServer implements AutoCloseable {
         port,
         server
             .whenTerminated()
-            .thenApply(done -> server.complaint().orElse("stopped"))
+            .thenApply(done -> server.shutdownReason().orElse("stopped"))
             .toCompletableFuture(),
         server::stop);
   }
@@ -114,7 +114,7 @@ final class ClusterServer implements AutoCloseable {
     return uri;
   }
 
-  /** Returns when the server has joined the others. */
+  /** Waits until the server has joined the cluster. */
   void awaitReady() throws InterruptedException {
     Poll.until(() -> ended.isDone() || isReady());
     if (ended.isDone()) {
@@ -124,13 +124,13 @@ final class ClusterServer implements AutoCloseable {
 
   private boolean isReady() throws InterruptedException {
     try {
-      return ask("GET", "/readyz", "").statusCode() == 200;
+      return send("GET", "/readyz", "").statusCode() == 200;
     } catch (IOException notYet) {
       return false;
     }
   }
 
-  HttpResponse<String> ask(String method, String path, String body, String... headers)
+  HttpResponse<String> send(String method, String path, String body, String... headers)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(uri.resolve(path))
@@ -141,13 +141,13 @@ final class ClusterServer implements AutoCloseable {
     return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
-  /** Asks until there is an answer. */
-  JsonNode insist(String method, String path, String body)
+  /** Sends a request and retries while the status is 503. */
+  JsonNode sendWithRetry(String method, String path, String body)
       throws IOException, InterruptedException {
-    HttpResponse<String> response = ask(method, path, body);
+    HttpResponse<String> response = send(method, path, body);
     while (response.statusCode() == 503) {
       LockSupport.parkNanos(RETRY_DELAY.toNanos());
-      response = ask(method, path, body);
+      response = send(method, path, body);
     }
     if (response.statusCode() >= 300) {
       throw new AssertionError(method + " " + path + ": " + response.body());
@@ -155,8 +155,8 @@ final class ClusterServer implements AutoCloseable {
     return JSON.readTree(response.body());
   }
 
-  /** Types a line into a sandbox's shell over a WebSocket, and gives what comes back. */
-  JsonNode type(String sandbox, String line) throws IOException {
+  /** Sends a line to a sandbox's shell over a WebSocket and returns the response. */
+  JsonNode runInShell(String sandbox, String line) throws IOException {
     CompletableFuture<String> frame = new CompletableFuture<>();
     WebSocket.Listener listener =
         new WebSocket.Listener() {
@@ -173,14 +173,14 @@ final class ClusterServer implements AutoCloseable {
                 URI.create("ws" + uri.toString().substring(4) + sandbox + "/shell"), listener)
             .join();
     socket.sendText(line, true).join();
-    JsonNode answer = JSON.readTree(frame.orTimeout(2, TimeUnit.MINUTES).join());
+    JsonNode response = JSON.readTree(frame.orTimeout(2, TimeUnit.MINUTES).join());
     socket.abort();
-    return answer;
+    return response;
   }
 
-  /** Whether a sandbox runs here, and not at a neighbour. */
-  boolean runs(String path) throws IOException, InterruptedException {
-    return ask("GET", path, "", "X-Skew-Passed-On", "test").statusCode() == 200;
+  /** Whether this server hosts the sandbox. */
+  boolean hosts(String path) throws IOException, InterruptedException {
+    return send("GET", path, "", "X-Skew-Passed-On", "test").statusCode() == 200;
   }
 
   @Override

@@ -43,12 +43,12 @@ class ClusterTest {
   private PostgresServer postgres;
 
   /**
-   * The first server will be killed. By default it founds the cluster, and so runs the singletons.
+   * The first server will be killed. By default it forms the cluster, and so runs the singletons.
    * In the soak profile, three processes start at once.
    */
   @BeforeEach
   void start(@TempDir Path database, @TempDir Path logs) throws Exception {
-    postgres = PostgresServer.in(database);
+    postgres = PostgresServer.startIn(database);
     servers.add(ClusterServer.inOwnJvm(postgres, logs.resolve("server-0")));
     for (int i = 1; i < 3; i++) {
       if (Soak.ENABLED) {
@@ -73,87 +73,93 @@ class ClusterTest {
 
   @Test
   @Timeout(600)
-  void sandboxesOfAKilledServerLiveOnElsewhere() throws Exception {
+  void sandboxesOfAKilledServerFailOver() throws Exception {
     new ConcurrentCallers(servers.stream().map(ClusterServer::uri).toList())
         .assertEveryChangeIsAppliedOnce();
     ClusterServer victim = servers.get(0);
-    ClusterServer witness = servers.get(1);
+    ClusterServer survivor = servers.get(1);
     String running = createOn(victim);
-    assertThat(witness.type(running, "echo over there").get("out").asText())
+    assertThat(survivor.runInShell(running, "echo over there").get("out").asText())
         .isEqualTo("over there\n");
-    Map<String, JsonNode> standing = new LinkedHashMap<>();
+    Map<String, JsonNode> paused = new LinkedHashMap<>();
     for (int i = 0; i < 6; i++) {
-      String each = create(witness, 0);
-      standing.put(each, runTo(witness, each, 20));
+      String each = create(survivor, 0);
+      paused.put(each, runTo(survivor, each, 20));
     }
     List<JsonNode> acknowledged = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
-      acknowledged.add(command(witness, running, i));
+      acknowledged.add(command(survivor, running, i));
     }
 
-    victim.insist("PUT", "/api/maturity/answers", "{\"playbooks\": 3}");
+    victim.sendWithRetry("PUT", "/api/maturity/answers", "{\"playbooks\": 3}");
 
-    String sweep = sweep(witness);
+    String sweep = sweep(survivor);
 
     victim.close();
 
     long reached = lastEvent(running);
     Poll.until(() -> lastEvent(running) != reached);
     for (int i = 0; i < acknowledged.size(); i++) {
-      assertThat(command(witness, running, i)).isEqualTo(acknowledged.get(i));
+      assertThat(command(survivor, running, i)).isEqualTo(acknowledged.get(i));
     }
-    for (Map.Entry<String, JsonNode> each : standing.entrySet()) {
-      assertThat(witness.insist("GET", each.getKey(), "")).isEqualTo(each.getValue());
+    for (Map.Entry<String, JsonNode> each : paused.entrySet()) {
+      assertThat(survivor.sendWithRetry("GET", each.getKey(), "")).isEqualTo(each.getValue());
     }
-    assertThat(witness.insist("GET", "/api/sandboxes", "").get("sandboxes")).hasSize(7);
-    Poll.until(() -> witness.insist("GET", sweep, "").get("over").asBoolean());
-    JsonNode swept = witness.insist("GET", sweep, "");
+    assertThat(survivor.sendWithRetry("GET", "/api/sandboxes", "").get("sandboxes")).hasSize(7);
+    Poll.until(() -> survivor.sendWithRetry("GET", sweep, "").get("over").asBoolean());
+    JsonNode swept = survivor.sendWithRetry("GET", sweep, "");
     assertThat(swept.get("done").asInt()).isEqualTo(20);
-    assertThat(witness.insist("GET", "/api/maturity", "").get("points").asInt()).isEqualTo(3);
+    assertThat(survivor.sendWithRetry("GET", "/api/maturity", "").get("points").asInt())
+        .isEqualTo(3);
   }
 
-  /** Twenty seeds, of which the server that is killed has begun some. */
+  /** Starts a sweep of 20 seeds, some of which run on the server to be killed. */
   private static String sweep(ClusterServer server) throws IOException, InterruptedException {
-    String order = "{\"scenario\": %s, \"lastSeed\": 20}".formatted(SCENARIO);
-    return "/api/sweeps/" + server.insist("POST", "/api/sweeps", order).get("id").asText();
+    String body = "{\"scenario\": %s, \"lastSeed\": 20}".formatted(SCENARIO);
+    return "/api/sweeps/" + server.sendWithRetry("POST", "/api/sweeps", body).get("id").asText();
   }
 
-  /** Gives the sandbox's path. */
+  /** Returns the sandbox's path. */
   private static String create(ClusterServer server, int speed)
       throws IOException, InterruptedException {
-    String order = "{\"scenario\": %s, \"speed\": %d}".formatted(SCENARIO, speed);
-    return "/api/sandboxes/" + server.insist("POST", "/api/sandboxes", order).get("id").asText();
+    String body = "{\"scenario\": %s, \"speed\": %d}".formatted(SCENARIO, speed);
+    return "/api/sandboxes/"
+        + server.sendWithRetry("POST", "/api/sandboxes", body).get("id").asText();
   }
 
   /** Creates running sandboxes until the cluster places one on this server. */
   private static String createOn(ClusterServer server) throws IOException, InterruptedException {
     String sandbox = create(server, 1);
-    while (!server.runs(sandbox)) {
-      server.ask("DELETE", sandbox, "");
+    while (!server.hosts(sandbox)) {
+      server.send("DELETE", sandbox, "");
       sandbox = create(server, 1);
     }
     return sandbox;
   }
 
-  /** Gives the state there, with the hash of all that happened. */
+  /** Returns the state at that time, including the trace hash. */
   private static JsonNode runTo(ClusterServer server, String sandbox, int second) throws Exception {
-    server.insist(
+    server.sendWithRetry(
         "POST", sandbox + "/clock", "{\"action\": \"run-until\", \"until\": \"" + second + "s\"}");
-    Poll.until(() -> server.insist("GET", sandbox, "").get("virtualSeconds").asDouble() >= second);
-    JsonNode state = server.insist("GET", sandbox, "");
+    Poll.until(
+        () -> server.sendWithRetry("GET", sandbox, "").get("virtualSeconds").asDouble() >= second);
+    JsonNode state = server.sendWithRetry("GET", sandbox, "");
     assertThat(state.get("traceHashAt").asInt()).isEqualTo(second);
     return state;
   }
 
   private static JsonNode command(ClusterServer server, String sandbox, int number)
       throws IOException, InterruptedException {
-    return server.insist(
+    return server.sendWithRetry(
         "POST",
         sandbox + "/commands",
         "{\"command\": \"chaos network heal\", \"id\": \"command-%d\"}".formatted(number));
   }
 
-  /** What the journal knows of a sandbox, without a question that would wake it. */
+  /**
+   * Reads a sandbox's last sequence number from the journal, because a request would start the
+   * sandbox.
+   */
   private long lastEvent(String sandbox) throws SQLException {
     try (Connection connection =
             DriverManager.getConnection(

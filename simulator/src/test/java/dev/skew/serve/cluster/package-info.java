@@ -1,4 +1,4 @@
-/** Several servers, each a JVM of its own, as one. */
+/** Tests of multi-server clusters. */
 @NullMarked
 package dev.skew.serve.cluster;
 

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Loads minutes 100 to 300 from a server that answers with the PromQL engine. */
+/** Loads minutes 100 to 300 from a server backed by the PromQL engine. */
 class HistoryLoaderTest {
   private static final long MINUTE = 60_000;
 
@@ -51,7 +51,7 @@ class HistoryLoaderTest {
   }
 
   @Test
-  void upTellsAnAbsentSeriesFromAServerOutage() throws Exception {
+  void upDistinguishesAnAbsentSeriesFromAServerOutage() throws Exception {
     add("up", 0, 199, 1);
     add("up", 250, 300, 1);
     add("x", 0, 119, 1);
@@ -87,10 +87,10 @@ class HistoryLoaderTest {
   private List<String> firings(String expression) throws Exception {
     String rules = "groups: [{name: g, rules: [{alert: A, expr: '" + expression + "'}]}]";
     List<RuleGroup> groups = RuleFile.read("rules.yml", rules, RuleFile.Dialect.DEFAULT).groups();
-    try (ScriptedServer server = new ScriptedServer(this::answer)) {
+    try (ScriptedServer server = new ScriptedServer(this::handle)) {
       HttpTransport transport =
           new HttpTransport(
-              new Endpoint("http://" + server.address()), Duration.ofMinutes(1), null);
+              new RemoteEndpoint("http://" + server.address()), Duration.ofMinutes(1), null);
       PrometheusClient client = new PrometheusClient(transport, 0, (millis, reason) -> {});
       History history =
           new HistoryLoader(client, EvaluationSettings.DEFAULT, memory, text -> {})
@@ -101,7 +101,7 @@ class HistoryLoaderTest {
     }
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void handle(HttpExchange exchange) throws IOException {
     // The parameters are query and time, or query, start, end and step.
     List<String> values =
         Stream.of(exchange.getRequestURI().getRawQuery().split("&", -1))

@@ -33,8 +33,8 @@ class PrometheusClientTest {
   }
 
   private PrometheusClient client() {
-    Endpoint endpoint =
-        new Endpoint("http://ann:s3cr%2Ft@" + server.address() + "/prom/api/v1/?dedup=true");
+    RemoteEndpoint endpoint =
+        new RemoteEndpoint("http://ann:s3cr%2Ft@" + server.address() + "/prom/api/v1/?dedup=true");
     return new PrometheusClient(
         new HttpTransport(endpoint, timeout, null), 3, (millis, reason) -> waits.add(millis));
   }
@@ -152,7 +152,7 @@ class PrometheusClientTest {
   @ParameterizedTest
   @ValueSource(strings = {"ann:p@ss", "ann:p/s#s?", "ann@example.com:100%", "token"})
   void specialCharactersInAPasswordStayOutOfTheDisplayedUrl(String credentials) {
-    assertThat(new Endpoint("https://" + credentials + "@localhost:9090/p?key=1"))
+    assertThat(new RemoteEndpoint("https://" + credentials + "@localhost:9090/p?key=1"))
         .hasToString("https://localhost:9090/p");
   }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigException;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.serve.sandbox.Firing;
+import dev.skew.serve.sandbox.FiringAlerts;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -146,12 +146,12 @@ class AlertmanagerPushTest {
 
   private void report(String... summaries) {
     push.accept(
-        new Firing(
+        new FiringAlerts(
             "one",
             Stream.of(summaries)
                 .map(
                     each ->
-                        new Firing.Alert(
+                        new FiringAlerts.Alert(
                             Labels.of("alertname", "MemberDown"),
                             Map.of("summary", each),
                             START.minusSeconds(30)))

@@ -22,19 +22,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever is sent, the answer says in words what is wrong with it, and the server goes on. */
+/** Invalid requests get a problem response with a reason, and the server keeps working. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BadInputTest {
 
-  private static final int TOO_MUCH = 5_000_000;
+  private static final int OVERSIZED_BYTES = 5_000_000;
 
   private RunningServer server;
-  private Rehearsal sandbox;
+  private SandboxFixture sandbox;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
-    sandbox = Rehearsal.of(server, 10, false);
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
+    sandbox = SandboxFixture.of(server, 10, false);
   }
 
   @AfterAll
@@ -43,7 +43,7 @@ class BadInputTest {
   }
 
   @AfterEach
-  void itLives() {
+  void serverStillResponds() {
     assertThat(server.get(sandbox.path()).get("id").asText()).isEqualTo(sandbox.id());
   }
 
@@ -94,11 +94,12 @@ class BadInputTest {
         "{}/silences        | {\"matchers\": [{\"name\": \"team\", \"value\": \"data\"}],"
             + " \"delay\": \"soon\"} | delay: must be a duration",
       })
-  void bodiesAreRefusedWithAReason(String path, String body, String reason) {
-    HttpResponse<String> answer = server.ask("POST", path.replace("{}", sandbox.path()), body, "");
+  void invalidBodiesAreRejectedWithAReason(String path, String body, String reason) {
+    HttpResponse<String> response =
+        server.send("POST", path.replace("{}", sandbox.path()), body, "");
 
-    assertProblem(400, answer.statusCode(), answer.headers().map().toString(), answer.body());
-    assertThat(answer.body()).contains(reason);
+    assertProblem(400, response.statusCode(), response.headers().map().toString(), response.body());
+    assertThat(response.body()).contains(reason);
   }
 
   @ParameterizedTest
@@ -119,7 +120,7 @@ class BadInputTest {
     "FROBNICATE, {}, 501",
     "CONNECT, {}, 400",
   })
-  void addressesAndVerbsAreRefusedWithAReason(String method, String path, int status)
+  void invalidPathsAndMethodsAreRejectedWithAReason(String method, String path, int status)
       throws IOException {
     assertProblem(
         status, RawRequest.of(method + " " + path.replace("{}", sandbox.path()), "", new byte[0]));
@@ -132,7 +133,7 @@ class BadInputTest {
     "Transfer-Encoding: chunked, 400",
     "no colon, 400",
   })
-  void headersAreRefusedWithAReason(String header, int status) throws IOException {
+  void invalidHeadersAreRejectedWithAReason(String header, int status) throws IOException {
     assertProblem(status, RawRequest.of("GET " + sandbox.path(), header + "\n", new byte[0]));
   }
 
@@ -148,16 +149,16 @@ class BadInputTest {
         "POST /api/sandboxes HTTP/1.1\nHost: localhost\nContent-Length: 99999999999\n\n{",
         "POST /api/sandboxes HTTP/1.1\nHost: localhost\nTransfer-Encoding: chunked\n\nzz\n",
       })
-  void whatIsNoRequestIsRefusedWithAReason(String request) throws IOException {
-    RawRequest.Answer answer = RawRequest.of(request).to(server.uri("/"));
+  void malformedRequestsAreRejectedWithAReason(String request) throws IOException {
+    RawRequest.Response response = RawRequest.of(request).sendTo(server.uri("/"));
 
-    assertProblem(answer.status(), answer.status(), answer.head(), answer.body());
-    assertThat(answer.status()).isBetween(400, 499);
+    assertProblem(response.status(), response.status(), response.head(), response.body());
+    assertThat(response.status()).isBetween(400, 499);
   }
 
   @Test
-  void whatIsTooLongIsNotRead() throws IOException {
-    byte[] blanks = " ".repeat(TOO_MUCH).getBytes(StandardCharsets.US_ASCII);
+  void oversizedRequestsAreRejected() throws IOException {
+    byte[] blanks = " ".repeat(OVERSIZED_BYTES).getBytes(StandardCharsets.US_ASCII);
     ByteArrayOutputStream bomb = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(bomb)) {
       for (int i = 0; i < 20; i++) {
@@ -172,8 +173,8 @@ class BadInputTest {
         413,
         RawRequest.of(
                 "POST /api/sandboxes HTTP/1.1\nHost: localhost\nTransfer-Encoding: chunked\n\n")
-            .and("f4240\r\n%s\r\n".formatted(" ".repeat(1_000_000)).repeat(5))
-            .and("0\r\n\r\n"));
+            .append("f4240\r\n%s\r\n".formatted(" ".repeat(1_000_000)).repeat(5))
+            .append("0\r\n\r\n"));
     assertProblem(414, RawRequest.of("GET /" + "a".repeat(100_000), "", new byte[0]));
     assertProblem(431, RawRequest.of("GET /", "X: " + "a".repeat(100_000) + "\n", new byte[0]));
   }
@@ -193,8 +194,8 @@ class BadInputTest {
       }
 
       byte[] pause = "{\"action\": \"pause\"}".getBytes(StandardCharsets.US_ASCII);
-      RawRequest.Answer other =
-          RawRequest.of("POST " + sandbox.path() + "/clock", "", pause).to(server.uri("/"));
+      RawRequest.Response other =
+          RawRequest.of("POST " + sandbox.path() + "/clock", "", pause).sendTo(server.uri("/"));
 
       assertThat(other.status()).as(other.body()).isEqualTo(200);
       // Each stalled request can still be completed, so it was pending the whole time.
@@ -212,30 +213,30 @@ class BadInputTest {
   }
 
   @Test
-  void aFinishedSandboxTakesNoCommands() {
-    Rehearsal finished = Rehearsal.of(server, 1, false);
+  void finishedSandboxRejectsCommands() {
+    SandboxFixture finished = SandboxFixture.of(server, 1, false);
     server.runTo(finished.path(), 60, "");
 
-    HttpResponse<String> answer =
-        server.ask(
+    HttpResponse<String> response =
+        server.send(
             "POST", finished.path() + "/commands", "{\"command\": \"chaos network heal\"}", "");
 
-    assertProblem(409, answer.statusCode(), answer.headers().map().toString(), answer.body());
+    assertProblem(409, response.statusCode(), response.headers().map().toString(), response.body());
   }
 
   @Test
-  void whatIsDeletedIsNotThere() {
-    String path = Rehearsal.of(server, 1, false).path();
+  void deletedSandboxIsNotFound() {
+    String path = SandboxFixture.of(server, 1, false).path();
 
-    assertThat(server.ask("DELETE", path, "", "").statusCode()).isEqualTo(204);
+    assertThat(server.send("DELETE", path, "", "").statusCode()).isEqualTo(204);
     for (int i = 0; i < 3; i++) {
-      assertThat(server.ask("GET", path, "", "").statusCode()).isEqualTo(404);
+      assertThat(server.send("GET", path, "", "").statusCode()).isEqualTo(404);
     }
   }
 
   private void assertProblem(int status, RawRequest request) throws IOException {
-    RawRequest.Answer answer = request.to(server.uri("/"));
-    assertProblem(status, answer.status(), answer.head(), answer.body());
+    RawRequest.Response response = request.sendTo(server.uri("/"));
+    assertProblem(status, response.status(), response.head(), response.body());
   }
 
   private static void assertProblem(int expected, int status, String head, String body) {

@@ -12,43 +12,43 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Has a browser look at the page of a running server: {@code visualizer/test} holds what it tries.
- * The soak profile saves screenshots of each view in {@code visualizer/target/screenshots}.
+ * Runs the browser tests in {@code visualizer/test} against a server. The soak profile saves
+ * screenshots of each view in {@code visualizer/target/screenshots}.
  */
 @Order(1)
 class BrowserTest {
 
-  private static final Path PAGE = Path.of("../visualizer");
+  private static final Path VISUALIZER = Path.of("../visualizer");
 
-  /** What the script says where there is no browser. */
+  /** The script's exit code if no browser is installed. */
   private static final int NO_BROWSER = 3;
 
   @Test
-  void peopleCanUseThePage(@TempDir Path folder) throws IOException, InterruptedException {
-    try (RunningServer server = new RunningServer(folder, "")) {
+  void webUiWorksInABrowser(@TempDir Path directory) throws IOException, InterruptedException {
+    try (RunningServer server = new RunningServer(directory, "")) {
       require(
-          server.ask("GET", "/", "", "").body().contains("id=\"root\""),
+          server.send("GET", "/", "", "").body().contains("id=\"root\""),
           "the build does not include the web UI");
       ProcessBuilder builder =
           new ProcessBuilder("node", "test/run.mjs")
-              .directory(PAGE.toFile())
+              .directory(VISUALIZER.toFile())
               .redirectErrorStream(true);
       builder.environment().put("SKEW_SERVER", server.uri("").toString());
       builder.environment().put("NO_COLOR", "1");
       builder.environment().put("SKEW_SOAK", String.valueOf(Soak.ENABLED));
       Process browser = builder.start();
-      String said = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      String output = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
       int exitCode = browser.waitFor();
 
       require(exitCode != NO_BROWSER, "Chromium was not found");
-      assertThat(exitCode).as(said).isZero();
+      assertThat(exitCode).as(output).isZero();
     }
   }
 
-  private static void require(boolean isThere, String otherwise) {
-    if (!isThere) {
-      String reason = "SKIPPED: the browser tests did not run because " + otherwise;
+  private static void require(boolean condition, String cause) {
+    if (!condition) {
+      String reason = "SKIPPED: the browser tests did not run because " + cause;
       System.err.println(reason);
       assumeTrue(false, reason);
     }

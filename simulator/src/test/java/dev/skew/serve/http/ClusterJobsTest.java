@@ -16,29 +16,29 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 @Timeout(600)
 class ClusterJobsTest {
-  private static final String ORDER =
+  private static final String SWEEP_REQUEST =
       """
       {"scenario": {"name": "a", "duration": "5m", "topology": {"nodes": [{"role": "etcd", "count": 3}]}},
        "lastSeed": %d}
       """;
 
   @Test
-  void anotherServerAnswersBeforeAndAfterTheOwnerStops(@TempDir Path folder) throws Exception {
-    try (PostgresServer database = PostgresServer.in(folder);
-        RunningServer other = join(database, folder)) {
+  void anotherServerRespondsBeforeAndAfterTheOwnerStops(@TempDir Path directory) throws Exception {
+    try (PostgresServer database = PostgresServer.startIn(directory);
+        RunningServer other = join(database, directory)) {
       String finished;
       String runs;
       String interrupted;
-      try (RunningServer owner = join(database, folder)) {
+      try (RunningServer owner = join(database, directory)) {
         finished = submit(owner, 4);
         Poll.until(() -> isOver(other.get(finished)));
-        runs = owner.ask("GET", finished + "/runs", "", "").body();
+        runs = owner.send("GET", finished + "/runs", "", "").body();
         assertThat(status(other, "DELETE", submit(owner, 100_000))).isEqualTo(200);
         interrupted = submit(owner, 100_000);
         assertThat(status(other, "GET", interrupted + "/runs")).isEqualTo(200);
       }
 
-      assertThat(other.ask("GET", finished + "/runs", "", "").body())
+      assertThat(other.send("GET", finished + "/runs", "", "").body())
           .hasLineCount(4)
           .isEqualTo(runs);
       Poll.until(() -> status(other, "GET", interrupted) != 503);
@@ -52,14 +52,15 @@ class ClusterJobsTest {
   }
 
   private static String submit(RunningServer server, int seeds) {
-    return "/api/sweeps/" + server.post("/api/sweeps", ORDER.formatted(seeds)).get("id").asText();
+    return "/api/sweeps/"
+        + server.post("/api/sweeps", SWEEP_REQUEST.formatted(seeds)).get("id").asText();
   }
 
   private static int status(RunningServer server, String method, String path) {
-    return server.ask(method, path, "", "").statusCode();
+    return server.send(method, path, "", "").statusCode();
   }
 
-  private static RunningServer join(PostgresServer database, Path folder) throws IOException {
+  private static RunningServer join(PostgresServer database, Path directory) throws IOException {
     String settings =
         """
         http.port = %d, cluster { enabled = true, port = %d }
@@ -71,7 +72,7 @@ class ClusterJobsTest {
                 database.url("postgres"),
                 PostgresServer.USER,
                 PostgresServer.PASSWORD);
-    RunningServer server = new RunningServer(folder, settings);
+    RunningServer server = new RunningServer(directory, settings);
     Poll.until(() -> status(server, "GET", "/readyz") == 200);
     return server;
   }

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ConcurrentRequestsTest {
 
   @Test
-  void appliesEveryConcurrentChangeOnce(@TempDir Path folder) {
-    try (RunningServer server = new RunningServer(folder, "")) {
+  void appliesEveryConcurrentChangeOnce(@TempDir Path directory) {
+    try (RunningServer server = new RunningServer(directory, "")) {
       new ConcurrentCallers(List.of(server.uri("/"))).assertEveryChangeIsAppliedOnce();
     }
   }

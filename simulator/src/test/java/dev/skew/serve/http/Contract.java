@@ -23,24 +23,24 @@ final class Contract {
   }
 
   static List<String> errors(JsonNode schema, String body) {
-    ObjectNode whole = schema.deepCopy();
-    whole.set("$defs", OpenApi.get().document().at("/components/schemas").deepCopy());
-    allowNoMoreFields(whole);
+    ObjectNode root = schema.deepCopy();
+    root.set("$defs", OpenApi.get().document().at("/components/schemas").deepCopy());
+    forbidAdditionalProperties(root);
     return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-        .getSchema(whole.toString().replace("#/components/schemas/", "#/$defs/"), InputFormat.JSON)
+        .getSchema(root.toString().replace("#/components/schemas/", "#/$defs/"), InputFormat.JSON)
         .validate(body, InputFormat.JSON)
         .stream()
         .map(Error::toString)
         .toList();
   }
 
-  /** Others may meet more fields in later versions; here, what is not described is an error. */
-  private static void allowNoMoreFields(JsonNode schema) {
+  /** Stricter than the published schema: an undocumented field is an error. */
+  private static void forbidAdditionalProperties(JsonNode schema) {
     if (schema instanceof ObjectNode object
         && object.path("properties").isObject()
         && !object.has("additionalProperties")) {
       object.put("additionalProperties", false);
     }
-    schema.forEach(Contract::allowNoMoreFields);
+    schema.forEach(Contract::forbidAdditionalProperties);
   }
 }

@@ -25,18 +25,18 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** openapi.yaml is true: the server has these routes and no others, and answers as it says. */
+/** The server's routes and responses match openapi.yaml. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ContractTest {
 
   private final OpenApi api = OpenApi.get();
   private RunningServer server;
-  private Rehearsal sandbox;
+  private SandboxFixture sandbox;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
-    sandbox = Rehearsal.of(server, 10, false);
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
+    sandbox = SandboxFixture.of(server, 10, false);
     server.runTo(sandbox.path(), 20, "");
   }
 
@@ -57,7 +57,7 @@ class ContractTest {
 
   private static Access access(JsonNode security) {
     return switch (security.toString()) {
-      case "[]" -> Access.ANYBODY;
+      case "[]" -> Access.PUBLIC;
       case "[{\"server\":[]}]" -> Access.SERVER;
       case "[{\"trainer\":[]}]" -> Access.TRAINER;
       case "[{\"trainer\":[]},{\"onCall\":[]}]" -> Access.ON_CALL;
@@ -72,7 +72,7 @@ class ContractTest {
       Map<String, Access> routes = new TreeMap<>();
       new HttpServer(
               system,
-              new RunKeeper(
+              new RunArchiver(
                   new Sandboxes(system.ignoreRef(), system.ignoreRef(), system.scheduler()),
                   new Team(system.ignoreRef(), system.ignoreRef(), system.scheduler()),
                   Runnable::run),
@@ -93,7 +93,7 @@ class ContractTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> everyExampleIsAnsweredAsDescribed() {
+  Stream<DynamicTest> everyExampleGetsTheDocumentedResponse() {
     String fingerprint =
         server.get(sandbox.path() + "/alerts").get("alerts").get(0).get("fingerprint").asText();
     String silence =
@@ -148,7 +148,7 @@ class ContractTest {
         .filter(call -> !call.operation().get("responses").has("101"))
         .map(call -> call.path().equals("/api/recordings") ? withRecording(call) : call)
         .map(call -> call.path().endsWith("/fit") ? withMetrics(call) : call)
-        .map(call -> call.method().equals("DELETE") ? ofItsOwn(call) : call)
+        .map(call -> call.method().equals("DELETE") ? withOwnResource(call) : call)
         .map(call -> DynamicTest.dynamicTest(call.route() + " " + call.body(), () -> check(call)));
   }
 
@@ -160,9 +160,9 @@ class ContractTest {
     return server.post("/api/incidents", body).get("id").asText();
   }
 
-  /** So that there is a result to be as described. */
-  private void waitFor(String work) {
-    server.awaitJob(work);
+  /** Waits, so that the response has a result to validate. */
+  private void waitFor(String job) {
+    server.awaitJob(job);
   }
 
   private DocumentedCall withMetrics(DocumentedCall call) {
@@ -173,13 +173,13 @@ class ContractTest {
   }
 
   private DocumentedCall withRecording(DocumentedCall call) {
-    String recording = server.ask("GET", sandbox.path() + "/recording", "", "").body();
+    String recording = server.send("GET", sandbox.path() + "/recording", "", "").body();
     return new DocumentedCall(
         call.route(), call.method(), call.path(), recording, call.operation());
   }
 
-  /** What others still need is not deleted. */
-  private DocumentedCall ofItsOwn(DocumentedCall call) {
+  /** Points a deletion at a new resource, because other examples need the shared one. */
+  private DocumentedCall withOwnResource(DocumentedCall call) {
     if (call.route().equals("DELETE /api/incidents/{incident}")) {
       return new DocumentedCall(
           call.route(), call.method(), "/api/incidents/" + newIncident(), "", call.operation());
@@ -188,7 +188,7 @@ class ContractTest {
         ? new DocumentedCall(
             call.route(),
             call.method(),
-            Rehearsal.of(server, 10, false).path(),
+            SandboxFixture.of(server, 10, false).path(),
             "",
             call.operation())
         : call;
@@ -200,29 +200,29 @@ class ContractTest {
       assertThat(Contract.errors(schema, call.body())).as("the example").isEmpty();
     }
 
-    HttpResponse<String> answer = server.ask(call.method(), call.path(), call.body(), "");
+    HttpResponse<String> actual = server.send(call.method(), call.path(), call.body(), "");
 
     JsonNode responses = call.operation().get("responses");
-    assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 299);
-    JsonNode response = api.resolved(responses.path(Integer.toString(answer.statusCode())));
-    assertThat(response.isMissingNode()).as("%s is described", answer.statusCode()).isFalse();
+    assertThat(actual.statusCode()).as(actual.body()).isBetween(200, 299);
+    JsonNode response = api.resolve(responses.path(Integer.toString(actual.statusCode())));
+    assertThat(response.isMissingNode()).as("%s is described", actual.statusCode()).isFalse();
     if (response.has("content")) {
-      String type = answer.headers().firstValue("Content-Type").orElseThrow().split(";", 2)[0];
+      String type = actual.headers().firstValue("Content-Type").orElseThrow().split(";", 2)[0];
       assertThat(response.get("content").has(type)).as(type).isTrue();
       if (type.equals("application/json")) {
         JsonNode schema = response.get("content").get(type).get("schema");
-        assertThat(Contract.errors(schema, answer.body())).as(answer.body()).isEmpty();
+        assertThat(Contract.errors(schema, actual.body())).as(actual.body()).isEmpty();
       }
     }
   }
 
   @Test
-  void problemsAreAsDescribed() {
+  void problemsMatchTheirSchema() {
     for (String body : List.of("{", "{\"scenario\": \"name: x\\nnodes: 5\"}")) {
-      HttpResponse<String> answer = server.ask("POST", "/api/sandboxes", body, "");
+      HttpResponse<String> actual = server.send("POST", "/api/sandboxes", body, "");
 
-      assertThat(answer.statusCode()).isEqualTo(400);
-      assertThat(Contract.errors(api.document().at("/components/schemas/Problem"), answer.body()))
+      assertThat(actual.statusCode()).isEqualTo(400);
+      assertThat(Contract.errors(api.document().at("/components/schemas/Problem"), actual.body()))
           .isEmpty();
     }
   }

@@ -32,23 +32,23 @@ class CourseEndpointsTest {
 
   private RunningServer server;
 
-  /** A course drill as the on-call token sees it. */
-  private record Played(RunningServer server, JsonNode started) {
+  /** A client for a course drill that uses the on-call token. */
+  private record DrillClient(RunningServer server, JsonNode started) {
 
-    static Played start(RunningServer server, Map<String, ?> order) {
-      return new Played(
+    static DrillClient start(RunningServer server, Map<String, ?> request) {
+      return new DrillClient(
           server,
           RunningServer.json(
-              server.ask("POST", "/api/course/attempts", Bodies.text(order), SERVER_TOKEN)));
+              server.send("POST", "/api/course/attempts", Bodies.text(request), SERVER_TOKEN)));
     }
 
     String id() {
       return started.required("id").asText();
     }
 
-    JsonNode ask(String method, String path, Map<String, ?> body) {
+    JsonNode send(String method, String path, Map<String, ?> body) {
       return RunningServer.json(
-          server.ask(
+          server.send(
               method,
               "/api/sandboxes/" + id() + path,
               body.isEmpty() ? "" : Bodies.text(body),
@@ -56,20 +56,20 @@ class CourseEndpointsTest {
     }
 
     JsonNode get(String path) {
-      return ask("GET", path, Map.of());
+      return send("GET", path, Map.of());
     }
 
-    JsonNode type(String line) {
-      return ask("POST", "/shell", Map.of("line", line, "session", "s"));
+    JsonNode shell(String line) {
+      return send("POST", "/shell", Map.of("line", line, "session", "s"));
     }
   }
 
-  private static RunningServer open(Path directory, String more) {
-    return new RunningServer(directory, "http.token = " + SERVER_TOKEN + ", " + more);
+  private static RunningServer open(Path directory, String settings) {
+    return new RunningServer(directory, "http.token = " + SERVER_TOKEN + ", " + settings);
   }
 
   private static JsonNode asTrainer(RunningServer server, String path) {
-    return RunningServer.json(server.ask("GET", path, "", SERVER_TOKEN));
+    return RunningServer.json(server.send("GET", path, "", SERVER_TOKEN));
   }
 
   private static void assertDescribed(String schema, JsonNode body) {
@@ -96,7 +96,7 @@ class CourseEndpointsTest {
   @Tag("soak")
   void progressIsKeptInPostgresql(@TempDir Path directory, @TempDir Path database)
       throws IOException, InterruptedException {
-    try (PostgresServer postgres = PostgresServer.in(database)) {
+    try (PostgresServer postgres = PostgresServer.startIn(database)) {
       playAndRestart(
           directory,
           "journal { kind = postgresql, url = \"%s\", user = %s, password = %s }, "
@@ -105,14 +105,14 @@ class CourseEndpointsTest {
   }
 
   private static void playAndRestart(Path directory, String journal) {
-    Map<String, String> order = Map.of("trainee", "Zoë K", "drill", DRILL.name(), "step", "15s");
+    Map<String, String> request = Map.of("trainee", "Zoë K", "drill", DRILL.name(), "step", "15s");
     String id;
     try (RunningServer first = open(directory, journal)) {
-      Played drill = Played.start(first, order);
+      DrillClient drill = DrillClient.start(first, request);
       id = drill.id();
-      assertThat(drill.type("wait").at("/notices/0/kind").asText()).isEqualTo("page");
-      drill.type(MemberDown.RESPONSE);
-      JsonNode last = drill.type("finish");
+      assertThat(drill.shell("wait").at("/notices/0/kind").asText()).isEqualTo("page");
+      drill.shell(MemberDown.RESPONSE);
+      JsonNode last = drill.shell("finish");
 
       assertThat(last.at("/score/resolved").asBoolean()).as(last.toString()).isTrue();
       assertThat(last.get("notices").findValuesAsText("kind")).endsWith("end");
@@ -126,7 +126,7 @@ class CourseEndpointsTest {
       assertThat(asTrainer(second, "/api/sandboxes/" + id).has("divergence")).isFalse();
       assertDescribed("CourseDrill", course);
 
-      assertThat(Played.start(second, order).id()).isNotEqualTo(id);
+      assertThat(DrillClient.start(second, request).id()).isNotEqualTo(id);
       JsonNode progress = asTrainer(second, "/api/course/trainees/Zo%C3%AB%20K");
       assertThat(progress.get("passed").asInt()).isOne();
       assertThat(progress.at("/results/0/attempts").asInt()).isOne();
@@ -139,17 +139,17 @@ class CourseEndpointsTest {
 
   @Test
   void aDrillCanBeForkedPastTheDurationOfItsScenario() {
-    Played drill = Played.start(server, Map.of("drill", DRILL.name(), "step", "1s"));
-    drill.type("sleep 240");
-    Map<String, ?> order =
+    DrillClient drill = DrillClient.start(server, Map.of("drill", DRILL.name(), "step", "1s"));
+    drill.shell("sleep 240");
+    Map<String, ?> request =
         Map.of("at", "200s", "with", List.of(Map.of("command", "chaos writes freeze")));
 
     JsonNode fork =
         RunningServer.json(
-            server.ask(
+            server.send(
                 "POST",
                 "/api/sandboxes/" + drill.id() + "/forks",
-                Bodies.text(order),
+                Bodies.text(request),
                 SERVER_TOKEN));
 
     assertThat(fork.has("comparison")).as(fork.toString()).isTrue();
@@ -161,80 +161,85 @@ class CourseEndpointsTest {
 
   @Test
   void everyCommandOfASteppedDrillCostsVirtualTime() {
-    Played drill = Played.start(server, Map.of("drill", DRILL.name(), "step", "2s"));
+    DrillClient drill = DrillClient.start(server, Map.of("drill", DRILL.name(), "step", "2s"));
 
-    assertThat(drill.type("alerts; alerts | head -1").get("virtualSeconds").asInt()).isEqualTo(4);
-    assertThat(drill.type("sleep 5").get("virtualSeconds").asInt()).isEqualTo(9);
-    assertThat(drill.ask("POST", "/drill/claim", Map.of("claim", "nothing")).get("at").asInt())
+    assertThat(drill.shell("alerts; alerts | head -1").get("virtualSeconds").asInt()).isEqualTo(4);
+    assertThat(drill.shell("sleep 5").get("virtualSeconds").asInt()).isEqualTo(9);
+    assertThat(drill.send("POST", "/drill/claim", Map.of("claim", "nothing")).get("at").asInt())
         .isEqualTo(11);
     assertThat(drill.get("").get("state").asText()).isEqualTo("paused");
   }
 
   @Test
-  void theOnCallTokenLearnsNeitherTheSeedNorTheDrillOfASurprise() {
-    Played drill = Played.start(server, Map.of("surprise", true));
-    JsonNode truth = asTrainer(server, "/api/sandboxes/" + drill.id());
-    String name = truth.get("scenario").asText().replace("course/", "");
+  void surpriseDrillHidesItsSeedAndNameFromTheOnCallRole() {
+    DrillClient drill = DrillClient.start(server, Map.of("surprise", true));
+    JsonNode trainerView = asTrainer(server, "/api/sandboxes/" + drill.id());
+    String name = trainerView.get("scenario").asText().replace("course/", "");
     List<String> secrets =
         List.of(
-            truth.get("seed").asText(), name, Course.standard().find(name).orElseThrow().title());
+            trainerView.get("seed").asText(),
+            name,
+            Course.standard().find(name).orElseThrow().title());
 
     for (JsonNode each :
-        List.of(drill.started(), drill.get(""), drill.get("/drill"), drill.type("briefing"))) {
+        List.of(drill.started(), drill.get(""), drill.get("/drill"), drill.shell("briefing"))) {
       assertThat(each.toString()).doesNotContain(secrets);
     }
     for (String path :
         List.of("/drill/score", "/drill/report", "/drill/reference", "/recording", "/faults")) {
       assertThat(drill.get(path).get("status").asInt()).as(path).isEqualTo(403);
     }
-    assertThat(truth.get("state").asText()).isEqualTo("running");
-    assertThat(truth.get("speed").asDouble()).isEqualTo(1);
+    assertThat(trainerView.get("state").asText()).isEqualTo("running");
+    assertThat(trainerView.get("speed").asDouble()).isEqualTo(1);
     assertThat(
-            asTrainer(server, "/api/sandboxes/" + Played.start(server, Map.of("step", "1s")).id())
+            asTrainer(
+                    server,
+                    "/api/sandboxes/" + DrillClient.start(server, Map.of("step", "1s")).id())
                 .get("seed"))
-        .isNotEqualTo(truth.get("seed"));
-    server.ask("DELETE", "/api/sandboxes/" + drill.id(), "", SERVER_TOKEN);
+        .isNotEqualTo(trainerView.get("seed"));
+    server.send("DELETE", "/api/sandboxes/" + drill.id(), "", SERVER_TOKEN);
   }
 
   @Test
   void aTerminalGetsPartialOutputAndCanInterruptIt() {
-    Played drill = Played.start(server, Map.of("drill", DRILL.name()));
+    DrillClient drill = DrillClient.start(server, Map.of("drill", DRILL.name()));
     Map<String, ?> loop = Map.of("line", "echo a; sleep 600", "session", "t", "interactive", true);
 
-    JsonNode begun = drill.ask("POST", "/shell", loop);
+    JsonNode partial = drill.send("POST", "/shell", loop);
     JsonNode ended =
-        drill.ask("POST", "/shell/continue", Map.of("session", "t", "interrupt", true));
+        drill.send("POST", "/shell/continue", Map.of("session", "t", "interrupt", true));
     JsonNode open =
-        drill.ask("POST", "/shell", Map.of("line", "echo 'a", "session", "t", "interactive", true));
-    JsonNode words = drill.ask("POST", "/shell/completions", Map.of("line", "brief"));
+        drill.send(
+            "POST", "/shell", Map.of("line", "echo 'a", "session", "t", "interactive", true));
+    JsonNode words = drill.send("POST", "/shell/completions", Map.of("line", "brief"));
 
-    assertThat(begun.get("running").asBoolean()).isTrue();
-    assertThat(begun.get("out").asText()).isEqualTo("a\n");
+    assertThat(partial.get("running").asBoolean()).isTrue();
+    assertThat(partial.get("out").asText()).isEqualTo("a\n");
     assertThat(ended.get("out").asText()).isEmpty();
     assertThat(ended.get("exitCode").asInt()).isEqualTo(130);
     assertThat(open.get("incomplete").asBoolean()).isTrue();
     assertThat(words.get("candidates")).hasToString("[\"briefing\"]");
-    assertDescribed("Printed", begun);
+    assertDescribed("Printed", partial);
 
-    double paged = drill.type("wait").at("/notices/0/at").asDouble();
+    double paged = drill.shell("wait").at("/notices/0/at").asDouble();
     assertThat(drill.get("/notices").at("/notices/0/at").asDouble()).isEqualTo(paged).isPositive();
     double resumed = drill.get("").get("virtualSeconds").asDouble();
     Poll.until(() -> drill.get("").get("virtualSeconds").asDouble() > resumed);
-    server.ask("DELETE", "/api/sandboxes/" + drill.id(), "", SERVER_TOKEN);
+    server.send("DELETE", "/api/sandboxes/" + drill.id(), "", SERVER_TOKEN);
   }
 
   @Test
-  void badOrdersAreExplained() {
-    Map<Map<String, ?>, String> refusals =
+  void invalidRequestsAreExplained() {
+    Map<Map<String, ?>, String> errors =
         Map.of(
             Map.of("drill", "member-dwn"), "member-down",
             Map.of("drill", "member-down", "surprise", true), "cannot be used together",
             Map.of("trainee", "<b>"), "trainee must be",
             Map.of("step", "0s"), "between 1s and 5m");
 
-    refusals.forEach(
-        (order, text) ->
-            assertThat(Played.start(server, order).started().get("detail").asText())
+    errors.forEach(
+        (request, text) ->
+            assertThat(DrillClient.start(server, request).started().get("detail").asText())
                 .contains(text));
   }
 

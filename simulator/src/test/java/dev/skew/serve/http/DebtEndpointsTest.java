@@ -20,8 +20,8 @@ class DebtEndpointsTest {
   private RunningServer server;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
   }
 
   @AfterAll
@@ -29,8 +29,8 @@ class DebtEndpointsTest {
     server.close();
   }
 
-  private JsonNode begin(Map<String, ?> order) {
-    return server.post("/api/debts", new ObjectMapper().valueToTree(order).toString());
+  private JsonNode submit(Map<String, ?> request) {
+    return server.post("/api/debts", new ObjectMapper().valueToTree(request).toString());
   }
 
   @Test
@@ -39,46 +39,46 @@ class DebtEndpointsTest {
         .contains("trust-database-timestamp");
     String decision = Files.readString(Path.of("../scenarios/debt/trust-database-timestamp.yml"));
     String debt =
-        "/api/debts/" + begin(Map.of("decision", decision, "lastSeed", 2)).get("id").asText();
+        "/api/debts/" + submit(Map.of("decision", decision, "lastSeed", 2)).get("id").asText();
 
-    JsonNode told = server.awaitJob(debt);
+    JsonNode status = server.awaitJob(debt);
 
-    assertThat(told.get("done").asInt()).isEqualTo(4);
-    JsonNode ledger = told.get("ledger");
+    assertThat(status.get("done").asInt()).isEqualTo(4);
+    JsonNode ledger = status.get("ledger");
     assertThat(ledger.get("seeds").asInt()).isEqualTo(2);
     assertThat(ledger.at("/without/lostUpdates/high").asDouble()).isZero();
     assertThat(ledger.at("/with/lostUpdates/mean").asDouble()).isPositive();
   }
 
   @Test
-  void whoeverCancelsGetsWhatIsDone() {
+  void canceledJobReturnsItsPartialResult() {
     String debt =
         "/api/debts/"
-            + begin(Map.of("decision", "carts-last-write-wins", "lastSeed", 1000))
+            + submit(Map.of("decision", "carts-last-write-wins", "lastSeed", 1000))
                 .get("id")
                 .asText();
 
-    assertThat(server.ask("DELETE", debt, "", "").statusCode()).isEqualTo(200);
-    JsonNode told = server.awaitJob(debt);
+    assertThat(server.send("DELETE", debt, "", "").statusCode()).isEqualTo(200);
+    JsonNode status = server.awaitJob(debt);
 
-    assertThat(told.get("runs").asInt()).isEqualTo(2000);
-    assertThat(told.get("done").asInt()).isLessThan(2000);
+    assertThat(status.get("runs").asInt()).isEqualTo(2000);
+    assertThat(status.get("done").asInt()).isLessThan(2000);
   }
 
   @Test
-  void badOrdersAreAnsweredWithWhatWouldBeRight() {
-    assertThat(begin(Map.of("decision", "carts-last-write-win")).get("detail").asText())
+  void invalidRequestsAreExplained() {
+    assertThat(submit(Map.of("decision", "carts-last-write-win")).get("detail").asText())
         .isEqualTo("unknown decision 'carts-last-write-win'; did you mean carts-last-write-wins?");
-    assertThat(begin(Map.of()).get("detail").asText()).startsWith("decision is required");
-    assertThat(begin(Map.of("decision", "a:\n- b")).get("problems").toString())
+    assertThat(submit(Map.of()).get("detail").asText()).startsWith("decision is required");
+    assertThat(submit(Map.of("decision", "a:\n- b")).get("problems").toString())
         .contains("missing key scenario");
     assertThat(
-            begin(Map.of("decision", "carts-last-write-wins", "scenario", "truth-crisis"))
+            submit(Map.of("decision", "carts-last-write-wins", "scenario", "truth-crisis"))
                 .get("problems")
                 .toString())
         .contains("is changed by the decision but not set in the scenario");
     assertThat(
-            begin(Map.of("decision", "carts-last-write-wins", "lastSeed", 1))
+            submit(Map.of("decision", "carts-last-write-wins", "lastSeed", 1))
                 .get("detail")
                 .asText())
         .contains("expected 2 to ");

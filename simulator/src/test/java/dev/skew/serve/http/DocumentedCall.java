@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * An operation of openapi.yaml as it can be asked, with one of its examples.
+ * A request built from an operation in openapi.yaml and one of its examples.
  *
- * @param route the method and the path with its variables
- * @param path filled in, with parameters
- * @param body empty where there is none
+ * @param route the method and the path template
+ * @param path the path with its variables and query parameters filled in
+ * @param body empty if there is none
  */
 record DocumentedCall(String route, String method, String path, String body, JsonNode operation) {
 
   /**
-   * Every operation, once for each example of a body.
+   * Every operation, once for each example body.
    *
-   * @param variables of paths that are not those of the examples
+   * @param variables path variables that override the examples
    */
   static List<DocumentedCall> all(OpenApi api, Map<String, String> variables) {
     List<DocumentedCall> calls = new ArrayList<>();
@@ -46,7 +46,7 @@ record DocumentedCall(String route, String method, String path, String body, Jso
     String path = template;
     String query = "";
     for (JsonNode each : parameters) {
-      JsonNode parameter = api.resolved(each);
+      JsonNode parameter = api.resolve(each);
       String name = parameter.get("name").asText();
       String example = parameter.get("example").asText();
       if (parameter.get("in").asText().equals("path")) {

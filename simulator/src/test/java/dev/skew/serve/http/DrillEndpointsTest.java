@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A partition is fifteen seconds old when somebody begins to say something. */
+/** Each test starts 15 seconds into a drill with a partition. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DrillEndpointsTest {
 
@@ -37,8 +37,8 @@ class DrillEndpointsTest {
   private String trainer;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
   }
 
   @AfterAll
@@ -47,16 +47,18 @@ class DrillEndpointsTest {
   }
 
   @BeforeEach
-  void begin() {
-    Map<String, Object> order = Map.of("scenario", SCENARIO, "speed", 0, "drill", true, "hints", 1);
-    JsonNode made = server.post("/api/sandboxes", new ObjectMapper().valueToTree(order).toString());
-    sandbox = "/api/sandboxes/" + made.get("id").asText();
-    trainer = made.get("tokens").get("trainer").asText();
+  void createDrill() {
+    Map<String, Object> request =
+        Map.of("scenario", SCENARIO, "speed", 0, "drill", true, "hints", 1);
+    JsonNode created =
+        server.post("/api/sandboxes", new ObjectMapper().valueToTree(request).toString());
+    sandbox = "/api/sandboxes/" + created.get("id").asText();
+    trainer = created.get("tokens").get("trainer").asText();
     server.runTo(sandbox, 15, trainer);
   }
 
-  private JsonNode say(String what, Map<String, String> fields) {
-    return server.post(sandbox + what, new ObjectMapper().valueToTree(fields).toString());
+  private JsonNode post(String path, Map<String, String> fields) {
+    return server.post(sandbox + path, new ObjectMapper().valueToTree(fields).toString());
   }
 
   @Test
@@ -72,19 +74,19 @@ class DrillEndpointsTest {
         .isEqualTo(registered);
   }
 
-  private JsonNode type(String line) {
-    return say("/shell", Map.of("line", line));
+  private JsonNode shell(String line) {
+    return post("/shell", Map.of("line", line));
   }
 
   private JsonNode score() {
-    return RunningServer.json(server.ask("GET", sandbox + "/drill/score", "", trainer));
+    return RunningServer.json(server.send("GET", sandbox + "/drill/score", "", trainer));
   }
 
   @Test
-  void aDrillIsFoundAndScored() {
-    assertThat(say("/drill/hint", Map.of("who", "ada")).get("level").asInt()).isEqualTo(1);
-    assertThat(say("/drill/hint", Map.of("who", "ada")).get("level").asInt()).isZero();
-    say("/drill/claim", Map.of("who", "ada", "claim", "partition etcd-3,etcd-4"));
+  void correctClaimIsScored() {
+    assertThat(post("/drill/hint", Map.of("who", "ada")).get("level").asInt()).isEqualTo(1);
+    assertThat(post("/drill/hint", Map.of("who", "ada")).get("level").asInt()).isZero();
+    post("/drill/claim", Map.of("who", "ada", "claim", "partition etcd-3,etcd-4"));
     server.runToEnd(sandbox, trainer);
 
     JsonNode fault = score().get("faults").get(0);
@@ -94,8 +96,8 @@ class DrillEndpointsTest {
   }
 
   @Test
-  void medalsAreForTheTrainerUntilTheDrillIsOver() {
-    HttpResponse<String> early = server.ask("GET", sandbox + "/drill/score", "", "");
+  void onlyTheTrainerSeesTheScoreBeforeTheEnd() {
+    HttpResponse<String> early = server.send("GET", sandbox + "/drill/score", "", "");
     assertThat(early.statusCode()).isEqualTo(403);
     assertThat(early.body()).contains("until the drill ends");
     server.runToEnd(sandbox, trainer);
@@ -104,59 +106,60 @@ class DrillEndpointsTest {
   }
 
   @Test
-  void whatTheTrainerBreaksIsToBeFoundAsWell() {
+  void faultsInjectedByTheTrainerAreScored() {
     server.runTo(sandbox, 40, trainer);
-    server.ask(
+    server.send(
         "POST",
         sandbox + "/commands",
         "{\"command\": \"chaos node pause --nodes etcd-1 --duration 10s\"}",
         trainer);
     server.runToEnd(sandbox, trainer);
 
-    JsonNode broken = score().get("faults").get(1);
-    assertThat(broken.get("class").asText()).isEqualTo("pause");
-    assertThat(broken.get("detection").get("medal").asText()).isEqualTo("fail");
+    JsonNode injected = score().get("faults").get(1);
+    assertThat(injected.get("class").asText()).isEqualTo("pause");
+    assertThat(injected.get("detection").get("medal").asText()).isEqualTo("fail");
   }
 
   @Test
-  void whatIsSaidAtTheShellCountsToo() {
-    assertThat(type("hint").get("out").asText()).contains("etcdctl endpoint status");
-    assertThat(type("claim partition etcd-3,etcd-4").get("exitCode").asInt()).isZero();
+  void claimsAndHintsFromTheShellAreScored() {
+    assertThat(shell("hint").get("out").asText()).contains("etcdctl endpoint status");
+    assertThat(shell("claim partition etcd-3,etcd-4").get("exitCode").asInt()).isZero();
 
     assertThat(score().get("claims").get(0).get("right").asBoolean()).isTrue();
     assertThat(score().get("hints")).hasSize(1);
   }
 
   @Test
-  void allWhoAreOnCallSeeWhatWasSaidAndNotWhatIsRight() {
-    say("/drill/hint", Map.of("who", "ada"));
-    say("/drill/claim", Map.of("who", "ben", "claim", "partition etcd-0"));
+  void respondersSeeClaimsButNotTheirCorrectness() {
+    post("/drill/hint", Map.of("who", "ada"));
+    post("/drill/claim", Map.of("who", "ben", "claim", "partition etcd-0"));
 
-    JsonNode said = server.get(sandbox + "/drill");
-    assertThat(said.get("hints").get(0).get("hint").asText()).contains("etcdctl endpoint status");
-    assertThat(said.get("claims"))
+    JsonNode drill = server.get(sandbox + "/drill");
+    assertThat(drill.get("hints").get(0).get("hint").asText()).contains("etcdctl endpoint status");
+    assertThat(drill.get("claims"))
         .hasToString("[{\"at\":15,\"who\":\"ben\",\"claim\":\"partition etcd-0\"}]");
   }
 
   @Test
-  void whatNobodyUnderstandsIsNoClaimAndTheDrillGoesOn() {
-    assertThat(type("claim partition etcd-9").get("err").asText())
+  void invalidAndLateClaimsAreRejected() {
+    assertThat(shell("claim partition etcd-9").get("err").asText())
         .startsWith("unknown node \"etcd-9\"; did you mean etcd-");
-    assertThat(say("/drill/claim", Map.of("claim", "partitoin")).get("detail").asText())
+    assertThat(post("/drill/claim", Map.of("claim", "partitoin")).get("detail").asText())
         .endsWith("did you mean partition?");
-    assertThat(say("/drill/claim", Map.of("claim", "x,".repeat(9_000))).get("detail").asText())
+    assertThat(post("/drill/claim", Map.of("claim", "x,".repeat(9_000))).get("detail").asText())
         .contains("is limited to 4096 characters");
-    assertThat(say("/drill/claim", Map.of("claim", "\u001b[2J")).get("detail").asText())
+    assertThat(post("/drill/claim", Map.of("claim", "\u001b[2J")).get("detail").asText())
         .contains("control characters");
-    assertThat(say("/drill/claim", Map.of("who", "<b>", "claim", "nothing")).get("detail").asText())
+    assertThat(
+            post("/drill/claim", Map.of("who", "<b>", "claim", "nothing")).get("detail").asText())
         .startsWith("who must be 1 to 40");
     server.runToEnd(sandbox, trainer);
 
     HttpResponse<String> late =
-        server.ask("POST", sandbox + "/drill/claim", "{\"claim\": \"nothing\"}", "");
+        server.send("POST", sandbox + "/drill/claim", "{\"claim\": \"nothing\"}", "");
     assertThat(late.statusCode()).isEqualTo(409);
     assertThat(late.body()).contains("the drill has ended");
-    assertThat(type("claim nothing").get("err").asText()).startsWith("the drill has ended");
+    assertThat(shell("claim nothing").get("err").asText()).startsWith("the drill has ended");
     assertThat(score().get("claims")).isEmpty();
   }
 }

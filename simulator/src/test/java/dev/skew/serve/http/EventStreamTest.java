@@ -14,35 +14,35 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EventStreamTest {
 
-  private static final int FOLLOWERS = 20;
+  private static final int SUBSCRIBERS = 20;
 
   @Test
-  void everybodyHearsTheSameWhenEverTheyCome(@TempDir Path folder) {
-    try (RunningServer server = new RunningServer(folder, "")) {
-      String sandbox = Rehearsal.of(server, 1, false).path();
-      List<CompletableFuture<String>> followers =
-          Stream.generate(() -> follow(server, sandbox)).limit(FOLLOWERS).toList();
+  void earlyAndLateSubscribersReceiveTheSameEvents(@TempDir Path directory) {
+    try (RunningServer server = new RunningServer(directory, "")) {
+      String sandbox = SandboxFixture.of(server, 1, false).path();
+      List<CompletableFuture<String>> subscribers =
+          Stream.generate(() -> subscribe(server, sandbox)).limit(SUBSCRIBERS).toList();
       server.runTo(sandbox, 60, "");
-      List<String> heard = followers.stream().map(CompletableFuture::join).toList();
+      List<String> received = subscribers.stream().map(CompletableFuture::join).toList();
 
-      String all = server.ask("GET", sandbox + "/events", "", "").body();
+      String all = server.send("GET", sandbox + "/events", "", "").body();
       assertThat(all).contains("event: log", "event: fault");
-      assertThat(heard).containsOnly(all);
+      assertThat(received).containsOnly(all);
       List<String> ids = all.lines().filter(line -> line.startsWith("id: ")).toList();
       String middle = ids.get(ids.size() / 2);
       String rest =
-          server.ask("GET", sandbox + "/events?after=" + middle.substring(4), "", "").body();
+          server.send("GET", sandbox + "/events?after=" + middle.substring(4), "", "").body();
       assertThat(all).endsWith(rest);
       assertThat(rest).startsWith(ids.get(ids.size() / 2 + 1) + "\n");
     }
   }
 
-  /** All that a stream says until the run is over. */
-  private static CompletableFuture<String> follow(RunningServer server, String sandbox) {
+  /** Reads a stream until the run ends. */
+  private static CompletableFuture<String> subscribe(RunningServer server, String sandbox) {
     return HttpClient.newHttpClient()
         .sendAsync(
             HttpRequest.newBuilder(server.uri(sandbox + "/events")).build(),
             BodyHandlers.ofString())
-        .thenApply(answer -> answer.body());
+        .thenApply(response -> response.body());
   }
 }

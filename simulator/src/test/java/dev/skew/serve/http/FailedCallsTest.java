@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.RecordingReader;
 import dev.skew.rehearse.recording.UnreadableRecordingException;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.report.RunPage;
 import java.io.IOException;
@@ -37,7 +37,7 @@ class FailedCallsTest {
   private static final String FAILURES =
       "promql 'grpc_server_handled_total{grpc_method=\"MemberAdd\",grpc_code!=\"OK\"} > 0'";
 
-  private Path folder;
+  private Path directory;
   private RunningServer server;
   private String sandbox;
   private String onCall;
@@ -47,16 +47,16 @@ class FailedCallsTest {
 
   @BeforeAll
   void failACall(@TempDir Path temporary) {
-    folder = temporary;
-    server = new RunningServer(folder, "");
-    JsonNode made = server.sandboxAt("plain-cluster", 7, ", \"drill\": true");
-    sandbox = "/api/sandboxes/" + made.get("id").asText();
-    onCall = made.get("tokens").get("onCall").asText();
-    trainer = made.get("tokens").get("trainer").asText();
-    type(sandbox, onCall, "etcdctl member add etcd-2 --peer-urls=http://etcd-2:2380; " + CORDON);
+    directory = temporary;
+    server = new RunningServer(directory, "");
+    JsonNode created = server.sandboxAt("plain-cluster", 7, ", \"drill\": true");
+    sandbox = "/api/sandboxes/" + created.get("id").asText();
+    onCall = created.get("tokens").get("onCall").asText();
+    trainer = created.get("tokens").get("trainer").asText();
+    shell(sandbox, onCall, "etcdctl member add etcd-2 --peer-urls=http://etcd-2:2380; " + CORDON);
     server.runTo(sandbox, END_SECOND, trainer);
     liveFailures = failures(sandbox, onCall);
-    recording = server.ask("GET", sandbox + "/recording", "", trainer).body();
+    recording = server.send("GET", sandbox + "/recording", "", trainer).body();
   }
 
   @AfterAll
@@ -66,15 +66,15 @@ class FailedCallsTest {
 
   private HttpResponse<String> post(String path, String token, String field, String value) {
     String body = new ObjectMapper().createObjectNode().put(field, value).toString();
-    return server.ask("POST", path, body, token);
+    return server.send("POST", path, body, token);
   }
 
-  private JsonNode type(String path, String token, String line) {
+  private JsonNode shell(String path, String token, String line) {
     return RunningServer.json(post(path + "/shell", token, "line", line));
   }
 
   private String failures(String path, String token) {
-    return type(path, token, FAILURES).get("out").asText();
+    return shell(path, token, FAILURES).get("out").asText();
   }
 
   @Test
@@ -86,17 +86,17 @@ class FailedCallsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {FORGED, "chaos etcd chown --nodes etcd-0 --owner etcd && sleep 1s && " + FORGED})
-  void theOnCallRoleCannotTypeTheRecord(String line) {
+  void onCallRoleCannotForgeAFailedCall(String line) {
     assertThat(post(sandbox + "/commands", onCall, "command", line).statusCode()).isEqualTo(403);
-    assertThat(type(sandbox, onCall, line.replace("&&", "'&&'")).get("err").asText())
+    assertThat(shell(sandbox, onCall, line.replace("&&", "'&&'")).get("err").asText())
         .contains("only the trainer");
   }
 
   @Test
   void aReplayHasTheSameMetrics() {
-    JsonNode made = server.post("/api/recordings?speed=0", recording);
-    String replay = "/api/sandboxes/" + made.get("id").asText();
-    String token = made.get("tokens").get("trainer").asText();
+    JsonNode created = server.post("/api/recordings?speed=0", recording);
+    String replay = "/api/sandboxes/" + created.get("id").asText();
+    String token = created.get("tokens").get("trainer").asText();
     server.runTo(replay, END_SECOND, token);
 
     assertThat(failures(replay, token)).isEqualTo(liveFailures);
@@ -105,7 +105,7 @@ class FailedCallsTest {
   @Test
   void recoveryFromTheJournalHasTheSameMetrics() {
     server.close();
-    server = new RunningServer(folder, "");
+    server = new RunningServer(directory, "");
     server.runTo(sandbox, END_SECOND, trainer);
 
     assertThat(failures(sandbox, onCall)).isEqualTo(liveFailures);
@@ -114,12 +114,12 @@ class FailedCallsTest {
   @Test
   void theTimelineAndTheReportOmitTheCall() throws IOException, UnreadableRecordingException {
     Recording read = RecordingReader.read(new StringReader(recording));
-    RunRequest request = read.request(Plays.read(read.scenarioText()));
+    RunRequest request = read.request(TestScenarios.read(read.scenarioText()));
     RunOverview overview = RunOverview.evaluating(request, List.of());
 
     Report report = new Simulation().run(request, overview);
 
-    assertThat(String.join("\n", Plays.texts(report)))
+    assertThat(String.join("\n", TestScenarios.texts(report)))
         .contains(CORDON)
         .doesNotContain("failed-call");
     assertThat(RunPage.render(report, "", overview, ""))

@@ -29,8 +29,8 @@ class HttpGuideTest {
 
   private static final Pattern OUTPUT = Pattern.compile("```text\\n(.*?)```", Pattern.DOTALL);
 
-  /** Refusals are failures, and where a tool is missing it is not asked. */
-  private static final String HEAD =
+  /** Fails on HTTP errors, and skips promtool if it is not installed. */
+  private static final String PRELUDE =
       """
       set -e
       curl() { command curl --silent --show-error --fail "$@"; echo; }
@@ -38,10 +38,10 @@ class HttpGuideTest {
       """;
 
   @Test
-  void everyBlockWorksInItsOrder(@TempDir Path folder) throws IOException, InterruptedException {
-    try (RunningServer server = new RunningServer(folder.resolve("data"), "")) {
-      run(REFERENCE, server, folder);
-      String output = run(GUIDE, server, folder);
+  void codeBlocksRunInOrder(@TempDir Path directory) throws IOException, InterruptedException {
+    try (RunningServer server = new RunningServer(directory.resolve("data"), "")) {
+      run(REFERENCE, server, directory);
+      String output = run(GUIDE, server, directory);
 
       // The skew commands, such as replay, are not part of the script.
       List<String> samples =
@@ -56,7 +56,7 @@ class HttpGuideTest {
     }
   }
 
-  private static String run(Path document, RunningServer server, Path folder)
+  private static String run(Path document, RunningServer server, Path directory)
       throws IOException, InterruptedException {
     String script = script(Files.readString(document));
     assertThat(script).contains("curl ");
@@ -64,14 +64,14 @@ class HttpGuideTest {
         new ProcessBuilder(
                 "bash",
                 "-c",
-                HEAD + script.replace("localhost:8321", server.uri("/").getAuthority()))
-            .directory(folder.toFile())
+                PRELUDE + script.replace("localhost:8321", server.uri("/").getAuthority()))
+            .directory(directory.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("output").toFile())
+            .redirectOutput(directory.resolve("output").toFile())
             .start();
 
     int exitCode = shell.waitFor();
-    String output = Files.readString(folder.resolve("output"));
+    String output = Files.readString(directory.resolve("output"));
     assertThat(exitCode).as(output).isZero();
     // A pipeline hides the exit code of curl. Error 22 is an HTTP status of 400 or above.
     assertThat(output).doesNotContain("curl: (22)");
@@ -101,7 +101,7 @@ class HttpGuideTest {
     assertThat(Files.readString(REFERENCE)).isEqualTo(written);
   }
 
-  /** A row for each key, with the comment above it; the pools of threads are a row each. */
+  /** One row per key, with the comment above it; each dispatcher gets a single row. */
   private static String rows() throws IOException {
     StringBuilder rows = new StringBuilder();
     Deque<String> sections = new ArrayDeque<>();

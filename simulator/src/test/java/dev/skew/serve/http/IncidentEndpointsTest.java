@@ -39,8 +39,8 @@ final class IncidentEndpointsTest {
   private RunningServer server;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
   }
 
   @AfterAll
@@ -67,21 +67,21 @@ final class IncidentEndpointsTest {
   }
 
   @Test
-  void aMissingZoneIsAskedForAndOtherEncodingsAreRead() {
+  void missingZoneIsReportedAndOtherEncodingsAreRead() {
     byte[] bytes = "Time;Event\n2024-03-05 14:32;Störung".getBytes(StandardCharsets.UTF_16);
     var files =
         List.of(Map.of("name", "a.csv", "base64", Base64.getEncoder().encodeToString(bytes)));
 
-    JsonNode refused = server.post(INCIDENTS, Bodies.text(Map.of("timelines", files)));
+    JsonNode rejected = server.post(INCIDENTS, Bodies.text(Map.of("timelines", files)));
     JsonNode read = server.post(INCIDENTS, Bodies.text(Map.of("timelines", files, "zone", "CET")));
 
-    assertThat(refused.at("/problems/0").asText()).startsWith("a.csv:2:").contains("--zone");
+    assertThat(rejected.at("/problems/0").asText()).startsWith("a.csv:2:").contains("--zone");
     assertThat(read.at("/events/0/datetime").asText()).isEqualTo("2024-03-05T13:32:00Z");
     assertThat(read.at("/events/0/message").asText()).isEqualTo("Störung");
   }
 
   @Test
-  void badRequestsAreRefusedWithAReason() {
+  void badRequestsAreRejectedWithAReason() {
     String incident = create(server, POSTMORTEM);
     List<List<String>> cases =
         List.of(
@@ -103,10 +103,10 @@ final class IncidentEndpointsTest {
             List.of(incident + "/rules", "{'rules': 'groups: 5'}", "invalid rules"));
 
     for (List<String> each : cases) {
-      HttpResponse<String> answer =
-          server.ask("POST", each.get(0), each.get(1).replace('\'', '"'), "");
-      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
-      assertThat(answer.body()).contains(each.get(2));
+      HttpResponse<String> response =
+          server.send("POST", each.get(0), each.get(1).replace('\'', '"'), "");
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
+      assertThat(response.body()).contains(each.get(2));
     }
   }
 
@@ -172,13 +172,13 @@ final class IncidentEndpointsTest {
         .extracting(JsonNode::asInt)
         .containsSubsequence(3, 2, 3);
 
-    assertThat(server.ask("GET", incident + "/report", "", "").body())
+    assertThat(server.send("GET", incident + "/report", "", "").body())
         .contains("&lt;script&gt;", "<svg", replay.get("traceHash").asText())
         .doesNotContain("<script", "<b>", "src=", "href=");
 
     decide(incident, "\"\"");
     assertThat(server.get(incident + "/replay").get("outdated").asBoolean()).isTrue();
-    assertThat(server.ask("GET", incident + "/report", "", "").body()).doesNotContain("<svg");
+    assertThat(server.send("GET", incident + "/report", "", "").body()).doesNotContain("<svg");
   }
 
   @Test
@@ -242,7 +242,7 @@ final class IncidentEndpointsTest {
     assertThat(ids).hasSize(7);
     for (String id : ids) {
       assertThat(server.get(INCIDENTS + "/" + id).get("events")).as(id).hasSizeGreaterThan(1);
-      assertThat(server.ask("DELETE", INCIDENTS + "/" + id, "", "").statusCode()).isEqualTo(409);
+      assertThat(server.send("DELETE", INCIDENTS + "/" + id, "", "").statusCode()).isEqualTo(409);
     }
   }
 
@@ -270,25 +270,25 @@ final class IncidentEndpointsTest {
   }
 
   @Test
-  void incidentsAndResultsSurviveARestartAndLimitsApply(@TempDir Path folder) {
+  void incidentsAndResultsSurviveARestartAndLimitsApply(@TempDir Path directory) {
     String incident;
     JsonNode replay;
-    try (RunningServer first = new RunningServer(folder, "")) {
+    try (RunningServer first = new RunningServer(directory, "")) {
       incident = create(first, POSTMORTEM);
       replay = analyze(first, incident + "/replay", Map.of());
     }
 
     try (RunningServer second =
-        new RunningServer(folder, "limits { incidents = 1, incident-time = 0s }")) {
+        new RunningServer(directory, "limits { incidents = 1, incident-time = 0s }")) {
       assertThat(second.get(incident + "/replay").get("result")).isEqualTo(replay);
-      assertThat(second.ask("POST", INCIDENTS, body(POSTMORTEM), "").statusCode()).isEqualTo(409);
+      assertThat(second.send("POST", INCIDENTS, body(POSTMORTEM), "").statusCode()).isEqualTo(409);
 
       second.post(incident + "/replay", "{}");
       assertThat(await(second, incident + "/replay").get("error").asText())
           .contains("skew.limits.incident-time");
 
-      assertThat(second.ask("DELETE", incident, "", "").statusCode()).isEqualTo(204);
-      assertThat(second.ask("GET", incident + "/replay", "", "").statusCode()).isEqualTo(404);
+      assertThat(second.send("DELETE", incident, "", "").statusCode()).isEqualTo(204);
+      assertThat(second.send("GET", incident + "/replay", "", "").statusCode()).isEqualTo(404);
       assertThat(second.get(INCIDENTS).get("incidents")).isEmpty();
     }
   }
@@ -316,9 +316,9 @@ final class IncidentEndpointsTest {
   }
 
   private static String create(RunningServer server, String timeline) {
-    HttpResponse<String> answer = server.ask("POST", INCIDENTS, body(timeline), "");
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-    return answer.headers().firstValue("Location").orElseThrow();
+    HttpResponse<String> response = server.send("POST", INCIDENTS, body(timeline), "");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+    return response.headers().firstValue("Location").orElseThrow();
   }
 
   private JsonNode decide(String incident, String command) {
@@ -326,9 +326,9 @@ final class IncidentEndpointsTest {
         incident + "/decisions", "{\"decisions\": [{\"row\": 0, \"command\": " + command + "}]}");
   }
 
-  private static JsonNode analyze(RunningServer server, String path, Map<String, ?> order) {
-    HttpResponse<String> answer = server.ask("POST", path, Bodies.text(order), "");
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+  private static JsonNode analyze(RunningServer server, String path, Map<String, ?> request) {
+    HttpResponse<String> response = server.send("POST", path, Bodies.text(request), "");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
     JsonNode status = await(server, path);
     assertThat(status.get("error").asText()).isEmpty();
     return status.get("result");

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a server at random instants while people work with it. {@code -Dskew.kills=100} makes it as
- * many times, with new sandboxes after each ten: whoever comes back lives through all it has lived.
+ * Kills a server at random times under load. {@code -Dskew.kills=100} sets the number of kills;
+ * sandboxes are replaced after every ten, because recovery replays their whole history.
  */
 class KilledServerTest {
 
@@ -50,20 +50,20 @@ class KilledServerTest {
 
   private static final int SANDBOXES = 4;
 
-  private static final int KILLS_OF_A_SANDBOX = 10;
+  private static final int KILLS_PER_SANDBOX = 10;
 
   private final Random random = new Random(1);
 
   private final List<String> sandboxes = new ArrayList<>();
 
-  private final List<Order> acknowledged = new CopyOnWriteArrayList<>();
+  private final List<SandboxCommand> acknowledged = new CopyOnWriteArrayList<>();
 
   private int commands;
 
-  /** The latest command, until somebody hears that it is done. */
-  private Optional<Order> open = Optional.empty();
+  /** The latest command, until it is acknowledged. */
+  private Optional<SandboxCommand> pending = Optional.empty();
 
-  private record Order(String sandbox, String id, String line) {
+  private record SandboxCommand(String sandbox, String id, String line) {
 
     boolean isAcknowledgedBy(ServerProcess server) {
       return server
@@ -73,17 +73,17 @@ class KilledServerTest {
   }
 
   @Test
-  void everySandboxComesBackWithEveryCommand(@TempDir Path folder)
+  void everySandboxRecoversWithEveryCommand(@TempDir Path directory)
       throws IOException, ScenarioException, UnreadableRecordingException {
     int kills = Integer.getInteger("skew.kills", Soak.ENABLED ? 10 : 1);
-    for (int life = 0; life < kills; life++) {
-      try (ServerProcess server = ServerProcess.start(folder)) {
-        if (life % KILLS_OF_A_SANDBOX == 0) {
+    for (int kill = 0; kill < kills; kill++) {
+      try (ServerProcess server = ServerProcess.start(directory)) {
+        if (kill % KILLS_PER_SANDBOX == 0) {
           check(server);
-          found(server);
+          createSandboxes(server);
         }
-        CompletableFuture<Void> work = CompletableFuture.runAsync(() -> work(server));
-        if (life % KILLS_OF_A_SANDBOX == 0) {
+        CompletableFuture<Void> work = CompletableFuture.runAsync(() -> sendCommands(server));
+        if (kill % KILLS_PER_SANDBOX == 0) {
           // Without acknowledged commands there would be nothing to lose.
           Poll.until(() -> acknowledged.size() >= SANDBOXES);
         }
@@ -92,52 +92,51 @@ class KilledServerTest {
         work.join();
       }
     }
-    try (ServerProcess server = ServerProcess.start(folder)) {
+    try (ServerProcess server = ServerProcess.start(directory)) {
       check(server);
     }
   }
 
-  private void found(ServerProcess server) {
+  private void createSandboxes(ServerProcess server) {
     sandboxes.clear();
     acknowledged.clear();
     for (int i = 0; i < SANDBOXES; i++) {
-      JsonNode made =
+      JsonNode created =
           server
               .post("/api/sandboxes", Map.of("scenario", SCENARIO, "seed", i, "speed", 1 + i * 10))
               .orElseThrow();
-      sandboxes.add(made.get("id").asText());
+      sandboxes.add(created.get("id").asText());
     }
   }
 
-  /**
-   * One command after the other until there is no answer; that one is sent again in the next life.
-   */
-  private void work(ServerProcess server) {
-    while (finish(server)) {
+  /** Sends commands until one gets no response; that one is retried after the restart. */
+  private void sendCommands(ServerProcess server) {
+    while (sendPending(server)) {
       commands++;
-      open =
+      pending =
           Optional.of(
-              new Order(
+              new SandboxCommand(
                   sandboxes.get(random.nextInt(SANDBOXES)),
                   "c" + commands,
                   "chaos network delay --latency " + commands + "ms --duration 1s"));
     }
   }
 
-  /** Whether nothing is open any more. */
-  private boolean finish(ServerProcess server) {
-    open.filter(order -> order.isAcknowledgedBy(server))
+  /** Sends the pending command and returns whether none remains. */
+  private boolean sendPending(ServerProcess server) {
+    pending
+        .filter(command -> command.isAcknowledgedBy(server))
         .ifPresent(
-            order -> {
-              acknowledged.add(order);
-              open = Optional.empty();
+            command -> {
+              acknowledged.add(command);
+              pending = Optional.empty();
             });
-    return open.isEmpty();
+    return pending.isEmpty();
   }
 
   private void check(ServerProcess server)
       throws IOException, ScenarioException, UnreadableRecordingException {
-    assertThat(finish(server)).isTrue();
+    assertThat(sendPending(server)).isTrue();
     for (String id : sandboxes) {
       String path = "/api/sandboxes/" + id;
       assertThat(server.post(path + "/clock", Map.of("action", "pause"))).isPresent();
@@ -149,19 +148,20 @@ class KilledServerTest {
           .extracting(TimedCommand::line)
           .containsExactlyElementsOf(
               acknowledged.stream()
-                  .filter(order -> order.sandbox().equals(id))
-                  .map(Order::line)
+                  .filter(command -> command.sandbox().equals(id))
+                  .map(SandboxCommand::line)
                   .toList());
       String hash = sandbox.get("traceHash").asText();
-      if (!hash.isEmpty()) { // it has none in its first moment
-        assertThat(undisturbed(recording)).containsEntry(sandbox.get("traceHashAt").asLong(), hash);
+      if (!hash.isEmpty()) { // There is no hash before the first checkpoint.
+        assertThat(replayHashes(recording))
+            .containsEntry(sandbox.get("traceHashAt").asLong(), hash);
       }
       server.delete(path);
     }
   }
 
-  /** The hashes of every second when the journal is lived through in one piece. */
-  private static Map<Long, String> undisturbed(Recording recording) throws ScenarioException {
+  /** The hash at every second of an uninterrupted replay. */
+  private static Map<Long, String> replayHashes(Recording recording) throws ScenarioException {
     Map<Long, String> hashes = new LinkedHashMap<>();
     RunListener listener =
         new RunListener() {

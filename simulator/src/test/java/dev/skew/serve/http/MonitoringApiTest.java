@@ -80,8 +80,8 @@ class MonitoringApiTest {
   private RunningServer server;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "limits.sandbox-memory = 32MiB");
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "limits.sandbox-memory = 32MiB");
   }
 
   @AfterAll
@@ -110,9 +110,9 @@ class MonitoringApiTest {
     return created.get("id").asText();
   }
 
-  private static String runTo(RunningServer on, JsonNode created, int second) {
+  private static String runTo(RunningServer target, JsonNode created, int second) {
     String path = "/api/sandboxes/" + id(created);
-    on.runTo(path, second, "");
+    target.runTo(path, second, "");
     return path;
   }
 
@@ -140,14 +140,14 @@ class MonitoringApiTest {
         .contains("up.yml", "kube-etcd");
     assertThat(server.post(sandbox + "/shell", "{\"line\": \"alerts\"}").toString())
         .contains("MemberDown", "phone");
-    assertThat(server.ask("GET", sandbox + "/drill/report", "", "").body()).contains("MemberDown");
+    assertThat(server.send("GET", sandbox + "/drill/report", "", "").body()).contains("MemberDown");
   }
 
   @Test
   void forksAndRecordingsKeepTheFiles() {
     String sandbox = sandbox(Map.of(), 120);
     JsonNode alerts = server.get(sandbox + "/alerts");
-    String recording = server.ask("GET", sandbox + "/recording", "", "").body();
+    String recording = server.send("GET", sandbox + "/recording", "", "").body();
 
     String fork = runTo(server, server.post(sandbox + "/forks", "{\"at\": \"10s\"}"), 120);
     String upload = runTo(server, server.post("/api/recordings?speed=0", recording), 120);
@@ -158,24 +158,24 @@ class MonitoringApiTest {
   }
 
   @Test
-  void theJournalKeepsTheFilesWithoutCredentials(@TempDir Path folder) throws IOException {
+  void theJournalKeepsTheFilesWithoutCredentials(@TempDir Path directory) throws IOException {
     String sandbox;
     JsonNode pages;
-    try (RunningServer first = new RunningServer(folder, "")) {
+    try (RunningServer first = new RunningServer(directory, "")) {
       String body =
           request(Map.of("missedScrape", new MissedScrape(40, List.of("etcd-0", "etcd-1"))));
       sandbox = runTo(first, first.post("/api/sandboxes", body), 120);
       pages = first.get(sandbox + "/alerts").get("pages");
     }
     StringBuilder journal = new StringBuilder();
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         journal.append(Files.readString(file, StandardCharsets.ISO_8859_1));
       }
     }
 
     assertThat(journal).contains("pagerduty_configs").doesNotContain("hunter2");
-    try (RunningServer second = new RunningServer(folder, "")) {
+    try (RunningServer second = new RunningServer(directory, "")) {
       second.runTo(sandbox, 121, "");
       assertThat(second.get(sandbox + "/alerts").get("pages")).isNotEmpty().isEqualTo(pages);
     }
@@ -245,17 +245,17 @@ class MonitoringApiTest {
     int covered = 0;
     for (JsonNode each : tuning.get("reproductions")) {
       covered += each.get("mistakes").size();
-      JsonNode mistake = tuning.at("/result/mistakes/" + each.at("/mistakes/0"));
-      if (events.add(mistake.get("event").asText())) {
-        assertReproduces(each, mistake);
+      JsonNode falsePositive = tuning.at("/result/mistakes/" + each.at("/mistakes/0"));
+      if (events.add(falsePositive.get("event").asText())) {
+        assertReproduces(each, falsePositive);
       }
     }
     assertThat(events).containsExactlyInAnyOrder("missed-scrape", "rolling-restart");
     assertThat(tuning.at("/result/mistakes")).hasSize(covered);
   }
 
-  private void assertReproduces(JsonNode run, JsonNode mistake) {
-    double firedAt = mistake.get("fromSeconds").asDouble();
+  private void assertReproduces(JsonNode run, JsonNode falsePositive) {
+    double firedAt = falsePositive.get("fromSeconds").asDouble();
     String sandbox =
         sandbox(
             Map.of(
@@ -264,7 +264,7 @@ class MonitoringApiTest {
                 "missedScrape",
                 run.path("missedScrape"),
                 "seed",
-                mistake.get("seed")),
+                falsePositive.get("seed")),
             (int) firedAt + 1);
 
     assertThat(server.get(sandbox + "/alerts").at("/alerts/0/firedAt").asDouble())
@@ -301,30 +301,31 @@ class MonitoringApiTest {
   }
 
   @Test
-  void pathsAndUrlsAreNotResolved(@TempDir Path folder) throws IOException {
+  void pathsAndUrlsAreNotResolved(@TempDir Path directory) throws IOException {
     for (var field :
         Map.of("rules", CHART, "routing", ROUTING, "profile", "scrape_interval: 30s").entrySet()) {
-      Path file = Files.writeString(folder.resolve(field.getKey()), field.getValue());
+      Path file = Files.writeString(directory.resolve(field.getKey()), field.getValue());
       for (Object name : List.of(file, file.toUri(), server.uri("/api/rules"))) {
-        assertThat(refusal(field.getKey(), name.toString())).contains("invalid " + field.getKey());
+        assertThat(rejection(field.getKey(), name.toString()))
+            .contains("invalid " + field.getKey());
       }
     }
   }
 
   @Test
-  void errorsNameTheirPlace() {
+  void errorsReportTheirLocation() {
     assertThat(
-            refusal(
+            rejection(
                 "rules",
                 List.of(
                     new RuleSource("a.yml", "groups: 1"),
                     new RuleSource("b.yml", CHART.replace("== 0", "==")))))
         .contains("a.yml:1:", "b.yml:13:");
-    assertThat(refusal("rules", List.of(RULES.get(0), RULES.get(0))))
+    assertThat(rejection("rules", List.of(RULES.get(0), RULES.get(0))))
         .contains("rules[1]: duplicate name");
-    assertThat(refusal("rules", List.of(Map.of("path", "a.yml")))).contains("rules[0] must be");
-    assertThat(refusal("rules", List.of())).contains("1 to 1000 files");
-    assertThat(refusal("missedScrape", new MissedScrape(1, List.of("etcd-9"))))
+    assertThat(rejection("rules", List.of(Map.of("path", "a.yml")))).contains("rules[0] must be");
+    assertThat(rejection("rules", List.of())).contains("1 to 1000 files");
+    assertThat(rejection("missedScrape", new MissedScrape(1, List.of("etcd-9"))))
         .contains("unknown node");
     assertThat(
             server
@@ -337,10 +338,10 @@ class MonitoringApiTest {
   void rulesCountTowardTheMemoryLimit() {
     String rules = "groups:\n- name: many\n  rules:\n" + "  - {alert: A, expr: up}\n".repeat(1800);
 
-    assertThat(refusal("rules", rules)).contains("skew.limits.sandbox-memory");
+    assertThat(rejection("rules", rules)).contains("skew.limits.sandbox-memory");
   }
 
-  private String refusal(String field, Object value) {
+  private String rejection(String field, Object value) {
     JsonNode problem = server.post("/api/sandboxes", request(Map.of(field, value)));
     assertThat(problem.path("status").asInt()).isEqualTo(400);
     return problem.toString();

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From a sandbox, through an Alertmanager with a path prefix and a password, to a webhook. */
+/**
+ * Sends a sandbox's alerts to a webhook through an Alertmanager with a path prefix and a password.
+ */
 class RealAlertmanagerTest {
 
   private static final String PROGRAM = "prometheus-alertmanager";
@@ -29,11 +31,11 @@ class RealAlertmanagerTest {
   private static final String PASSWORD_HASH =
       "$2b$04$Xy5zmmMJ4eZLCMLemRxuT.3LU9B0DQhwuZ.vhZcuHa0X0WlPX3hKK";
 
-  private Path folder;
+  private Path directory;
 
   @BeforeEach
-  void useFolder(@TempDir Path temporary) {
-    folder = temporary;
+  void useDirectory(@TempDir Path temporary) {
+    directory = temporary;
   }
 
   @Test
@@ -58,19 +60,20 @@ class RealAlertmanagerTest {
       Process alertmanager = start(webhook);
       try (RunningServer server =
           new RunningServer(
-              folder, "alertmanager = \"http://skew:p%40ss@" + address(alertmanager) + "/am\"")) {
-        String order =
+              directory,
+              "alertmanager = \"http://skew:p%40ss@" + address(alertmanager) + "/am\"")) {
+        String request =
             new ObjectMapper()
                 .createObjectNode()
                 .put("scenario", Files.readString(FILES.resolve(scenario)))
                 .put("rules", rules)
                 .put("speed", 30)
                 .toString();
-        String id = server.post("/api/sandboxes", order).get("id").asText();
+        String id = server.post("/api/sandboxes", request).get("id").asText();
 
         Poll.until(() -> notified(webhook, "firing").containsAll(List.of(alerts)));
         assertThat(notified(webhook, "resolved")).doesNotContain(alerts);
-        server.ask("DELETE", "/api/sandboxes/" + id, "", "");
+        server.send("DELETE", "/api/sandboxes/" + id, "", "");
         Instant deleted = Instant.now();
         Poll.until(() -> notified(webhook, "resolved").containsAll(List.of(alerts)));
 
@@ -95,13 +98,14 @@ class RealAlertmanagerTest {
 
   private Process start(Webhook webhook) throws IOException {
     Files.writeString(
-        folder.resolve("am.yml"),
+        directory.resolve("am.yml"),
         """
         route: {receiver: hook, group_by: [alertname], group_wait: 2s, group_interval: 200ms}
         receivers: [{name: hook, webhook_configs: [{url: 'http://%s/'}]}]
         """
             .formatted(webhook.address()));
-    Files.writeString(folder.resolve("web.yml"), "basic_auth_users: {skew: " + PASSWORD_HASH + "}");
+    Files.writeString(
+        directory.resolve("web.yml"), "basic_auth_users: {skew: " + PASSWORD_HASH + "}");
     return new ProcessBuilder(
             PROGRAM,
             "--config.file=am.yml",
@@ -110,14 +114,14 @@ class RealAlertmanagerTest {
             "--cluster.listen-address=",
             "--web.listen-address=127.0.0.1:0",
             "--web.route-prefix=/am")
-        .directory(folder.toFile())
+        .directory(directory.toFile())
         .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("am.log").toFile())
+        .redirectOutput(directory.resolve("am.log").toFile())
         .start();
   }
 
   private String address(Process alertmanager) throws IOException {
-    Path log = folder.resolve("am.log");
+    Path log = directory.resolve("am.log");
     Matcher address = LISTENING.matcher("");
     Poll.until(() -> address.reset(Files.readString(log)).find() || !alertmanager.isAlive());
     assertThat(alertmanager.isAlive()).as(Files.readString(log)).isTrue();

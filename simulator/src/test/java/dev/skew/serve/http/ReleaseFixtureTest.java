@@ -40,7 +40,8 @@ class ReleaseFixtureTest {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   /** The second release has a half-played drill, which its last requests play to the end. */
-  private static final Pattern LASTING = Pattern.compile("answers/(?!course-half).*-(state|score)");
+  private static final Pattern STABLE_RESPONSES =
+      Pattern.compile("answers/(?!course-half).*-(state|score)");
 
   static Stream<Arguments> recordings() {
     return entries("recordings");
@@ -69,7 +70,7 @@ class ReleaseFixtureTest {
   void recordingReplaysWithItsReleasedResult(ReleaseFixture release, JsonNode entry) {
     String file = release.file(entry.get("file").asText()).toString();
 
-    Terminal.Answer replay = Terminal.wired().type("replay", file, "--format", "json");
+    Terminal.Answer replay = Terminal.real().type("replay", file, "--format", "json");
 
     assertThat(replay.exitCode()).as(replay.err()).isZero();
     JsonNode released = release.json(entry.get("answer").asText());
@@ -78,13 +79,13 @@ class ReleaseFixtureTest {
 
   @ParameterizedTest
   @MethodSource("progressFiles")
-  void progressFileShowsItsAttempts(ReleaseFixture release, JsonNode entry, @TempDir Path folder)
+  void progressFileShowsItsAttempts(ReleaseFixture release, JsonNode entry, @TempDir Path directory)
       throws IOException {
-    Path copy = Files.copy(release.file(entry.get("file").asText()), folder.resolve("progress"));
+    Path copy = Files.copy(release.file(entry.get("file").asText()), directory.resolve("progress"));
     List<String> arguments = new ArrayList<>(List.of("train", "--progress", copy.toString()));
     arguments.addAll(texts(entry.get("arguments")));
 
-    Terminal.Answer train = Terminal.wired().type(arguments.toArray(String[]::new));
+    Terminal.Answer train = Terminal.real().type(arguments.toArray(String[]::new));
 
     assertThat(train.exitCode()).as(train.err()).isZero();
     assertThat(train.err()).doesNotContain(copy.toString());
@@ -118,7 +119,7 @@ class ReleaseFixtureTest {
   @Test
   void postgresJournalOfTheFirstReleaseGivesItsResponses(
       @TempDir Path database, @TempDir Path scratch, @TempDir Path data) throws Exception {
-    try (PostgresServer postgres = PostgresServer.in(database)) {
+    try (PostgresServer postgres = PostgresServer.startIn(database)) {
       String url = postgres.url("postgres");
       FIRST.copyJournalToPostgres(url, scratch);
       String settings =
@@ -142,7 +143,7 @@ class ReleaseFixtureTest {
       ReleaseFixture release, Path data, String settings) throws Exception {
     List<JsonNode> statesAndScores =
         release.manifest("questions").stream()
-            .filter(each -> LASTING.matcher(each.get("answer").asText()).lookingAt())
+            .filter(each -> STABLE_RESPONSES.matcher(each.get("answer").asText()).lookingAt())
             .toList();
     assertThat(statesAndScores).hasSizeGreaterThanOrEqualTo(8);
     try (RunningServer server = new RunningServer(data, settings)) {

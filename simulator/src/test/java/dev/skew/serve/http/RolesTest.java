@@ -24,18 +24,21 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever is on call in a drill gets the trainer's answers without the truth. */
+/**
+ * In a drill, the on-call role gets the trainer's responses without anything that reveals the
+ * faults.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RolesTest {
 
   /** Fields that only a trainer gets, all of them in the description of a sandbox. */
-  private static final Set<String> TRUTH =
+  private static final Set<String> TRAINER_FIELDS =
       Set.of("scenario", "seed", "endSeconds", "traceHash", "traceHashAt");
 
   /** Events that only a trainer gets. */
   private static final Pattern FAULT = Pattern.compile("id: \\S+\nevent: fault\n.*\n\n");
 
-  /** Answers by the clock outside differ from one call to the next, whoever asks. */
+  /** Wall-clock timestamps differ between calls for either role. */
   private static final Pattern WALL_TIME = Pattern.compile("\"value\":\\[[\\d.]+,");
 
   private static final List<String> QUERIES =
@@ -50,20 +53,20 @@ class RolesTest {
           "status/buildinfo");
 
   private RunningServer server;
-  private Rehearsal drill;
+  private SandboxFixture drill;
   private String hash;
 
   @BeforeAll
-  void liveThroughADrill(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
-    drill = Rehearsal.of(server, 1, true);
+  void runDrill(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
+    drill = SandboxFixture.of(server, 1, true);
     command(
         drill.trainer(),
         "chaos node slow --nodes store-1 --factor 3 --duration 20s",
         "act-of-the-trainer");
     server.runToEnd(drill.path(), drill.trainer());
     hash =
-        RunningServer.json(server.ask("GET", drill.path(), "", drill.trainer()))
+        RunningServer.json(server.send("GET", drill.path(), "", drill.trainer()))
             .get("traceHash")
             .asText();
   }
@@ -74,12 +77,12 @@ class RolesTest {
   }
 
   private HttpResponse<String> command(String token, String line, String id) {
-    ObjectNode order = new ObjectMapper().createObjectNode().put("command", line).put("id", id);
-    return server.ask("POST", drill.path() + "/commands", order.toString(), token);
+    ObjectNode request = new ObjectMapper().createObjectNode().put("command", line).put("id", id);
+    return server.send("POST", drill.path() + "/commands", request.toString(), token);
   }
 
   @TestFactory
-  Stream<DynamicTest> everyRoute() {
+  Stream<DynamicTest> everyRouteHidesTheFaults() {
     return DocumentedCall.all(OpenApi.get(), Map.of("id", drill.id())).stream()
         .filter(call -> call.path().startsWith(drill.path()))
         .map(
@@ -88,45 +91,49 @@ class RolesTest {
                     call.route() + " " + call.body(),
                     () -> {
                       if (isForTrainers(call)) {
-                        assertRefused(call);
+                        assertForbidden(call);
                       } else {
                         assertSame(call.method(), call.path(), call.body());
                       }
                     }));
   }
 
-  /** Beside what the description says: the examples of commands break something. */
+  /**
+   * The example commands inject faults, so they require the trainer although the route does not.
+   */
   private static boolean isForTrainers(DocumentedCall call) {
     return !call.operation().get("security").toString().contains("onCall")
         || call.path().endsWith("/commands");
   }
 
-  private void assertRefused(DocumentedCall call) {
-    HttpResponse<String> answer =
-        server.ask(call.method(), call.path(), call.body(), drill.onCall());
+  private void assertForbidden(DocumentedCall call) {
+    HttpResponse<String> response =
+        server.send(call.method(), call.path(), call.body(), drill.onCall());
 
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(403);
-    assertTellsNothing(answer);
-    assertThat(server.ask(call.method(), call.path(), call.body(), "").statusCode())
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
+    assertRevealsNothing(response);
+    assertThat(server.send(call.method(), call.path(), call.body(), "").statusCode())
         .as("without a token")
         .isEqualTo(403);
   }
 
   private void assertSame(String method, String path, String body) {
-    HttpResponse<String> trainer = server.ask(method, path, body, drill.trainer());
-    HttpResponse<String> onCall = server.ask(method, path, body, drill.onCall());
+    HttpResponse<String> trainer = server.send(method, path, body, drill.trainer());
+    HttpResponse<String> onCall = server.send(method, path, body, drill.onCall());
 
     assertThat(onCall.statusCode()).isEqualTo(trainer.statusCode());
-    if (!path.endsWith("/silences") || method.equals("GET")) { // a second silence is another one
-      assertThat(comparable(onCall.body())).isEqualTo(comparable(withoutTruth(trainer.body())));
+    if (!path.endsWith("/silences")
+        || method.equals("GET")) { // Each POST creates a different silence.
+      assertThat(comparable(onCall.body()))
+          .isEqualTo(comparable(withoutTrainerData(trainer.body())));
     }
-    if (!isForAfterwards(path)) {
-      assertTellsNothing(onCall);
+    if (!isDebriefRoute(path)) {
+      assertRevealsNothing(onCall);
     }
   }
 
-  /** The drill is over: now everybody may know what it was about, here and nowhere else. */
-  private static boolean isForAfterwards(String path) {
+  /** These routes reveal the faults once the drill has ended. */
+  private static boolean isDebriefRoute(String path) {
     return path.matches(".*/drill/(score|report|reference)");
   }
 
@@ -134,27 +141,27 @@ class RolesTest {
     return WALL_TIME.matcher(body).replaceAll("\"value\":[now,");
   }
 
-  private static String withoutTruth(String body) {
+  private static String withoutTrainerData(String body) {
     if (body.startsWith("{\"id\":")) {
       ObjectNode sandbox = RunningServer.json(body).deepCopy();
-      return sandbox.remove(TRUTH).toString();
+      return sandbox.remove(TRAINER_FIELDS).toString();
     }
     return FAULT.matcher(body).replaceAll("");
   }
 
-  private void assertTellsNothing(HttpResponse<String> answer) {
-    assertThat(answer.body() + answer.headers().map())
+  private void assertRevealsNothing(HttpResponse<String> response) {
+    assertThat(response.body() + response.headers().map())
         .doesNotContain(
-            Rehearsal.NAME,
-            Long.toString(Rehearsal.SEED),
-            Rehearsal.FAULT,
-            Rehearsal.FAULT_NAME,
+            SandboxFixture.NAME,
+            Long.toString(SandboxFixture.SEED),
+            SandboxFixture.FAULT,
+            SandboxFixture.FAULT_NAME,
             "node slow",
             hash);
   }
 
   @Test
-  void nothingThatCanBeAskedTellsTheTruth() {
+  void noQueryRevealsTheFaults() {
     for (String each : QUERIES) {
       assertSame("GET", drill.path() + "/prometheus-virtual/api/v1/" + each, "");
     }
@@ -164,8 +171,8 @@ class RolesTest {
     for (JsonNode table : sql("SHOW TABLES").get("rows")) {
       assertSame("POST", drill.path() + "/sql", query("SELECT * FROM " + table.get(0).asText()));
     }
-    assertTellsNothing(server.ask("GET", "/api/sandboxes", "", drill.onCall()));
-    assertTellsNothing(server.ask("GET", "/metrics", "", drill.onCall()));
+    assertRevealsNothing(server.send("GET", "/api/sandboxes", "", drill.onCall()));
+    assertRevealsNothing(server.send("GET", "/metrics", "", drill.onCall()));
   }
 
   private JsonNode sql(String query) {
@@ -177,29 +184,29 @@ class RolesTest {
   }
 
   @Test
-  void eventsOfWhoeverIsOnCallHaveNoGaps() {
-    String trainer = server.ask("GET", drill.path() + "/events", "", drill.trainer()).body();
+  void onCallEventIdsHaveNoGaps() {
+    String trainer = server.send("GET", drill.path() + "/events", "", drill.trainer()).body();
     List<String> ids = new ArrayList<>();
     server
-        .ask("GET", drill.path() + "/events", "", drill.onCall())
+        .send("GET", drill.path() + "/events", "", drill.onCall())
         .body()
         .lines()
         .filter(line -> line.startsWith("id: "))
         .forEach(line -> ids.add(line.substring(4)));
 
-    assertThat(trainer).contains("event: fault", Rehearsal.FAULT);
+    assertThat(trainer).contains("event: fault", SandboxFixture.FAULT);
     assertThat(ids)
         .isNotEmpty()
         .isEqualTo(IntStream.rangeClosed(1, ids.size()).mapToObj(Integer::toString).toList());
   }
 
   @Test
-  void aCommandOfTheTrainerIsNotToldToWhoeverGuessesItsId() {
+  void guessingAnIdDoesNotRevealTheTrainersCommand() {
     HttpResponse<String> guess =
         command(drill.onCall(), "chaos writes resume", "act-of-the-trainer");
 
     assertThat(guess.statusCode()).isEqualTo(409);
-    assertTellsNothing(guess);
+    assertRevealsNothing(guess);
   }
 
   private static String encoded(String text) {

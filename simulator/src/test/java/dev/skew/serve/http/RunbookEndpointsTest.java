@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People in the shell and people at the checklist see each other's ticks. */
+/** The shell and the checklist API share their progress. */
 class RunbookEndpointsTest {
 
-  private static final String OWN =
+  private static final String CUSTOM_RUNBOOK =
       """
       runbook: own
       symptom: writes must stop
@@ -25,23 +25,23 @@ class RunbookEndpointsTest {
       """;
 
   @Test
-  void whatIsDoneInTheShellIsTickedForEverybody(@TempDir Path folder) throws IOException {
-    Files.writeString(folder.resolve("own.yml"), OWN);
+  void shellCommandsCompleteStepsForAllRoles(@TempDir Path directory) throws IOException {
+    Files.writeString(directory.resolve("own.yml"), CUSTOM_RUNBOOK);
     try (RunningServer server =
-        new RunningServer(folder.resolve("data"), "runbooks = \"" + folder + "\"")) {
-      Rehearsal drill = Rehearsal.of(server, 10, true);
-      String own = drill.path() + "/runbooks/own";
-      assertThat(states(server.ask("GET", own, "", drill.onCall()))).isEqualTo("next open");
+        new RunningServer(directory.resolve("data"), "runbooks = \"" + directory + "\"")) {
+      SandboxFixture drill = SandboxFixture.of(server, 10, true);
+      String runbook = drill.path() + "/runbooks/own";
+      assertThat(states(server.send("GET", runbook, "", drill.onCall()))).isEqualTo("next open");
 
-      server.ask(
+      server.send(
           "POST", drill.path() + "/shell", "{\"line\": \"chaos writes freeze\"}", drill.onCall());
-      assertThat(states(server.ask("GET", own, "", drill.trainer()))).isEqualTo("done next");
+      assertThat(states(server.send("GET", runbook, "", drill.trainer()))).isEqualTo("done next");
 
-      assertThat(states(server.ask("POST", own + "/steps/2", "", drill.onCall())))
+      assertThat(states(server.send("POST", runbook + "/steps/2", "", drill.onCall())))
           .isEqualTo("done done");
       assertThat(
               server
-                  .ask(
+                  .send(
                       "POST",
                       drill.path() + "/shell",
                       "{\"line\": \"runbook own\"}",
@@ -49,11 +49,11 @@ class RunbookEndpointsTest {
                   .body())
           .contains("[x]  1  Freeze", "[x]  2  Tell somebody");
 
-      HttpResponse<String> missing = server.ask("POST", own + "/steps/3", "", drill.onCall());
+      HttpResponse<String> missing = server.send("POST", runbook + "/steps/3", "", drill.onCall());
       assertThat(missing.statusCode()).isEqualTo(404);
       assertThat(missing.body())
           .contains("own: step must be 1 to 2, or 0 to reset progress, got 3");
-      assertThat(server.ask("GET", own + "n", "", drill.onCall()).body())
+      assertThat(server.send("GET", runbook + "n", "", drill.onCall()).body())
           .contains("unknown runbook 'ownn'; did you mean own?");
     }
   }
@@ -64,10 +64,11 @@ class RunbookEndpointsTest {
   }
 
   @Test
-  void aServerDoesNotStartWithRunbooksThatCannotBeRead(@TempDir Path folder) throws IOException {
-    Files.writeString(folder.resolve("own.yml"), OWN.replace("run: chaos", "run: chaso"));
+  void invalidRunbooksPreventStartup(@TempDir Path directory) throws IOException {
+    Files.writeString(
+        directory.resolve("own.yml"), CUSTOM_RUNBOOK.replace("run: chaos", "run: chaso"));
 
-    assertThatThrownBy(() -> RunbookFolder.read(folder.toString()))
+    assertThatThrownBy(() -> RunbookDirectory.read(directory.toString()))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(
             "own.yml:4:22: steps[0].run: is not a valid shell command: unknown command");

@@ -15,7 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A server on a free port, and somebody who asks it. */
+/** A server on a free port, and a client for it. */
 final class RunningServer implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -24,16 +24,16 @@ final class RunningServer implements AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
 
   /**
-   * @param folder for its journal
-   * @param settings of the section {@code skew}, beside the usual ones
+   * @param directory the journal directory
+   * @param settings overrides for the section {@code skew}
    */
-  RunningServer(Path folder, String settings) {
+  RunningServer(Path directory, String settings) {
     Config config =
         ConfigFactory.parseString(
                 """
                 skew { http.port = 0, scenarios = "../scenarios", journal.folder = "%s", %s }
                 """
-                    .formatted(folder, settings))
+                    .formatted(directory, settings))
             .withFallback(ConfigFactory.load());
     try {
       this.server = Server.start(config, "test").toCompletableFuture().join();
@@ -46,8 +46,8 @@ final class RunningServer implements AutoCloseable {
     return server.uri().resolve(path);
   }
 
-  /** Asks with a token, or without one where it is empty. */
-  HttpResponse<String> ask(String method, String path, String body, String token) {
+  /** Sends a request, without authentication if the token is empty. */
+  HttpResponse<String> send(String method, String path, String body, String token) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(uri(path))
             .timeout(Duration.ofSeconds(60))
@@ -65,11 +65,11 @@ final class RunningServer implements AutoCloseable {
   }
 
   JsonNode get(String path) {
-    return json(ask("GET", path, "", ""));
+    return json(send("GET", path, "", ""));
   }
 
   JsonNode post(String path, String body) {
-    return json(ask("POST", path, body, ""));
+    return json(send("POST", path, body, ""));
   }
 
   static JsonNode json(HttpResponse<String> response) {
@@ -84,32 +84,33 @@ final class RunningServer implements AutoCloseable {
     }
   }
 
-  /** Makes a sandbox and moves it to an instant. */
-  JsonNode sandboxAt(String scenario, int second, String more) {
-    JsonNode made =
+  /** Creates a sandbox and runs it to the given second. */
+  JsonNode sandboxAt(String scenario, int second, String extraFields) {
+    JsonNode created =
         post(
             "/api/sandboxes",
-            "{\"scenario\": \"%s\", \"seed\": 42, \"speed\": 0 %s}".formatted(scenario, more));
-    String path = "/api/sandboxes/" + made.get("id").asText();
-    runTo(path, second, made.get("tokens").get("trainer").asText());
-    return made;
+            "{\"scenario\": \"%s\", \"seed\": 42, \"speed\": 0 %s}"
+                .formatted(scenario, extraFields));
+    String path = "/api/sandboxes/" + created.get("id").asText();
+    runTo(path, second, created.get("tokens").get("trainer").asText());
+    return created;
   }
 
-  /** Moves a sandbox on as fast as it can go. */
+  /** Runs a sandbox to the given second at full speed. */
   void runTo(String sandbox, int second, String trainer) {
-    ask(
+    send(
         "POST",
         sandbox + "/clock",
         "{\"action\": \"run-until\", \"until\": \"" + second + "s\"}",
         trainer);
     Poll.until(
-        () -> json(ask("GET", sandbox, "", trainer)).get("virtualSeconds").asDouble() >= second);
+        () -> json(send("GET", sandbox, "", trainer)).get("virtualSeconds").asDouble() >= second);
   }
 
   /** Runs a drill until it ends, which can be before or after the duration of its scenario. */
   void runToEnd(String sandbox, String trainer) {
-    ask("POST", sandbox + "/clock", "{\"speed\": 1000000}", trainer);
-    Poll.until(() -> json(ask("GET", sandbox, "", trainer)).get("state").asText().equals("over"));
+    send("POST", sandbox + "/clock", "{\"speed\": 1000000}", trainer);
+    Poll.until(() -> json(send("GET", sandbox, "", trainer)).get("state").asText().equals("over"));
   }
 
   /** Waits for a sweep, tuning, search or debt calculation, and returns its final state. */

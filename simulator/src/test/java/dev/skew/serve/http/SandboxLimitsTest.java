@@ -15,31 +15,33 @@ import org.junit.jupiter.api.io.TempDir;
 class SandboxLimitsTest {
 
   private static final String SMALL = "limits { sandbox-memory = 16MiB, total-memory = 24MiB }";
-  private static final String RUSH = "{\"action\": \"run-until\", \"until\": \"1d\"}";
+  private static final String FAST_FORWARD = "{\"action\": \"run-until\", \"until\": \"1d\"}";
 
   @Test
-  void refusesAScenarioThatCannotFit(@TempDir Path folder) throws IOException {
-    try (RunningServer server = new RunningServer(folder, "limits.sandbox-memory = 128MiB")) {
-      HttpResponse<String> refused = server.ask("POST", "/api/sandboxes", order("high-rate"), "");
+  void rejectsAScenarioThatCannotFit(@TempDir Path directory) throws IOException {
+    try (RunningServer server = new RunningServer(directory, "limits.sandbox-memory = 128MiB")) {
+      HttpResponse<String> rejected =
+          server.send("POST", "/api/sandboxes", requestBody("high-rate"), "");
 
-      assertThat(refused.statusCode()).isEqualTo(400);
-      assertThat(refused.body()).contains("skew.limits.sandbox-memory is 128 MiB");
+      assertThat(rejected.statusCode()).isEqualTo(400);
+      assertThat(rejected.body()).contains("skew.limits.sandbox-memory is 128 MiB");
       assertThat(server.get("/api/sandboxes").path("sandboxes")).isEmpty();
     }
   }
 
   @Test
-  void pausesAtTheLimitAndStaysReadableUntilTheLimitIsRaised(@TempDir Path folder)
+  void pausesAtTheLimitAndStaysReadableUntilTheLimitIsRaised(@TempDir Path directory)
       throws IOException {
     String sandbox;
     JsonNode paused;
-    try (RunningServer server = new RunningServer(folder, SMALL)) {
+    try (RunningServer server = new RunningServer(directory, SMALL)) {
       sandbox = runToLimit(server);
       paused = server.get(sandbox);
 
       assertThat(paused.path("state").asText()).isEqualTo("paused");
       assertThat(paused.path("limit").asText()).contains("skew.limits.sandbox-memory is 16 MiB");
-      assertThat(server.ask("POST", sandbox + "/clock", RUSH, "").statusCode()).isEqualTo(409);
+      assertThat(server.send("POST", sandbox + "/clock", FAST_FORWARD, "").statusCode())
+          .isEqualTo(409);
       assertThat(
               server.post(sandbox + "/commands", "{\"command\": \"chaos clear\"}").path("detail"))
           .isEqualTo(paused.path("limit"));
@@ -48,15 +50,15 @@ class SandboxLimitsTest {
       runToLimit(server);
       assertThat(recovered(server, sandbox)).isEqualTo(paused);
     }
-    try (RunningServer server = new RunningServer(folder, SMALL)) {
+    try (RunningServer server = new RunningServer(directory, SMALL)) {
       assertThat(recovered(server, sandbox)).isEqualTo(paused);
     }
-    try (RunningServer server = new RunningServer(folder, "limits.sandbox-memory = 2MiB")) {
+    try (RunningServer server = new RunningServer(directory, "limits.sandbox-memory = 2MiB")) {
       assertThat(server.get("/api/sandboxes").at("/sandboxes/0/unreadable").asText())
           .contains("sandbox-memory is 2 MiB");
-      assertThat(server.ask("GET", "/readyz", "", "").statusCode()).isEqualTo(200);
+      assertThat(server.send("GET", "/readyz", "", "").statusCode()).isEqualTo(200);
     }
-    try (RunningServer server = new RunningServer(folder, "")) {
+    try (RunningServer server = new RunningServer(directory, "")) {
       recovered(server, sandbox);
       server.runTo(sandbox, paused.path("virtualSeconds").asInt() + 2, "");
       assertThat(server.get(sandbox).has("limit")).isFalse();
@@ -66,20 +68,20 @@ class SandboxLimitsTest {
 
   /** On a busy machine, recovery takes longer than one request waits. */
   private static JsonNode recovered(RunningServer server, String sandbox) {
-    Poll.until(() -> server.ask("GET", sandbox, "", "").statusCode() != 503);
+    Poll.until(() -> server.send("GET", sandbox, "", "").statusCode() != 503);
     return server.get(sandbox);
   }
 
   private static String runToLimit(RunningServer server) throws IOException {
-    JsonNode created = server.post("/api/sandboxes", order("busy-day"));
+    JsonNode created = server.post("/api/sandboxes", requestBody("busy-day"));
     assertThat(created.has("id")).as("%s", created).isTrue();
     String sandbox = "/api/sandboxes/" + created.path("id").asText();
-    server.post(sandbox + "/clock", RUSH);
+    server.post(sandbox + "/clock", FAST_FORWARD);
     Poll.until(() -> server.get(sandbox).has("limit"));
     return sandbox;
   }
 
-  private static String order(String scenario) throws IOException {
+  private static String requestBody(String scenario) throws IOException {
     return Bodies.text(
         Map.of(
             "speed",

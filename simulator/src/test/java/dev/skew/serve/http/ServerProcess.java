@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A server in a process of its own, which is killed without a warning when it is closed. */
+/** A server in a separate process, which is killed on close. */
 final class ServerProcess implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,8 +34,8 @@ final class ServerProcess implements AutoCloseable {
     this.uri = uri;
   }
 
-  /** Starts one on a free port, and waits until it answers. */
-  static ServerProcess start(Path folder) throws IOException {
+  /** Starts a server on a free port and waits until it listens. */
+  static ServerProcess start(Path directory) throws IOException {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -49,19 +49,19 @@ final class ServerProcess implements AutoCloseable {
                 "--port",
                 "0",
                 "--data",
-                folder.toString())
+                directory.toString())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     BufferedReader out =
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     String line = String.valueOf(out.readLine());
     if (!line.startsWith("Skew is listening on ")) {
-      throw new AssertionError("the server said " + line);
+      throw new AssertionError("unexpected server output: " + line);
     }
     return new ServerProcess(process, URI.create(line.replaceFirst(".* (http[^ ]*) .*", "$1")));
   }
 
-  /** The answer; empty when there was none, or a refusal. */
+  /** The response body; empty if the request failed or was rejected. */
   Optional<JsonNode> post(String path, Map<String, ?> body) {
     try {
       HttpRequest request =
@@ -96,7 +96,7 @@ final class ServerProcess implements AutoCloseable {
     send(HttpRequest.newBuilder(uri.resolve(path)).DELETE().build());
   }
 
-  /** The body of an answer that is no refusal. */
+  /** The body of a response that must be successful. */
   private String send(HttpRequest request) {
     try {
       HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
@@ -111,7 +111,7 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /** Lets it run for so long. */
+  /** Lets the server run for the given time. */
   void run(Duration time) {
     try {
       assertThat(process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS)).as("ended").isFalse();

@@ -23,8 +23,8 @@ class ServerTest {
   private String crisis;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
     crisis = "/api/sandboxes/" + server.sandboxAt("truth-crisis", 100, "").get("id").asText();
     server.post(crisis + "/commands", "{\"command\": \"chaos network partition --nodes 1\"}");
     server.runTo(crisis, 150, "");
@@ -36,7 +36,7 @@ class ServerTest {
   }
 
   @Test
-  void answersWhatEngineersAsk() {
+  void servesDashboardsAlertsAndSql() {
     assertThat(server.get(crisis + "/dashboards/truth-health").get("panels")).hasSize(7);
     assertThat(server.get(crisis + "/alerts").get("alerts")).isNotEmpty();
     JsonNode sql =
@@ -48,11 +48,11 @@ class ServerTest {
 
   @Test
   void scenariosAreFoundByAnUnambiguousLastPart() {
-    JsonNode made = server.post("/api/sandboxes", "{\"scenario\": \"loss-none\", \"speed\": 0}");
-    server.ask("DELETE", "/api/sandboxes/" + made.get("id").asText(), "", "");
+    JsonNode created = server.post("/api/sandboxes", "{\"scenario\": \"loss-none\", \"speed\": 0}");
+    server.send("DELETE", "/api/sandboxes/" + created.get("id").asText(), "", "");
 
-    assertThat(made.get("scenario").asText()).isEqualTo("calibration/loss-none");
-    assertThat(server.ask("GET", "/api/trends/standup?scenario=loss-none", "", "").statusCode())
+    assertThat(created.get("scenario").asText()).isEqualTo("calibration/loss-none");
+    assertThat(server.send("GET", "/api/trends/standup?scenario=loss-none", "", "").statusCode())
         .isEqualTo(200);
     assertThat(server.get("/api/scenarios/fsync-skipped").get("detail").asText())
         .endsWith("use safe/fsync-skipped or unsafe/fsync-skipped");
@@ -62,13 +62,13 @@ class ServerTest {
 
   @Test
   void aFullScenarioNameWinsOverALastPart() throws IOException {
-    assertThat(server.ask("GET", "/api/scenarios/multiple-leaders", "", "").body())
+    assertThat(server.send("GET", "/api/scenarios/multiple-leaders", "", "").body())
         .isEqualTo(Files.readString(Path.of("../scenarios/multiple-leaders.yaml")))
         .isNotEqualTo(Files.readString(Path.of("../scenarios/drills/multiple-leaders.yaml")));
   }
 
   @Test
-  void aCommandIsDoneOnceUnderItsId() {
+  void commandsAreIdempotentById() {
     String command = "{\"command\": \"chaos network heal\", \"id\": \"once\"}";
 
     JsonNode first = server.post(crisis + "/commands", command);
@@ -77,19 +77,20 @@ class ServerTest {
     assertThat(first.get("outcome")).hasSize(1);
     assertThat(second).isEqualTo(first);
     HttpResponse<String> other =
-        server.ask(
+        server.send(
             "POST", crisis + "/commands", "{\"command\": \"chaos clear\", \"id\": \"once\"}", "");
     assertThat(other.statusCode()).isEqualTo(409);
   }
 
   @Test
-  void alertsAreTakenAndSilenced() {
+  void alertsAreAcknowledgedAndSilenced() {
     JsonNode alert = server.get(crisis + "/alerts").get("alerts").get(0);
     String fingerprint = alert.get("fingerprint").asText();
 
-    JsonNode taken =
+    JsonNode acknowledged =
         server.post(crisis + "/alerts/" + fingerprint + "/acknowledge", "{\"by\": \"ada\"}");
-    assertThat(taken.get("acknowledged").get(fingerprint).get("by").asText()).isEqualTo("ada");
+    assertThat(acknowledged.get("acknowledged").get(fingerprint).get("by").asText())
+        .isEqualTo("ada");
 
     JsonNode silences =
         server.post(
@@ -97,13 +98,13 @@ class ServerTest {
             "{\"matchers\": [{\"name\": \"severity\", \"value\": \"warn|page\", \"isRegex\":"
                 + " true}]}");
     String id = silences.get("silences").get(0).get("id").asText();
-    JsonNode ended = RunningServer.json(server.ask("DELETE", crisis + "/silences/" + id, "", ""));
+    JsonNode ended = RunningServer.json(server.send("DELETE", crisis + "/silences/" + id, "", ""));
     assertThat(ended.get("silences").get(0).get("until"))
         .isEqualTo(ended.get("silences").get(0).get("from"));
   }
 
   @Test
-  void nobodyIsPagedForWhatIsSilenced() {
+  void silencedAlertsDoNotPage() {
     String quiet = "/api/sandboxes/" + server.sandboxAt("truth-crisis", 1, "").get("id").asText();
     server.post(
         quiet + "/silences",
@@ -111,19 +112,19 @@ class ServerTest {
             + " \"delay\": \"10s\", \"duration\": \"2m\"}");
     server.runTo(quiet, 130, "");
 
-    JsonNode heard = server.get(quiet + "/alerts");
-    assertThat(heard.get("alerts").findValuesAsText("state")).contains("firing");
-    assertThat(heard.get("pages")).isEmpty();
-    assertThat(heard.at("/silences/0/from").asDouble()).isEqualTo(11);
-    assertThat(heard.at("/silences/0/until").asDouble()).isEqualTo(131);
+    JsonNode alerts = server.get(quiet + "/alerts");
+    assertThat(alerts.get("alerts").findValuesAsText("state")).contains("firing");
+    assertThat(alerts.get("pages")).isEmpty();
+    assertThat(alerts.at("/silences/0/from").asDouble()).isEqualTo(11);
+    assertThat(alerts.at("/silences/0/until").asDouble()).isEqualTo(131);
 
     server.runTo(quiet, 250, "");
     assertThat(server.get(quiet + "/alerts").get("pages")).isNotEmpty();
   }
 
   @Test
-  void aRecordingHasTheSameHistoryAgain() {
-    HttpResponse<String> recording = server.ask("GET", crisis + "/recording", "", "");
+  void recordingReproducesTheRun() {
+    HttpResponse<String> recording = server.send("GET", crisis + "/recording", "", "");
     assertThat(recording.body()).contains("chaos network partition --nodes 1");
 
     String replayed =
@@ -137,19 +138,19 @@ class ServerTest {
   }
 
   @Test
-  void theReportJudgesWhatHasHappenedSoFar() {
+  void reportCoversTheRunSoFar() {
     JsonNode report = server.get(crisis + "/report");
 
     assertThat(report.get("virtualSeconds").asDouble()).isEqualTo(150);
     assertThat(report.get("traceHash")).isEqualTo(server.get(crisis).get("traceHash"));
-    assertThat(server.ask("GET", crisis + "/report?format=junit", "", "").body())
+    assertThat(server.send("GET", crisis + "/report?format=junit", "", "").body())
         .contains("<testsuite ");
-    assertThat(server.ask("GET", crisis + "/report?format=openmetrics", "", "").body())
+    assertThat(server.send("GET", crisis + "/report?format=openmetrics", "", "").body())
         .endsWith("# EOF\n");
   }
 
   @Test
-  void aForkHasTheSamePastAndAnotherFuture() {
+  void forkSharesTheHistoryAndThenDiverges() {
     JsonNode forked =
         server.post(
             crisis + "/forks",
@@ -165,18 +166,18 @@ class ServerTest {
   }
 
   @Test
-  void aSearchFindsABlindSpotAndEndsWhenItIsNotWanted() throws IOException {
+  void searchFindsABlindSpotAndCanBeCanceled() throws IOException {
     Path rules = Path.of("../scenarios/rules/blind-spots/absent-metric.yml");
-    String order =
+    String request =
         new ObjectMapper()
             .createObjectNode()
             .put("scenario", "plain-cluster")
             .put("rules", Files.readString(rules))
             .put("runs", 10_000)
             .toString();
-    String search = "/api/searches/" + server.post("/api/searches", order).get("id").asText();
+    String search = "/api/searches/" + server.post("/api/searches", request).get("id").asText();
     Poll.until(() -> !server.get(search).at("/result/findings").isEmpty());
-    server.ask("DELETE", search, "", "");
+    server.send("DELETE", search, "", "");
     Poll.until(() -> server.get(search).get("over").asBoolean());
 
     JsonNode result = server.get(search).get("result");
@@ -188,18 +189,18 @@ class ServerTest {
 
   @Test
   void aSweepHasTheRunsOfItsSeeds() throws IOException {
-    JsonNode begun =
+    JsonNode started =
         server.post("/api/sweeps", "{\"scenario\": \"calibration/loss-none\", \"lastSeed\": 5}");
-    String sweep = "/api/sweeps/" + begun.get("id").asText();
+    String sweep = "/api/sweeps/" + started.get("id").asText();
     Poll.until(() -> server.get(sweep).get("over").asBoolean());
 
     assertThat(server.get(sweep).get("done").asInt()).isEqualTo(5);
     assertThat(server.get(sweep).get("failed").asInt()).isZero();
-    List<String> runs = server.ask("GET", sweep + "/runs?from=2", "", "").body().lines().toList();
+    List<String> runs = server.send("GET", sweep + "/runs?from=2", "", "").body().lines().toList();
     assertThat(runs).hasSize(3);
-    assertThat(server.ask("GET", sweep + "/runs?failed=true", "", "").body()).isEmpty();
-    assertThat(server.ask("GET", sweep + "/scenario", "", "").body())
-        .isEqualTo(server.ask("GET", "/api/scenarios/calibration/loss-none", "", "").body());
+    assertThat(server.send("GET", sweep + "/runs?failed=true", "", "").body()).isEmpty();
+    assertThat(server.send("GET", sweep + "/scenario", "", "").body())
+        .isEqualTo(server.send("GET", "/api/scenarios/calibration/loss-none", "", "").body());
     JsonNode third = new ObjectMapper().readTree(runs.get(0));
     assertThat(third.get("seed").asInt()).isEqualTo(3);
 

@@ -29,13 +29,16 @@ class ShellEndpointsTest {
   private String onCall;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
-    JsonNode made = server.sandboxAt("partition-tolerance", 20, ", \"drill\": true");
-    sandbox = "/api/sandboxes/" + made.get("id").asText();
-    onCall = made.get("tokens").get("onCall").asText();
-    server.ask(
-        "POST", sandbox + "/clock", "{\"speed\": 5}", made.get("tokens").get("trainer").asText());
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
+    JsonNode created = server.sandboxAt("partition-tolerance", 20, ", \"drill\": true");
+    sandbox = "/api/sandboxes/" + created.get("id").asText();
+    onCall = created.get("tokens").get("onCall").asText();
+    server.send(
+        "POST",
+        sandbox + "/clock",
+        "{\"speed\": 5}",
+        created.get("tokens").get("trainer").asText());
   }
 
   @AfterAll
@@ -43,38 +46,38 @@ class ShellEndpointsTest {
     server.close();
   }
 
-  private JsonNode type(String line) {
-    return type(sandbox, onCall, line);
+  private JsonNode shell(String line) {
+    return shell(sandbox, onCall, line);
   }
 
-  private JsonNode type(String path, String token, String line) {
+  private JsonNode shell(String path, String token, String line) {
     String body = new ObjectMapper().createObjectNode().put("line", line).toString();
-    return RunningServer.json(server.ask("POST", path + "/shell", body, token));
+    return RunningServer.json(server.send("POST", path + "/shell", body, token));
   }
 
   @Test
-  void toolsReadTheLivingCluster() {
-    assertThat(type("etcdctl member list | wc -l").get("out").asText().strip()).isEqualTo("5");
-    assertThat(type("etcdtcl member list").get("err").asText()).contains("did you mean etcdctl");
+  void toolsReadTheRunningCluster() {
+    assertThat(shell("etcdctl member list | wc -l").get("out").asText().strip()).isEqualTo("5");
+    assertThat(shell("etcdtcl member list").get("err").asText()).contains("did you mean etcdctl");
   }
 
   @Test
   void aLineContinuesAfterItsQueries() {
-    JsonNode reply = type("sql 'SELECT 6 * 7' | grep -c 42; sql 'SELECT nothing'; echo $?");
+    JsonNode reply = shell("sql 'SELECT 6 * 7' | grep -c 42; sql 'SELECT nothing'; echo $?");
 
     assertThat(reply.get("out").asText()).isEqualTo("1\n1\n");
     assertThat(reply.get("err").asText()).startsWith("ERROR: 1:");
   }
 
-  /** Leadership moves after a heartbeat or two: the line waits for that. */
+  /** Leadership moves after a heartbeat or two, and the command waits for it. */
   @Test
-  void whatChangesTheClusterIsDoneAndAnswered() {
-    JsonNode made = server.sandboxAt("plain-cluster", 5, "");
-    String healthy = "/api/sandboxes/" + made.get("id").asText();
+  void mutatingCommandWaitsForItsResult() {
+    JsonNode created = server.sandboxAt("plain-cluster", 5, "");
+    String healthy = "/api/sandboxes/" + created.get("id").asText();
     String follower = membersWith(healthy, "false, false").get(0);
     server.post(healthy + "/clock", "{\"speed\": 1}");
 
-    JsonNode moved = type(healthy, "", "etcdctl move-leader " + follower);
+    JsonNode moved = shell(healthy, "", "etcdctl move-leader " + follower);
 
     assertThat(moved.get("out").asText()).as(moved.toString()).startsWith("Leadership transferred");
     assertThat(membersWith(healthy, "true, false")).containsExactly(follower);
@@ -82,7 +85,7 @@ class ShellEndpointsTest {
 
   /** IDs of the members with these values in the columns "is leader" and "is learner". */
   private List<String> membersWith(String path, String flags) {
-    return type(path, "", "etcdctl endpoint status --cluster")
+    return shell(path, "", "etcdctl endpoint status --cluster")
         .get("out")
         .asText()
         .lines()
@@ -93,13 +96,13 @@ class ShellEndpointsTest {
 
   @Test
   void onCallMayOperateButNotInjectFaults() {
-    assertThat(type("kubectl cordon etcd-4").get("exitCode").asInt()).isZero();
-    assertThat(type("chaos node crash --nodes etcd-1").get("err").asText())
+    assertThat(shell("kubectl cordon etcd-4").get("exitCode").asInt()).isZero();
+    assertThat(shell("chaos node crash --nodes etcd-1").get("err").asText())
         .contains("only the trainer can inject faults");
   }
 
   @Test
-  void aConversationGoesOverAWebSocket() throws InterruptedException, IOException {
+  void sessionWorksOverAWebSocket() throws InterruptedException, IOException {
     BlockingQueue<String> frames = new LinkedBlockingQueue<>();
     WebSocket.Listener listener =
         new WebSocket.Listener() {
@@ -119,16 +122,16 @@ class ShellEndpointsTest {
             .join();
 
     socket.sendText("runbook conflicts done 3", true).join();
-    assertThat(answer(frames).get("out").asText())
+    assertThat(nextReply(frames).get("out").asText())
         .contains("[x]  3  Review the conflict resolution policy");
     socket.sendText("ssh etcd-0", true).join();
-    assertThat(answer(frames).get("prompt").asText()).isEqualTo("oncall@etcd-0:~$ ");
+    assertThat(nextReply(frames).get("prompt").asText()).isEqualTo("oncall@etcd-0:~$ ");
     socket.sendText("date +%Y", true).join();
-    assertThat(answer(frames).get("out").asText()).isEqualTo("2026\n");
+    assertThat(nextReply(frames).get("out").asText()).isEqualTo("2026\n");
     socket.abort();
   }
 
-  private static JsonNode answer(BlockingQueue<String> frames)
+  private static JsonNode nextReply(BlockingQueue<String> frames)
       throws InterruptedException, IOException {
     return new ObjectMapper().readTree(String.valueOf(frames.poll(30, TimeUnit.SECONDS)));
   }

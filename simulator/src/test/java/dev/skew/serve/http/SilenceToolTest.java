@@ -11,22 +11,22 @@ import org.junit.jupiter.api.io.TempDir;
 class SilenceToolTest {
 
   @Test
-  void amtoolChangesTheSilencesOfTheSandbox(@TempDir Path folder) {
-    try (RunningServer server = new RunningServer(folder, "")) {
+  void amtoolChangesTheSilencesOfTheSandbox(@TempDir Path directory) {
+    try (RunningServer server = new RunningServer(directory, "")) {
       String path = "/api/sandboxes/" + server.sandboxAt("plain-cluster", 5, "").get("id").asText();
 
-      String id = type(server, path, "amtool silence add 'job=~et.*' -c upgrade").strip();
+      String id = shell(server, path, "amtool silence add 'job=~et.*' -c upgrade").strip();
 
       JsonNode stored = server.get(path + "/silences").get("silences");
       assertThat(stored).hasSize(1);
       assertThat(stored.toString()).contains(id, "et.*", "upgrade");
       assertThat(
-              type(server, path, "amtool silence expire " + id + "; amtool silence -q --expired"))
+              shell(server, path, "amtool silence expire " + id + "; amtool silence -q --expired"))
           .isEqualTo(id + "\n");
     }
   }
 
-  private static String type(RunningServer server, String path, String line) {
+  private static String shell(RunningServer server, String path, String line) {
     String body = new ObjectMapper().createObjectNode().put("line", line).toString();
     return server.post(path + "/shell", body).get("out").asText();
   }

@@ -36,7 +36,7 @@ class SqlQueueTest {
   }
 
   @Test
-  void aFullQueueRefusesQueriesUntilOneEnds() {
+  void aFullQueueRejectsQueriesUntilOneEnds() {
     for (int i = 0; i < SqlQueue.MAX_PENDING; i++) {
       assertThat(queue.submit("a", () -> 1)).isNotDone();
     }

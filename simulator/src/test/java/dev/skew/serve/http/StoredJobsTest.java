@@ -62,7 +62,7 @@ class StoredJobsTest {
 
   private static final String RULES = "groups: [{name: a, rules: [{alert: Down, expr: up == 0}]}]";
 
-  private static final Map<String, Map<String, ?>> ORDERS =
+  private static final Map<String, Map<String, ?>> REQUESTS =
       Map.of(
           "/api/sweeps", Map.of("scenario", SCENARIO, "lastSeed", 3, "model", 1),
           "/api/tunings", Map.of("scenario", SCENARIO, "rules", RULES, "lastSeed", 2, "model", 1),
@@ -79,11 +79,11 @@ class StoredJobsTest {
 
   @BeforeAll
   @Timeout(300)
-  void killAndRestart(@TempDir Path folder) throws Exception {
-    try (ServerProcess first = ServerProcess.start(folder)) {
+  void killAndRestart(@TempDir Path directory) throws Exception {
+    try (ServerProcess first = ServerProcess.start(directory)) {
       unpolled = submit(first, "/api/sweeps", Map.of("scenario", SCENARIO, "lastSeed", 1));
-      ORDERS.forEach((route, order) -> finished.add(submit(first, route, order)));
-      awaitStored(first, folder);
+      REQUESTS.forEach((route, body) -> finished.add(submit(first, route, body)));
+      awaitStored(first, directory);
       for (String job : finished) {
         for (String resource :
             job.contains("sweeps")
@@ -94,18 +94,18 @@ class StoredJobsTest {
       }
       interrupted = submit(first, "/api/sweeps", Map.of("scenario", SCENARIO, "lastSeed", 100_000));
     }
-    server = new RunningServer(folder, "");
+    server = new RunningServer(directory, "");
   }
 
-  private static String submit(ServerProcess server, String route, Map<String, ?> order) {
+  private static String submit(ServerProcess server, String route, Map<String, ?> body) {
     return route
         + "/"
-        + server.post(route, order).orElseThrow(() -> new AssertionError(route)).get("id").asText();
+        + server.post(route, body).orElseThrow(() -> new AssertionError(route)).get("id").asText();
   }
 
   /** Watches the database, so that no request can be what stores a result. */
-  private static void awaitStored(ServerProcess server, Path folder) throws SQLException {
-    try (Connection connection = JournalSettings.file(folder).connect();
+  private static void awaitStored(ServerProcess server, Path directory) throws SQLException {
+    try (Connection connection = JournalSettings.file(directory).connect();
         PreparedStatement sql =
             connection.prepareStatement("SELECT 1 FROM job WHERE NOT finished")) {
       for (boolean running = true; running; server.run(Duration.ofMillis(50))) {
@@ -122,9 +122,9 @@ class StoredJobsTest {
   }
 
   @Test
-  void finishedJobsAnswerAsBeforeEvenAfterDelete() {
+  void finishedJobsRespondAsBeforeEvenAfterDelete() {
     for (String job : finished) {
-      JsonNode status = RunningServer.json(server.ask("DELETE", job, "", ""));
+      JsonNode status = RunningServer.json(server.send("DELETE", job, "", ""));
       assertThat(status.get("over").asBoolean()).as(job).isTrue();
       assertThat(status.get("model").asInt()).as(job).isEqualTo(1);
       assertThat(status.hasNonNull("problem")).as("%s", status).isFalse();
@@ -155,11 +155,11 @@ class StoredJobsTest {
 
   @Test
   void anUnknownModelIsRejected() {
-    ORDERS.forEach(
-        (route, order) ->
+    REQUESTS.forEach(
+        (route, body) ->
             assertThat(
                     server
-                        .post(route, json(order).replace("\"model\":1", "\"model\":99"))
+                        .post(route, json(body).replace("\"model\":1", "\"model\":99"))
                         .get("detail")
                         .asText())
                 .startsWith("unknown model 99"));
@@ -168,13 +168,13 @@ class StoredJobsTest {
   @Test
   void anInterruptedJobIsGoneAndAnUnknownOneIsNotFound() {
     for (String resource : List.of("", "/runs", "/scenario")) {
-      HttpResponse<String> response = server.ask("GET", interrupted + resource, "", "");
+      HttpResponse<String> response = server.send("GET", interrupted + resource, "", "");
 
       assertThat(response.statusCode()).isEqualTo(410);
       assertThat(response.body())
           .contains("its server stopped before it finished; submit it again");
     }
-    assertThat(server.ask("GET", "/api/sweeps/none", "", "").statusCode()).isEqualTo(404);
+    assertThat(server.send("GET", "/api/sweeps/none", "", "").statusCode()).isEqualTo(404);
   }
 
   @Test
@@ -184,10 +184,10 @@ class StoredJobsTest {
       int first = 10 * i;
       callers.add(Executors.callable(() -> assertSweeps(first)));
     }
-    ORDERS.forEach(
-        (route, order) -> {
-          Runnable caller = () -> cancel(start(route, order));
-          String shared = start(route, order);
+    REQUESTS.forEach(
+        (route, body) -> {
+          Runnable caller = () -> cancel(start(route, body));
+          String shared = start(route, body);
           callers.add(Executors.callable(caller));
           callers.addAll(Collections.nCopies(2, Executors.callable(() -> cancel(shared))));
         });
@@ -211,15 +211,15 @@ class StoredJobsTest {
   }
 
   private void cancel(String job) {
-    assertThat(server.ask("DELETE", job, "", "").statusCode()).isEqualTo(200);
+    assertThat(server.send("DELETE", job, "", "").statusCode()).isEqualTo(200);
     awaitOver(job);
   }
 
-  private String start(String route, Map<String, ?> order) {
-    return route + "/" + server.post(route, json(order)).get("id").asText();
+  private String start(String route, Map<String, ?> body) {
+    return route + "/" + server.post(route, json(body)).get("id").asText();
   }
 
-  /** One caller polls at a time, which leaves the processors to the jobs. */
+  /** One caller polls at a time, which leaves the CPUs to the jobs. */
   private synchronized void awaitOver(String job) {
     Poll.until(
         () -> {
@@ -234,10 +234,10 @@ class StoredJobsTest {
   }
 
   private String text(String path) {
-    return server.ask("GET", path, "", "").body();
+    return server.send("GET", path, "", "").body();
   }
 
-  private static String json(Map<String, ?> order) {
-    return new ObjectMapper().valueToTree(order).toString();
+  private static String json(Map<String, ?> body) {
+    return new ObjectMapper().valueToTree(body).toString();
   }
 }

@@ -51,20 +51,20 @@ timeline:
 """;
 
   private final Map<String, String> paths = new HashMap<>();
-  private Path folder = Path.of("");
+  private Path directory = Path.of("");
   private RunningServer server;
   private JsonNode score;
   private JsonNode beforeSnapshot;
 
   @BeforeAll
   void storeEditAndRestart(@TempDir Path data) throws IOException, SQLException {
-    folder = data;
-    try (RunningServer first = new RunningServer(folder, "")) {
+    directory = data;
+    try (RunningServer first = new RunningServer(directory, "")) {
       for (String name :
           List.of("drill", "intact", "snapshot", "rules", "model", "scenario", "bytes", "type")) {
-        Map<String, Object> order =
+        Map<String, Object> request =
             Map.of("scenario", SCENARIO, "speed", 0, "model", name.equals("intact") ? 1 : 2);
-        paths.put(name, pathOf(first.post("/api/sandboxes", Bodies.text(order))));
+        paths.put(name, pathOf(first.post("/api/sandboxes", Bodies.text(request))));
         first.runTo(path(name), 10, "");
       }
       first.post(path("drill") + "/drill/hint", "{}");
@@ -89,7 +89,7 @@ timeline:
     update("bytes", "event_payload", new byte[] {1, 2, 3});
     update("snapshot", "event_payload", new byte[] {1, 2, 3});
     update("type", "event_ser_manifest", "sandbox-cloned");
-    server = new RunningServer(folder, "");
+    server = new RunningServer(directory, "");
   }
 
   @AfterAll
@@ -99,7 +99,7 @@ timeline:
 
   @Test
   void aFinishedDrillKeepsItsMedalsAndReportsTheDivergence() {
-    HttpResponse<String> report = server.ask("GET", path("drill") + "/drill/report", "", "");
+    HttpResponse<String> report = server.send("GET", path("drill") + "/drill/report", "", "");
 
     assertThat(score.path("medal").asText()).isEqualTo("gold");
     assertThat(server.get(path("drill") + "/drill/score")).isEqualTo(score);
@@ -134,7 +134,7 @@ timeline:
     JsonNode upload =
         server.post(
             "/api/recordings?speed=0",
-            server.ask("GET", path("intact") + "/recording", "", "").body());
+            server.send("GET", path("intact") + "/recording", "", "").body());
     String fork = pathOf(server.post(path("intact") + "/forks", "{}"));
     // A new command makes the recording's later checkpoints obsolete.
     server.post(pathOf(upload) + "/commands", "{\"command\": \"chaos node crash --nodes etcd-0\"}");
@@ -180,8 +180,8 @@ timeline:
     assertThat(problem.path("detail").asText()).contains(reason);
     assertThat(server.get("/api/sandboxes").findValues("unreadable"))
         .contains(problem.path("detail"));
-    assertThat(server.ask("DELETE", path(name), "", "").statusCode()).isEqualTo(204);
-    assertThat(server.ask("GET", path(name), "", "").statusCode()).isEqualTo(404);
+    assertThat(server.send("DELETE", path(name), "", "").statusCode()).isEqualTo(204);
+    assertThat(server.send("GET", path(name), "", "").statusCode()).isEqualTo(404);
     assertThat(server.get("/api/sandboxes").path("sandboxes"))
         .noneMatch(each -> pathOf(each).equals(path(name)));
   }
@@ -202,7 +202,7 @@ timeline:
 
   private void editPlan(String name, Consumer<ObjectNode> edit) throws IOException, SQLException {
     JsonNode event;
-    try (Connection connection = JournalSettings.file(folder).connect();
+    try (Connection connection = JournalSettings.file(directory).connect();
         Statement sql = connection.createStatement();
         ResultSet rows =
             sql.executeQuery("SELECT event_payload FROM event_journal" + firstEntry(name))) {
@@ -214,7 +214,7 @@ timeline:
   }
 
   private void update(String name, String column, Object value) throws SQLException {
-    try (Connection connection = JournalSettings.file(folder).connect();
+    try (Connection connection = JournalSettings.file(directory).connect();
         PreparedStatement sql =
             connection.prepareStatement(
                 "UPDATE event_journal SET " + column + " = ?" + firstEntry(name))) {

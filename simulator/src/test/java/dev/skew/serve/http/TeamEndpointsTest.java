@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left of sandboxes, on a server that was started anew. */
+/** The team's history survives sandbox deletion and a server restart. */
 class TeamEndpointsTest {
 
   private static final String DRILL =
@@ -22,14 +22,14 @@ class TeamEndpointsTest {
       """;
 
   @Test
-  void whatPeopleShowedOutlivesSandboxAndServer(@TempDir Path folder) {
-    try (RunningServer server = new RunningServer(folder, "")) {
-      rehearse(server, 120);
-      rehearse(server, 70);
-      rehearse(server, 5);
+  void drillResultsOutliveSandboxAndServer(@TempDir Path directory) {
+    try (RunningServer server = new RunningServer(directory, "")) {
+      playDrill(server, 120);
+      playDrill(server, 70);
+      playDrill(server, 5);
     }
 
-    try (RunningServer server = new RunningServer(folder, "")) {
+    try (RunningServer server = new RunningServer(directory, "")) {
       JsonNode clocks = server.get("/api/maturity").get("items").get(0);
       assertThat(clocks.get("source").asText()).isEqualTo("measured");
       assertThat(clocks.get("evidence").asText())
@@ -37,30 +37,31 @@ class TeamEndpointsTest {
 
       JsonNode trend = server.get("/api/trends/standup?scenario=wrong-clock");
       assertThat(trend.get("runs").findValuesAsText("verdict"))
-          .as("one was over, one was deleted after a minute, one before")
+          .as("one ended, one was deleted after a minute, and one earlier")
           .containsExactly("passed", "null");
       assertThat(trend.at("/dashboard/panels/0/rows/0/figures").findValuesAsText("value"))
           .allSatisfy(skew -> assertThat(Double.parseDouble(skew)).isBetween(299.0, 301.0));
     }
   }
 
-  /** Has a drill up to an instant, and deletes it. */
-  private static void rehearse(RunningServer server, int second) {
+  /** Runs a drill to the given second and deletes it. */
+  private static void playDrill(RunningServer server, int second) {
     // Under model 1, a drill ends with its scenario even if the fault remains.
-    Map<String, Object> order = Map.of("scenario", DRILL, "speed", 0, "drill", true, "model", 1);
-    JsonNode made = server.post("/api/sandboxes", new ObjectMapper().valueToTree(order).toString());
-    String sandbox = "/api/sandboxes/" + made.get("id").asText();
-    String trainer = made.get("tokens").get("trainer").asText();
+    Map<String, Object> request = Map.of("scenario", DRILL, "speed", 0, "drill", true, "model", 1);
+    JsonNode created =
+        server.post("/api/sandboxes", new ObjectMapper().valueToTree(request).toString());
+    String sandbox = "/api/sandboxes/" + created.get("id").asText();
+    String trainer = created.get("tokens").get("trainer").asText();
     server.runTo(sandbox, Math.min(second, 30), trainer);
     server.post(sandbox + "/drill/claim", "{\"claim\": \"clock-skew etcd-2\"}");
     server.runTo(sandbox, second, trainer);
-    assertThat(server.ask("DELETE", sandbox, "", trainer).statusCode()).isEqualTo(204);
+    assertThat(server.send("DELETE", sandbox, "", trainer).statusCode()).isEqualTo(204);
   }
 
   @Test
-  void badQuestionsAreAnsweredWithWhatWouldBeRight(@TempDir Path folder) {
-    try (RunningServer server = new RunningServer(folder, "")) {
-      assertThat(server.ask("PUT", "/api/maturity/answers", "{\"playboks\": 3}", "").body())
+  void invalidRequestsAreExplained(@TempDir Path directory) {
+    try (RunningServer server = new RunningServer(directory, "")) {
+      assertThat(server.send("PUT", "/api/maturity/answers", "{\"playboks\": 3}", "").body())
           .contains("did you mean playbooks?");
       assertThat(server.get("/api/trends/standup?scenario=truth-crysis").get("detail").asText())
           .isEqualTo("no finished runs of scenario 'truth-crysis'; did you mean truth-crisis?");

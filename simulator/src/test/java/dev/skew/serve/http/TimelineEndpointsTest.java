@@ -11,19 +11,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A drill in which links are slow from 10 to 30 seconds, and somebody restarts a store. */
+/** A drill in which links are slow from 10 to 30 seconds, and a responder restarts a store node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TimelineEndpointsTest {
 
   private RunningServer server;
-  private Rehearsal drill;
+  private SandboxFixture drill;
 
   @BeforeAll
-  void liveThroughADrill(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
-    drill = Rehearsal.of(server, 1, true);
+  void runDrill(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
+    drill = SandboxFixture.of(server, 1, true);
     server.runTo(drill.path(), 20, drill.trainer());
-    assertThat(ask("POST", "/shell", "{\"line\": \"kubectl delete pod store-1\"}", drill.onCall()))
+    assertThat(send("POST", "/shell", "{\"line\": \"kubectl delete pod store-1\"}", drill.onCall()))
         .extracting(HttpResponse::statusCode)
         .isEqualTo(200);
     server.runTo(drill.path(), 40, drill.trainer());
@@ -34,16 +34,16 @@ class TimelineEndpointsTest {
     server.close();
   }
 
-  private HttpResponse<String> ask(String method, String path, String body, String token) {
-    return server.ask(method, drill.path() + path, body, token);
+  private HttpResponse<String> send(String method, String path, String body, String token) {
+    return server.send(method, drill.path() + path, body, token);
   }
 
   private JsonNode get(String path, String token) {
-    return RunningServer.json(ask("GET", path, "", token));
+    return RunningServer.json(send("GET", path, "", token));
   }
 
   @Test
-  void bothSeeTheRunAndWhatPeopleDidInIt() {
+  void bothRolesSeeTheTimelineAndOperatorActions() {
     JsonNode timeline = get("/timeline", drill.onCall());
 
     assertThat(timeline).isEqualTo(get("/timeline", drill.trainer()));
@@ -54,7 +54,7 @@ class TimelineEndpointsTest {
   }
 
   @Test
-  void bothReadTheLogAroundAnInstant() {
+  void bothRolesReadTheLogAroundATime() {
     JsonNode lines = get("/log?at=20&level=debug", drill.onCall()).get("lines");
 
     assertThat(lines).isEqualTo(get("/log?at=20&level=debug", drill.trainer()).get("lines"));
@@ -67,45 +67,46 @@ class TimelineEndpointsTest {
   }
 
   @Test
-  void theTrainerAloneSeesWhatWasBroken() {
+  void onlyTheTrainerSeesFaults() {
     JsonNode faults = get("/faults", drill.trainer()).get("faults");
 
-    assertThat(faults).as("a restart by people on call is no fault").hasSize(1);
-    assertThat(faults.get(0).get("entry").asText()).isEqualTo(Rehearsal.FAULT_NAME);
+    assertThat(faults).as("a restart by a responder is not a fault").hasSize(1);
+    assertThat(faults.get(0).get("entry").asText()).isEqualTo(SandboxFixture.FAULT_NAME);
     assertThat(faults.get(0).get("from").asDouble()).isEqualTo(10);
     assertThat(faults.get(0).get("to").asDouble()).isEqualTo(30);
-    assertRefused("/faults");
+    assertForbidden("/faults");
   }
 
   @Test
-  void theTrainerAloneSeesWhatAFutureCanDoWithout() {
+  void onlyTheTrainerSeesTheActionsThatAForkCanOmit() {
     JsonNode acts = get("/forks", drill.trainer()).get("acts");
 
-    assertThat(acts.findValuesAsText("name")).containsExactly(Rehearsal.FAULT_NAME, "command-0");
-    assertRefused("/forks");
+    assertThat(acts.findValuesAsText("name"))
+        .containsExactly(SandboxFixture.FAULT_NAME, "command-0");
+    assertForbidden("/forks");
   }
 
   @Test
-  void theTrainerAloneSeesTheMessagesOfAnySecond() {
+  void onlyTheTrainerSeesPastMessages() {
     JsonNode second = get("/network?from=12&to=13", drill.trainer());
 
     assertThat(second.get("messages")).isNotEmpty();
     assertThat(second.get("messages"))
         .allSatisfy(message -> assertThat(message.get("arrived").asDouble()).isBetween(12.0, 13.0));
-    assertRefused("/network?from=12&to=13");
+    assertForbidden("/network?from=12&to=13");
   }
 
   @Test
-  void theTrainerAloneSeesWhichLinksWereBad() {
+  void onlyTheTrainerSeesFaultyLinks() {
     assertThat(get("/network?at=9", drill.trainer()).get("links")).isEmpty();
     assertThat(get("/network?at=20", drill.trainer()).get("links"))
         .isNotEmpty()
         .allSatisfy(link -> assertThat(link.get("delaySeconds").asDouble()).isEqualTo(0.073));
-    assertRefused("/network?at=20");
+    assertForbidden("/network?at=20");
   }
 
   @Test
-  void theTrainerSeesHowWritesBecameSafe() {
+  void trainerSeesHowWritesReachedQuorum() {
     JsonNode writes = get("/network", drill.trainer()).get("writes");
 
     assertThat(writes).isNotEmpty();
@@ -118,15 +119,16 @@ class TimelineEndpointsTest {
                   .isNotEmpty()
                   .doesNotContain(write.get("coordinator").asText());
               assertThat(write.get("copies").findValues("heard"))
-                  .as("whoever's answer decided is among them")
-                  .anyMatch(heard -> heard.asDouble() <= write.get("quorum").asDouble());
+                  .as("includes the acknowledgment that completed the quorum")
+                  .anyMatch(
+                      acknowledged -> acknowledged.asDouble() <= write.get("quorum").asDouble());
             });
   }
 
-  private void assertRefused(String path) {
-    HttpResponse<String> answer = ask("GET", path, "", drill.onCall());
+  private void assertForbidden(String path) {
+    HttpResponse<String> response = send("GET", path, "", drill.onCall());
 
-    assertThat(answer.statusCode()).isEqualTo(403);
-    assertThat(answer.body()).doesNotContain("chaos", Rehearsal.FAULT_NAME);
+    assertThat(response.statusCode()).isEqualTo(403);
+    assertThat(response.body()).doesNotContain("chaos", SandboxFixture.FAULT_NAME);
   }
 }

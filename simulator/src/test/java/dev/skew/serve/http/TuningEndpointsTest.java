@@ -42,8 +42,8 @@ class TuningEndpointsTest {
   private RunningServer server;
 
   @BeforeAll
-  void start(@TempDir Path folder) {
-    server = new RunningServer(folder, "");
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
   }
 
   @AfterAll
@@ -51,29 +51,29 @@ class TuningEndpointsTest {
     server.close();
   }
 
-  private JsonNode begin(Map<String, ?> change) {
-    Map<String, Object> order = new HashMap<>(Map.of("rules", RULES, "scenario", SCENARIO));
-    order.putAll(change);
-    return server.post("/api/tunings", new ObjectMapper().valueToTree(order).toString());
+  private JsonNode submit(Map<String, ?> change) {
+    Map<String, Object> request = new HashMap<>(Map.of("rules", RULES, "scenario", SCENARIO));
+    request.putAll(change);
+    return server.post("/api/tunings", new ObjectMapper().valueToTree(request).toString());
   }
 
   @Test
-  void rulesAreJudgedAsOnTheCommandLine() {
-    JsonNode begun = begin(Map.of("lastSeed", 8, "baseline", "off", "require", "recall>=0.95"));
-    String tuning = "/api/tunings/" + begun.get("id").asText();
+  void rulesAreEvaluatedAsOnTheCommandLine() {
+    JsonNode started = submit(Map.of("lastSeed", 8, "baseline", "off", "require", "recall>=0.95"));
+    String tuning = "/api/tunings/" + started.get("id").asText();
 
-    JsonNode told = server.awaitJob(tuning);
+    JsonNode status = server.awaitJob(tuning);
 
-    assertThat(told.get("done").asInt()).isEqualTo(8);
-    assertThat(told.at("/result/rules/0/silence/reason").asText())
+    assertThat(status.get("done").asInt()).isEqualTo(8);
+    assertThat(status.at("/result/rules/0/silence/reason").asText())
         .startsWith("still pending")
         .endsWith("(for: 5m)");
-    assertThat(told.at("/result/rules/0").has("advice")).isFalse();
-    assertThat(told.at("/result/required/0/met").asBoolean(true)).isFalse();
-    assertThat(told.at("/result/mistakes")).hasSize(8);
-    assertThat(told.at("/result/mistakes/0/fault").asText()).isEqualTo("clock-skew");
-    assertThat(told.at("/result/mistakes/0/fromSeconds").asInt()).isEqualTo(60);
-    assertThat(told.at("/order/rules").asText()).isEqualTo(RULES);
+    assertThat(status.at("/result/rules/0").has("advice")).isFalse();
+    assertThat(status.at("/result/required/0/met").asBoolean(true)).isFalse();
+    assertThat(status.at("/result/mistakes")).hasSize(8);
+    assertThat(status.at("/result/mistakes/0/fault").asText()).isEqualTo("clock-skew");
+    assertThat(status.at("/result/mistakes/0/fromSeconds").asInt()).isEqualTo(60);
+    assertThat(status.at("/order/rules").asText()).isEqualTo(RULES);
   }
 
   @Test
@@ -83,8 +83,8 @@ class TuningEndpointsTest {
         List.of(new RuleSource("clocks.yml", RULES), new RuleSource("up.yml", noisy));
     String crash = SCENARIO.replace("time jump --by +2s", "node crash");
 
-    JsonNode begun =
-        begin(
+    JsonNode started =
+        submit(
             Map.of(
                 "rules",
                 files,
@@ -94,7 +94,7 @@ class TuningEndpointsTest {
                 4,
                 "baseline",
                 "off,missed-scrape=5"));
-    JsonNode status = server.awaitJob("/api/tunings/" + begun.get("id").asText());
+    JsonNode status = server.awaitJob("/api/tunings/" + started.get("id").asText());
 
     assertThat(Contract.errors("Tuning", status)).isEmpty();
     assertThat(status.at("/result/rules/1/advice/bounds/0/event").asText())
@@ -104,7 +104,7 @@ class TuningEndpointsTest {
   }
 
   @Test
-  void aFutureOfOneFaultCanBeHadAgain() {
+  void singleFaultTrialCanBeReproduced() {
     String both = SCENARIO + "  - { at: 90s, for: 1m, fault: chaos network partition --nodes 1 }\n";
 
     assertThat(faults(both, "clock-skew").toString()).contains("time jump").doesNotContain("part");
@@ -114,8 +114,8 @@ class TuningEndpointsTest {
   }
 
   private JsonNode sandbox(String scenario, String fault) {
-    Map<String, Object> order = Map.of("scenario", scenario, "fault", fault, "speed", 0);
-    return server.post("/api/sandboxes", new ObjectMapper().valueToTree(order).toString());
+    Map<String, Object> request = Map.of("scenario", scenario, "fault", fault, "speed", 0);
+    return server.post("/api/sandboxes", new ObjectMapper().valueToTree(request).toString());
   }
 
   private JsonNode faults(String scenario, String fault) {
@@ -124,25 +124,25 @@ class TuningEndpointsTest {
   }
 
   @Test
-  void whoeverCancelsIsToldHowFarItWas() {
-    String tuning = "/api/tunings/" + begin(Map.of("lastSeed", 1000)).get("id").asText();
+  void cancellationReportsProgress() {
+    String tuning = "/api/tunings/" + submit(Map.of("lastSeed", 1000)).get("id").asText();
 
-    JsonNode told = RunningServer.json(server.ask("DELETE", tuning, "", ""));
+    JsonNode status = RunningServer.json(server.send("DELETE", tuning, "", ""));
 
-    assertThat(told.get("over").asBoolean()).isTrue();
-    assertThat(told.get("done").asInt()).isLessThan(1000);
-    assertThat(told.get("problem").asText()).isEqualTo("the job was canceled");
+    assertThat(status.get("over").asBoolean()).isTrue();
+    assertThat(status.get("done").asInt()).isLessThan(1000);
+    assertThat(status.get("problem").asText()).isEqualTo("the job was canceled");
   }
 
   @Test
-  void badOrdersAreAnsweredWithWhatWouldBeRight() {
-    assertThat(begin(Map.of("rules", "groups: []")).get("problems").toString())
+  void invalidRequestsAreExplained() {
+    assertThat(submit(Map.of("rules", "groups: []")).get("problems").toString())
         .contains("no alerting rules");
-    assertThat(begin(Map.of("lastSeed", 1)).get("detail").asText()).contains("2 to 1000");
-    assertThat(begin(Map.of("require", "luck>=1")).get("detail").asText())
+    assertThat(submit(Map.of("lastSeed", 1)).get("detail").asText()).contains("2 to 1000");
+    assertThat(submit(Map.of("require", "luck>=1")).get("detail").asText())
         .contains("unknown measure 'luck'");
     assertThat(
-            begin(Map.of("scenario", SCENARIO.replaceAll("(?s)timeline:.*", "")))
+            submit(Map.of("scenario", SCENARIO.replaceAll("(?s)timeline:.*", "")))
                 .get("detail")
                 .asText())
         .contains("has no faults to detect");

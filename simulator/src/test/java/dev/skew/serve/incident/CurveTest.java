@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class CurveTest {
 
   @Test
-  void thinningKeepsSpikesAndGaps() {
+  void downsamplingKeepsSpikesAndGaps() {
     List<Point> points = new ArrayList<>();
     for (int at = 0; at < 10_000; at++) {
       points.add(new Point(at, at % 7.0));

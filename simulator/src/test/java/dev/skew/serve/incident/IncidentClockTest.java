@@ -20,7 +20,7 @@ final class IncidentClockTest {
   }
 
   @Test
-  void aConstantLeadIsNoCompression() {
+  void aConstantOffsetIsNotCompression() {
     assertThat(new IncidentClock(Map.of(0L, SECOND, 90 * SECOND, 91 * SECOND)).isCompressed())
         .isFalse();
   }

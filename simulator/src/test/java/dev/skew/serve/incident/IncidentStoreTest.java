@@ -16,14 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class IncidentStoreTest {
 
   @Test
-  void storesInSqlite(@TempDir Path folder) throws JournalException {
-    assertStoresIncidents(JournalSettings.file(folder));
-    assertOnlyTheLatestJobReports(JournalSettings.file(folder));
+  void storesInSqlite(@TempDir Path directory) throws JournalException {
+    assertStoresIncidents(JournalSettings.file(directory));
+    assertOnlyTheLatestJobReports(JournalSettings.file(directory));
   }
 
   @Test
-  void storesInPostgres(@TempDir Path folder) throws Exception {
-    try (PostgresServer server = PostgresServer.in(folder)) {
+  void storesInPostgres(@TempDir Path directory) throws Exception {
+    try (PostgresServer server = PostgresServer.startIn(directory)) {
       JournalSettings journal =
           JournalSettings.postgres(
               server.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD);
@@ -61,8 +61,8 @@ final class IncidentStoreTest {
         new IncidentStore(
             journal, Clock.offset(clock, IncidentStore.HEARTBEAT_TIMEOUT.plusSeconds(1)));
 
-    store.begin("a", AnalysisKind.REPLAY, "old", 1);
-    store.begin("a", AnalysisKind.REPLAY, "new", 2);
+    store.start("a", AnalysisKind.REPLAY, "old", 1);
+    store.start("a", AnalysisKind.REPLAY, "new", 2);
 
     assertThat(store.advance("old", IncidentStore.DONE, 100, "{}")).isFalse();
     assertThat(store.advance("new", IncidentStore.RUNNING, 40, "")).isTrue();

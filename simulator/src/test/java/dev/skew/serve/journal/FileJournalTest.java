@@ -16,33 +16,33 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileJournalTest extends JournalContract {
 
-  /** SQLite takes the file's present size where the limit is below it. */
+  /** SQLite raises a lower limit to the file's current size. */
   private static final Config NO_MORE_PAGES =
       ConfigFactory.parseString(
           "pekko-persistence-jdbc.shared-databases.slick.db.properties.max_page_count = 1");
 
-  @TempDir Path folder = Path.of("");
+  @TempDir Path directory = Path.of("");
 
   @Override
-  JournalSettings newPlace() {
-    return JournalSettings.file(folder.resolve("new/with some name"));
+  JournalSettings newDatabase() {
+    return JournalSettings.file(directory.resolve("new/with some name"));
   }
 
   @Test
-  void aJournalThatCannotBeWrittenIsNamed() throws IOException {
+  void unwritableJournalIsReported() throws IOException {
     // Unlike permissions, a directory in the file's place also stops root.
-    Path file = Files.createDirectory(folder.resolve("journal.db"));
+    Path file = Files.createDirectory(directory.resolve("journal.db"));
 
-    assertThatThrownBy(() -> JournalSchema.prepare(JournalSettings.file(folder)))
+    assertThatThrownBy(() -> JournalSchema.prepare(JournalSettings.file(directory)))
         .isInstanceOf(JournalException.class)
         .hasMessage(file + ": not writable; choose a writable directory with --data");
   }
 
   @Test
-  void anotherFileIsNotTakenForAJournal() throws IOException {
-    Path file = Files.writeString(folder.resolve("journal.db"), "Dear diary, ".repeat(100));
+  void foreignFileIsRejected() throws IOException {
+    Path file = Files.writeString(directory.resolve("journal.db"), "Dear diary, ".repeat(100));
 
-    assertThatThrownBy(() -> JournalSchema.prepare(JournalSettings.file(folder)))
+    assertThatThrownBy(() -> JournalSchema.prepare(JournalSettings.file(directory)))
         .isInstanceOf(JournalException.class)
         .hasMessage(
             file + ": not a SQLite database; move the file or use a different --data directory");
@@ -51,32 +51,32 @@ class FileJournalTest extends JournalContract {
 
   @Test
   @ExtendWith(SilentLog.class)
-  void aFullDiskTakesNothingThatWasAcknowledged() throws Exception {
-    JournalSettings settings = newPlace();
+  void fullDiskLosesNoAcknowledgedWrite() throws Exception {
+    JournalSettings settings = newDatabase();
     JournalSchema.prepare(settings);
     execute(settings, "CREATE TABLE ballast AS SELECT zeroblob(1000000)");
     Integer[] many = IntStream.range(0, 500).boxed().toArray(Integer[]::new);
 
-    try (Library library = Library.open(settings, NO_MORE_PAGES)) {
-      library.write("a", 1000).join();
-      assertThat(library.tryWrite("a", many)).isFalse();
-      assertThat(library.read("a")).containsExactly(1000);
+    try (NumberSetStore store = NumberSetStore.open(settings, NO_MORE_PAGES)) {
+      store.write("a", 1000).join();
+      assertThat(store.tryWrite("a", many)).isFalse();
+      assertThat(store.read("a")).containsExactly(1000);
 
       execute(settings, "DROP TABLE ballast");
-      library.insist("a", many);
-      assertThat(library.read("a")).hasSize(501);
+      store.writeWithRetry("a", many);
+      assertThat(store.read("a")).hasSize(501);
     }
   }
 
   @Test
-  void belongsToOneServerAtATime(@TempDir Path folder) throws IOException, JournalException {
-    JournalSettings journal = JournalSettings.file(folder);
-    Closeable claim = journal.claim();
+  void belongsToOneServerAtATime(@TempDir Path directory) throws IOException, JournalException {
+    JournalSettings journal = JournalSettings.file(directory);
+    Closeable lock = journal.acquireExclusive();
 
-    assertThatThrownBy(journal::claim)
+    assertThatThrownBy(journal::acquireExclusive)
         .isInstanceOf(JournalException.class)
         .hasMessageContaining("in use by another server");
-    claim.close();
-    journal.claim().close();
+    lock.close();
+    journal.acquireExclusive().close();
   }
 }

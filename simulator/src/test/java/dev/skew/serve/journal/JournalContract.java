@@ -17,77 +17,78 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What every journal does, whichever database it is in. */
+/** Tests that every journal backend must pass. */
 abstract class JournalContract {
 
   private static final int PROCESSES = 8;
 
-  /** A place where no journal has been. */
-  abstract JournalSettings newPlace() throws Exception;
+  /** Settings for an empty database. */
+  abstract JournalSettings newDatabase() throws Exception;
 
   @Test
-  void whatWasAcknowledgedIsThereAfterARestart() throws Exception {
-    JournalSettings settings = newPlace();
-    try (Library library = Library.open(settings)) {
-      library.write("a", 1).join();
-      library.write("a", 2, 3).join();
-      library.write("b", 4).join();
+  void acknowledgedWritesSurviveARestart() throws Exception {
+    JournalSettings settings = newDatabase();
+    try (NumberSetStore store = NumberSetStore.open(settings)) {
+      store.write("a", 1).join();
+      store.write("a", 2, 3).join();
+      store.write("b", 4).join();
     }
 
-    try (Library library = Library.open(settings)) {
-      assertThat(library.read("a")).containsExactly(1, 2, 3);
-      assertThat(library.read("b")).containsExactly(4);
+    try (NumberSetStore store = NumberSetStore.open(settings)) {
+      assertThat(store.read("a")).containsExactly(1, 2, 3);
+      assertThat(store.read("b")).containsExactly(4);
     }
   }
 
   @Test
-  void aSnapshotStandsForTheEventsBeforeIt() throws Exception {
-    JournalSettings settings = newPlace();
+  void snapshotReplacesEarlierEvents() throws Exception {
+    JournalSettings settings = newDatabase();
     Integer[] numbers =
-        IntStream.range(0, 2 * Notebook.EVENTS_PER_SNAPSHOT).boxed().toArray(Integer[]::new);
-    try (Library library = Library.open(settings)) {
-      library.write("a", numbers).join();
-      library.awaitEventsDeleted();
+        IntStream.range(0, 2 * NumberSetEntity.EVENTS_PER_SNAPSHOT).boxed().toArray(Integer[]::new);
+    try (NumberSetStore store = NumberSetStore.open(settings)) {
+      store.write("a", numbers).join();
+      store.awaitEventsDeleted();
     }
     assertThat(count(settings, "event_journal")).isLessThan(numbers.length);
 
-    try (Library library = Library.open(settings)) {
-      assertThat(library.read("a")).containsExactly(numbers);
+    try (NumberSetStore store = NumberSetStore.open(settings)) {
+      assertThat(store.read("a")).containsExactly(numbers);
     }
   }
 
   @Test
   void eventsAreFoundByTheirTag() throws Exception {
-    try (Library library = Library.open(newPlace())) {
-      library.write("a", 1, 2, 3).join();
-      library.write("b", 4).join();
+    try (NumberSetStore store = NumberSetStore.open(newDatabase())) {
+      store.write("a", 1, 2, 3).join();
+      store.write("b", 4).join();
 
-      assertThat(library.events())
-          .containsExactlyElementsOf(Stream.of(1, 2, 3, 4).map(Notebook.Noted::new).toList());
+      assertThat(store.events())
+          .containsExactlyElementsOf(
+              Stream.of(1, 2, 3, 4).map(NumberSetEntity.Added::new).toList());
     }
   }
 
   @Test
-  void manyWriteAtOnce() throws Exception {
-    JournalSettings settings = newPlace();
-    try (Library library = Library.open(settings)) {
+  void concurrentWritesAreStored() throws Exception {
+    JournalSettings settings = newDatabase();
+    try (NumberSetStore store = NumberSetStore.open(settings)) {
       CompletableFuture.allOf(
               IntStream.range(0, 20)
-                  .mapToObj(i -> library.write("notebook-" + i % 5, i))
+                  .mapToObj(i -> store.write("notebook-" + i % 5, i))
                   .toArray(CompletableFuture<?>[]::new))
           .join();
     }
 
-    try (Library library = Library.open(settings)) {
+    try (NumberSetStore store = NumberSetStore.open(settings)) {
       for (int i = 0; i < 5; i++) {
-        assertThat(library.read("notebook-" + i)).containsExactly(i, i + 5, i + 10, i + 15);
+        assertThat(store.read("notebook-" + i)).containsExactly(i, i + 5, i + 10, i + 15);
       }
     }
   }
 
   @Test
-  void theTablesAreMadeOnceHoweverManyPrepareThem() throws Exception {
-    JournalSettings settings = newPlace();
+  void concurrentPreparationCreatesTheTablesOnce() throws Exception {
+    JournalSettings settings = newDatabase();
     ExecutorService processes = Executors.newFixedThreadPool(PROCESSES);
     try {
       List<Future<?>> prepared = new ArrayList<>();
@@ -111,8 +112,8 @@ abstract class JournalContract {
   }
 
   @Test
-  void tablesOfANewerVersionAreLeftAlone() throws Exception {
-    JournalSettings settings = newPlace();
+  void newerSchemaVersionIsRejected() throws Exception {
+    JournalSettings settings = newDatabase();
     JournalSchema.prepare(settings);
     execute(settings, "UPDATE journal_version SET version = 7");
 

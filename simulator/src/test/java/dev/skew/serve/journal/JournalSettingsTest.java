@@ -25,8 +25,8 @@ class JournalSettingsTest {
         "kind = postgresql, url = \"jdbc:postgresql://a:1,b:2/skew\", user = a, password = b"
             + "| postgresql://a:1,b:2/skew"
       })
-  void saysWhereTheJournalIs(String section, String place) throws JournalException {
-    assertThat(read(section)).hasToString(place);
+  void stringFormIsTheLocation(String section, String location) throws JournalException {
+    assertThat(read(section)).hasToString(location);
   }
 
   @ParameterizedTest
@@ -42,23 +42,24 @@ class JournalSettingsTest {
         "kind = file, folder = [a]| invalid configuration: String: 1: skew.journal.folder has type"
             + " LIST rather than STRING"
       })
-  void saysWhatIsWrongWithASection(String section, String message) {
+  void invalidSectionIsExplained(String section, String message) {
     assertThatThrownBy(() -> read(section))
         .isInstanceOf(JournalException.class)
         .hasMessage(message);
   }
 
   @Test
-  void aServerThatIsNotThereIsNamedWithItsPort() throws JournalException, IOException {
+  void unreachableServerIsReportedWithItsPort() throws JournalException, IOException {
     // Bound but not listening, so connections are refused.
     try (Socket reserved = new Socket()) {
       reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-      String place = "postgresql://127.0.0.1:" + reserved.getLocalPort() + "/skew";
-      JournalSettings settings = JournalSettings.postgres("jdbc:" + place, "skew", "s3cret");
+      String location = "postgresql://127.0.0.1:" + reserved.getLocalPort() + "/skew";
+      JournalSettings settings = JournalSettings.postgres("jdbc:" + location, "skew", "s3cret");
 
       assertThatThrownBy(() -> JournalSchema.prepare(settings))
           .isInstanceOf(JournalException.class)
-          .hasMessage(place + ": cannot connect; check that PostgreSQL is running and reachable");
+          .hasMessage(
+              location + ": cannot connect; check that PostgreSQL is running and reachable");
     }
   }
 

@@ -19,15 +19,15 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresJournalTest extends JournalContract {
 
   /** More than the failures that open the circuit breaker of the journal. */
-  private static final List<String> NOTEBOOKS =
+  private static final List<String> ENTITIES =
       IntStream.range(0, 12).mapToObj(i -> "notebook-" + i).toList();
 
   private static @Nullable PostgresServer started;
   private static int databases;
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws IOException, InterruptedException {
-    started = PostgresServer.in(folder);
+  static void start(@TempDir Path directory) throws IOException, InterruptedException {
+    started = PostgresServer.startIn(directory);
   }
 
   @AfterAll
@@ -42,7 +42,7 @@ class PostgresJournalTest extends JournalContract {
   }
 
   @Override
-  JournalSettings newPlace() throws Exception {
+  JournalSettings newDatabase() throws Exception {
     databases++;
     String name = "journal" + databases;
     execute(server().database("postgres"), "CREATE DATABASE " + name);
@@ -53,24 +53,24 @@ class PostgresJournalTest extends JournalContract {
   @Tag("soak") // waits for the circuit breaker; JournalOutageTest covers a short outage
   @ExtendWith(SilentLog.class)
   void nothingAcknowledgedIsLostInAnOutage() throws Exception {
-    JournalSettings settings = newPlace();
-    try (Library library = Library.open(settings)) {
-      NOTEBOOKS.forEach(each -> library.insist(each, 1));
+    JournalSettings settings = newDatabase();
+    try (NumberSetStore store = NumberSetStore.open(settings)) {
+      ENTITIES.forEach(each -> store.writeWithRetry(each, 1));
       server().crash();
-      assertThat(NOTEBOOKS.parallelStream().filter(each -> library.tryWrite(each, 2))).isEmpty();
+      assertThat(ENTITIES.parallelStream().filter(each -> store.tryWrite(each, 2))).isEmpty();
       server().start();
-      NOTEBOOKS.forEach(each -> library.insist(each, 3));
+      ENTITIES.forEach(each -> store.writeWithRetry(each, 3));
 
-      assertThat(NOTEBOOKS).allSatisfy(each -> assertThat(library.read(each)).contains(1, 3));
+      assertThat(ENTITIES).allSatisfy(each -> assertThat(store.read(each)).contains(1, 3));
     }
 
-    try (Library library = Library.open(settings)) {
-      assertThat(NOTEBOOKS).allSatisfy(each -> assertThat(library.read(each)).contains(1, 3));
+    try (NumberSetStore store = NumberSetStore.open(settings)) {
+      assertThat(ENTITIES).allSatisfy(each -> assertThat(store.read(each)).contains(1, 3));
     }
   }
 
   @Test
-  void aWrongPasswordIsSaid() {
+  void wrongPasswordIsReported() {
     assertThatThrownBy(
             () ->
                 JournalSchema.prepare(
@@ -82,7 +82,7 @@ class PostgresJournalTest extends JournalContract {
   }
 
   @Test
-  void aMissingDatabaseIsSaid() {
+  void missingDatabaseIsReported() {
     assertThatThrownBy(() -> JournalSchema.prepare(server().database("nowhere")))
         .isInstanceOf(JournalException.class)
         .hasMessage(

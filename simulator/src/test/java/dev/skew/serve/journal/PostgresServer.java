@@ -14,69 +14,73 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A PostgreSQL of its own, on a port of this machine that was free. */
+/** A private PostgreSQL server on a free local port. */
 public final class PostgresServer implements AutoCloseable {
 
   public static final String USER = "skew";
   public static final String PASSWORD = "s3cret";
 
-  /** Where Debian keeps the programs, by version; elsewhere they are on the path. */
+  /** Debian installs the programs here, by version; elsewhere they are on the path. */
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
-  /** PostgreSQL does not run as root; Debian's package brings this user. */
+  /** PostgreSQL does not run as root; Debian's package creates this user. */
   private static final String UNPRIVILEGED = "postgres";
 
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
   private final Path programs;
-  private final Path folder;
+  private final Path directory;
   private final int port;
 
-  private PostgresServer(Path programs, Path folder, int port) {
+  private PostgresServer(Path programs, Path directory, int port) {
     this.programs = programs;
-    this.folder = folder;
+    this.directory = directory;
     this.port = port;
   }
 
   /**
-   * Starts one, or ends a test that has none to start, and says so where people look.
+   * Starts a server, or skips the test with a message if PostgreSQL is not installed.
    *
-   * @param folder an empty one, for all that it writes
+   * @param directory an empty directory for its files
    */
-  public static PostgresServer in(Path folder) throws IOException, InterruptedException {
+  public static PostgresServer startIn(Path directory) throws IOException, InterruptedException {
     Optional<Path> programs = findPrograms();
     if (programs.isEmpty()) {
       String reason = "SKIPPED: nothing is tested with PostgreSQL, since there is no initdb";
       System.err.println(reason);
       assumeTrue(false, reason);
     }
-    PostgresServer server = new PostgresServer(programs.orElseThrow(), folder, FreePorts.next());
+    PostgresServer server = new PostgresServer(programs.orElseThrow(), directory, FreePorts.next());
     server.initialize();
-    // Whoever ends the tests early must not leave it behind.
+    // Stops the server if the tests are interrupted.
     Runtime.getRuntime().addShutdownHook(new Thread(server::close));
     server.start();
     return server;
   }
 
   private static Optional<Path> findPrograms() throws IOException {
-    List<Path> places = new ArrayList<>();
+    List<Path> candidates = new ArrayList<>();
     if (Files.isDirectory(DEBIAN)) {
       try (Stream<Path> versions = Files.list(DEBIAN)) {
-        versions.sorted(Comparator.reverseOrder()).forEach(each -> places.add(each.resolve("bin")));
+        versions
+            .sorted(Comparator.reverseOrder())
+            .forEach(each -> candidates.add(each.resolve("bin")));
       }
     }
     for (String each : System.getenv().getOrDefault("PATH", "").split(":", -1)) {
-      places.add(Path.of(each));
+      candidates.add(Path.of(each));
     }
-    return places.stream().filter(each -> Files.isExecutable(each.resolve("initdb"))).findFirst();
+    return candidates.stream()
+        .filter(each -> Files.isExecutable(each.resolve("initdb")))
+        .findFirst();
   }
 
   private void initialize() throws IOException, InterruptedException {
-    Path password = Files.writeString(folder.resolve("password"), PASSWORD);
+    Path password = Files.writeString(directory.resolve("password"), PASSWORD);
     if (IS_ROOT) {
       Files.setOwner(
-          folder,
-          folder
+          directory,
+          directory
               .getFileSystem()
               .getUserPrincipalLookupService()
               .lookupPrincipalByName(UNPRIVILEGED));
@@ -89,14 +93,14 @@ public final class PostgresServer implements AutoCloseable {
         "--no-sync");
   }
 
-  /** Starts it, again on the same port, and waits until it answers. */
+  /** Starts or restarts the server on its port, and waits until it is ready. */
   public void start() throws IOException, InterruptedException {
     String options =
         "-p %d -c listen_addresses=127.0.0.1 -c unix_socket_directories=".formatted(port);
-    run("pg_ctl", "start", "--silent", "--log=" + folder.resolve("log"), "--options=" + options);
+    run("pg_ctl", "start", "--silent", "--log=" + directory.resolve("log"), "--options=" + options);
   }
 
-  /** Ends it as a crash would. */
+  /** Stops the server without a clean shutdown. */
   public void crash() throws IOException, InterruptedException {
     run("pg_ctl", "stop", "--silent", "--mode=immediate");
   }
@@ -108,17 +112,17 @@ public final class PostgresServer implements AutoCloseable {
     }
     command.add(programs.resolve(program).toString());
     Collections.addAll(command, arguments);
-    command.add("--pgdata=" + folder.resolve("data"));
-    Path said = folder.resolve(program + ".log");
+    command.add("--pgdata=" + directory.resolve("data"));
+    Path output = directory.resolve(program + ".log");
     int status =
         new ProcessBuilder(command)
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(said.toFile())
+            .redirectOutput(output.toFile())
             .start()
             .waitFor();
 
-    assertThat(status).as("%s said: %s", command, Files.readString(said)).isZero();
+    assertThat(status).as("output of %s: %s", command, Files.readString(output)).isZero();
   }
 
   /** {@code 127.0.0.1:port}. */
@@ -136,11 +140,11 @@ public final class PostgresServer implements AutoCloseable {
 
   @Override
   public void close() {
-    if (Files.exists(folder.resolve("data/postmaster.pid"))) {
+    if (Files.exists(directory.resolve("data/postmaster.pid"))) {
       try {
         crash();
       } catch (IOException | InterruptedException e) {
-        throw new AssertionError("PostgreSQL does not end", e);
+        throw new AssertionError("cannot stop PostgreSQL", e);
       }
     }
   }

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
-/** For a test that provokes what would be logged, page after page. */
+/** Disables logging during tests that provoke many errors. */
 public final class SilentLog implements BeforeEachCallback, AfterEachCallback {
 
   private static final Logger ROOT = rootLogger();
-  private static final Level USUAL = ROOT.getLevel();
+  private static final Level DEFAULT_LEVEL = ROOT.getLevel();
 
   /** The number of running tests that use this extension. */
   private static int users;
@@ -28,7 +28,7 @@ public final class SilentLog implements BeforeEachCallback, AfterEachCallback {
 
   private static synchronized void addUsers(int change) {
     users += change;
-    ROOT.setLevel(users > 0 ? Level.OFF : USUAL);
+    ROOT.setLevel(users > 0 ? Level.OFF : DEFAULT_LEVEL);
   }
 
   /** SLF4J returns a substitute logger while another thread initializes it under this lock. */

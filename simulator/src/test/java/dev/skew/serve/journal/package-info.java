@@ -1,4 +1,4 @@
-/** What is acknowledged stays, in a file and in a real PostgreSQL, whatever happens to either. */
+/** Durability tests of the SQLite and PostgreSQL journals. */
 @NullMarked
 package dev.skew.serve.journal;
 

@@ -14,7 +14,7 @@ class ClockMapTest {
   private final ClockMap clock = new ClockMap(WALL, VIRTUAL, 10);
 
   @Test
-  void virtualTimeGoesOnAtItsSpeed() {
+  void virtualTimeAdvancesAtItsSpeed() {
     assertThat(clock.toVirtual(WALL + 1_500)).isEqualTo(VIRTUAL + 15_000);
     assertThat(clock.toWall(VIRTUAL + 15_000)).isEqualTo(WALL + 1_500);
     assertThat(clock.toVirtual(WALL - 1_500)).isEqualTo(VIRTUAL - 1_500);
@@ -22,7 +22,7 @@ class ClockMapTest {
   }
 
   @Test
-  void pauseIsOneInstantOfTheSandbox() {
+  void pauseMapsToOneVirtualTime() {
     clock.anchor(WALL + 1_000, VIRTUAL + 10_000, 0);
     assertThat(clock.toVirtual(WALL + 60_000)).isEqualTo(VIRTUAL + 10_000);
     assertThat(clock.toWall(VIRTUAL + 10_000)).isEqualTo(WALL + 1_000);
@@ -35,7 +35,7 @@ class ClockMapTest {
   }
 
   @Test
-  void whatWasLeaptOverHappenedWhenItLeapt() {
+  void skippedTimesMapToTheTimeOfTheJump() {
     clock.anchor(WALL + 1_000, VIRTUAL + 10_000, 0);
     clock.anchor(WALL + 5_000, VIRTUAL + 70_000, 0);
 
@@ -44,9 +44,9 @@ class ClockMapTest {
     assertThat(clock.toVirtual(WALL + 5_000)).isEqualTo(VIRTUAL + 70_000);
   }
 
-  /** A machine that is too slow for its speed is found behind, again and again. */
+  /** A machine that cannot sustain the speed falls behind at every anchor. */
   @Test
-  void timeNeverGoesBackThoughSandboxesFallBehind() {
+  void timeIsMonotonicWhenASandboxFallsBehind() {
     for (int second = 1; second <= 60; second++) {
       clock.anchor(WALL + second * 1_000L, VIRTUAL + second * 7_300L, 10);
     }
@@ -60,7 +60,7 @@ class ClockMapTest {
   }
 
   @Test
-  void wallClockThatIsSetBackStandsUntilItIsThereAgain() {
+  void wallClockThatIsSetBackIsClamped() {
     clock.anchor(WALL + 10_000, VIRTUAL + 100_000, 10);
     clock.anchor(WALL + 4_000, VIRTUAL + 110_000, 1);
 

@@ -30,12 +30,12 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * The dashboards for Grafana show what {@code skew dashboard} shows, by the same queries; run with
- * {@code -Dupdate=true} to write them anew.
+ * The Grafana dashboards use the same queries as {@code skew dashboard}; run with {@code
+ * -Dupdate=true} to regenerate them.
  */
 class GrafanaDashboardsTest {
 
-  private static final Path FOLDER = Path.of("../visualizer/grafana/dashboards");
+  private static final Path DIRECTORY = Path.of("../visualizer/grafana/dashboards");
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final long AT = 180 * SimTime.SECOND;
 
@@ -43,14 +43,14 @@ class GrafanaDashboardsTest {
   private static final int WIDTH = 12;
   private static final int HEIGHT = 8;
 
-  /** Between them they have something to show on every panel. */
+  /** Together, these give every panel data. */
   private static final List<String> SCENARIOS = List.of("truth-crisis", "retry-storm");
 
   @Test
-  void everyFileIsWhatTheDashboardsSay() throws IOException, ScenarioException {
-    List<Monitoring> runs = List.of(watch(SCENARIOS.get(0)), watch(SCENARIOS.get(1)));
+  void filesMatchTheBuiltInDashboards() throws IOException, ScenarioException {
+    List<Monitoring> runs = List.of(monitor(SCENARIOS.get(0)), monitor(SCENARIOS.get(1)));
     for (String name : Dashboards.titles().keySet()) {
-      Path file = FOLDER.resolve(name + ".json");
+      Path file = DIRECTORY.resolve(name + ".json");
       String written =
           JSON.writerWithDefaultPrettyPrinter().writeValueAsString(dashboard(name, runs)) + "\n";
       if (Boolean.getBoolean("update")) {
@@ -60,12 +60,12 @@ class GrafanaDashboardsTest {
     }
   }
 
-  /** As Grafana asks: a range, ending now, in wall time. */
+  /** Sends range queries, as Grafana does. */
   @Test
-  void everyQueryIsAnswered() throws IOException {
-    WatchedSandbox sandbox = new WatchedSandbox(ClockMap.absolute());
+  void everyQuerySucceeds() throws IOException {
+    PrometheusApiFixture sandbox = new PrometheusApiFixture(ClockMap.absolute());
     for (String name : Dashboards.titles().keySet()) {
-      JsonNode dashboard = JSON.readTree(FOLDER.resolve(name + ".json").toFile());
+      JsonNode dashboard = JSON.readTree(DIRECTORY.resolve(name + ".json").toFile());
       assertThat(dashboard.path("panels")).as(name).isNotEmpty();
       for (JsonNode target : dashboard.findValues("targets")) {
         for (JsonNode each : target) {
@@ -73,8 +73,8 @@ class GrafanaDashboardsTest {
           String request =
               "POST query_range?start=%d&end=%d&step=15&query=%s"
                   .formatted(
-                      WatchedSandbox.START,
-                      WatchedSandbox.END,
+                      PrometheusApiFixture.START,
+                      PrometheusApiFixture.END,
                       URLEncoder.encode(expression, StandardCharsets.UTF_8));
           assertThat(sandbox.send(request).status()).as(expression).isEqualTo(200);
         }
@@ -82,7 +82,7 @@ class GrafanaDashboardsTest {
     }
   }
 
-  private static Monitoring watch(String scenario) throws IOException, ScenarioException {
+  private static Monitoring monitor(String scenario) throws IOException, ScenarioException {
     String text = Files.readString(Path.of("../scenarios/" + scenario + ".yaml"));
     RunRequest request =
         new RunRequest(ScenarioReader.read(scenario, text), 42, List.of(), OptionalLong.of(AT));
@@ -105,9 +105,9 @@ class GrafanaDashboardsTest {
     source.put("name", "datasource").put("type", "datasource").put("query", "prometheus");
     ArrayNode panels = dashboard.putArray("panels");
     for (int i = 0; i < views.get(0).panels().size(); i++) {
-      int place = i;
+      int index = i;
       Map<String, Target> targets = new LinkedHashMap<>();
-      views.forEach(view -> collect(view.panels().get(place), targets));
+      views.forEach(view -> collect(view.panels().get(index), targets));
       panels.add(panel(views.get(0).panels().get(i), i, targets));
     }
     return dashboard;
@@ -115,7 +115,7 @@ class GrafanaDashboardsTest {
 
   private record Target(String legend, Unit unit) {}
 
-  /** A figure of the past is a point of the series that Grafana draws anyway. */
+  /** Skips past values, which are already points of the series that Grafana draws. */
   private static void collect(Panel panel, Map<String, Target> targets) {
     for (Row row : panel.rows()) {
       for (int i = 0; i < row.figures().size(); i++) {
@@ -134,19 +134,18 @@ class GrafanaDashboardsTest {
     }
   }
 
-  private static ObjectNode panel(Panel panel, int place, Map<String, Target> targets) {
-    ObjectNode drawn = JSON.createObjectNode();
-    drawn.put("id", place + 1).put("title", panel.title()).put("type", "timeseries");
-    drawn.put("description", panel.target().isEmpty() ? "" : "Target: " + panel.target());
+  private static ObjectNode panel(Panel panel, int index, Map<String, Target> targets) {
+    ObjectNode node = JSON.createObjectNode();
+    node.put("id", index + 1).put("title", panel.title()).put("type", "timeseries");
+    node.put("description", panel.target().isEmpty() ? "" : "Target: " + panel.target());
     int perLine = COLUMNS / WIDTH;
-    drawn
-        .putObject("gridPos")
-        .put("x", place % perLine * WIDTH)
-        .put("y", place / perLine * HEIGHT)
+    node.putObject("gridPos")
+        .put("x", index % perLine * WIDTH)
+        .put("y", index / perLine * HEIGHT)
         .put("w", WIDTH)
         .put("h", HEIGHT);
-    drawn.putObject("datasource").put("type", "prometheus").put("uid", "${datasource}");
-    ArrayNode queries = drawn.putArray("targets");
+    node.putObject("datasource").put("type", "prometheus").put("uid", "${datasource}");
+    ArrayNode queries = node.putArray("targets");
     targets.forEach(
         (query, target) ->
             queries
@@ -155,27 +154,29 @@ class GrafanaDashboardsTest {
                 .put("expr", target.unit() == Unit.RATE ? "1e6 * (" + query + ")" : query)
                 .put("legendFormat", target.legend()));
     String unit =
-        targets.values().stream().findFirst().map(target -> word(target.unit())).orElse("none");
-    ObjectNode fields = drawn.putObject("fieldConfig");
+        targets.values().stream()
+            .findFirst()
+            .map(target -> grafanaUnit(target.unit()))
+            .orElse("none");
+    ObjectNode fields = node.putObject("fieldConfig");
     fields.putObject("defaults").put("unit", unit);
     char id = 'A';
     for (Target target : targets.values()) {
-      if (!word(target.unit()).equals(unit)) {
+      if (!grafanaUnit(target.unit()).equals(unit)) {
         ObjectNode override = fields.withArray("overrides").addObject();
         override.putObject("matcher").put("id", "byFrameRefID").put("options", String.valueOf(id));
         override
             .putArray("properties")
             .addObject()
             .put("id", "unit")
-            .put("value", word(target.unit()));
+            .put("value", grafanaUnit(target.unit()));
       }
       id++;
     }
-    return drawn;
+    return node;
   }
 
-  /** As Grafana calls units. */
-  private static String word(Unit unit) {
+  private static String grafanaUnit(Unit unit) {
     return switch (unit) {
       case SHARE -> "percentunit";
       case SECONDS, OFFSET_SECONDS -> "s";

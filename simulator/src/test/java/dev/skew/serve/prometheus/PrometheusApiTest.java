@@ -1,7 +1,7 @@
 package dev.skew.serve.prometheus;
 
-import static dev.skew.serve.prometheus.WatchedSandbox.END;
-import static dev.skew.serve.prometheus.WatchedSandbox.START;
+import static dev.skew.serve.prometheus.PrometheusApiFixture.END;
+import static dev.skew.serve.prometheus.PrometheusApiFixture.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,12 +13,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests as Grafana sends them, and what a real Prometheus 2.42 answered to the same samples. */
+/**
+ * Compares responses to Grafana's requests with those of a real Prometheus 2.42 on the same
+ * samples.
+ */
 class PrometheusApiTest {
 
   private static final String TRUNCATED = ",\"warnings\":[\"results truncated due to limit\"]}";
 
-  private final WatchedSandbox sandbox = new WatchedSandbox(ClockMap.absolute());
+  private final PrometheusApiFixture sandbox = new PrometheusApiFixture(ClockMap.absolute());
 
   @Test
   void grafanaSavesAndTestsADataSource() {
@@ -49,15 +52,15 @@ class PrometheusApiTest {
 
   @Test
   void variablesAndTheMetricsBrowserFindSeries() {
-    String span = "start=%d&end=%d&limit=40000".formatted(START, END);
+    String range = "start=%d&end=%d&limit=40000".formatted(START, END);
 
-    assertThat(sandbox.text("GET label/job/values?match%5B%5D=up&" + span))
+    assertThat(sandbox.text("GET label/job/values?match%5B%5D=up&" + range))
         .isEqualTo(success("[\"etcd\",\"kube-state-metrics\",\"node\"]"));
     assertThat(sandbox.text("GET label/U__job/values?match%5B%5D=%7B__name__%3D~%22up%22%2C%7D"))
         .isEqualTo(success("[\"etcd\",\"kube-state-metrics\",\"node\"]"));
-    assertThat(sandbox.text("POST labels match%5B%5D=up&match%5B%5D=job%3Aup%3Asum&" + span))
+    assertThat(sandbox.text("POST labels match%5B%5D=up&match%5B%5D=job%3Aup%3Asum&" + range))
         .isEqualTo(success("[\"__name__\",\"instance\",\"job\",\"region\"]"));
-    assertThat(sandbox.text("GET series?match%5B%5D=job%3Aup%3Asum&" + span))
+    assertThat(sandbox.text("GET series?match%5B%5D=job%3Aup%3Asum&" + range))
         .isEqualTo(
             success(
                 "[{\"__name__\":\"job:up:sum\",\"job\":\"etcd\"},"
@@ -82,7 +85,7 @@ class PrometheusApiTest {
         "GET metadata?limit=1",
         "GET query?query=up&limit=1"
       })
-  void whatIsCutShortSaysSo(String request) {
+  void truncatedResultsHaveAWarning(String request) {
     JsonNode data = sandbox.data(request);
 
     assertThat(data.has("result") ? data.path("result") : data).hasSize(1);
@@ -91,7 +94,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void rulesStandWithTheirAlerts() {
+  void rulesIncludeTheirAlerts() {
     JsonNode groups = sandbox.data("GET rules").path("groups");
     JsonNode down = groups.path(0).path("rules").path(1);
 
@@ -125,7 +128,7 @@ class PrometheusApiTest {
         "up - up / up | division binds tighter than subtraction: a - b / a means a - (b / a);"
             + " better: (up - up) / up (1:1)",
       })
-  void queriesThatCannotMeanWhatTheySayAreExplained(String query, String info) {
+  void emptyOrSuspiciousQueriesAreExplained(String query, String info) {
     String encoded = URLEncoder.encode(query, StandardCharsets.UTF_8);
 
     assertThat(sandbox.infos("POST query query=" + encoded + "&time=" + END)).containsExactly(info);
@@ -138,12 +141,12 @@ class PrometheusApiTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"up", "up == 0", "absent(nothing)", "nothing or up", "up unless nothing", "1"})
-  void queriesWithAnAnswerNeedNoExplanation(String query) {
+  void queriesWithAResultHaveNoInfos(String query) {
     assertThat(sandbox.infos("POST query query=" + query + "&time=" + END)).isEmpty();
   }
 
   @Test
-  void rulesComeInPagesOfGroups() {
+  void rulesArePaginatedByGroup() {
     JsonNode first = sandbox.data("GET rules?type=record&exclude_alerts=true&group_limit=1");
     String token = first.path("groupNextToken").asText().replace(";", "%3B");
     JsonNode second = sandbox.data("GET rules?group_limit=1&group_next_token=" + token);
@@ -156,7 +159,7 @@ class PrometheusApiTest {
   }
 
   @Test
-  void targetsTellOfTheirLastScrape() {
+  void targetsReportTheirLastScrape() {
     JsonNode targets = sandbox.data("GET targets").path("activeTargets");
 
     assertThat(targets).hasSize(7);
@@ -196,32 +199,32 @@ class PrometheusApiTest {
   }
 
   @Test
-  void queriesWithoutAnAnswerAreNoBadRequests() {
+  void evaluationFailuresAreExecutionErrors() {
     QueryLimits few = new QueryLimits(11_000, 10, Duration.ofMinutes(1));
 
     assertThat(sandbox.send("GET query?query=up*on()up").status()).isEqualTo(422);
-    assertThat(new WatchedSandbox(ClockMap.absolute(), few).text("GET query?query=up[5m]"))
+    assertThat(new PrometheusApiFixture(ClockMap.absolute(), few).text("GET query?query=up[5m]"))
         .contains("\"execution\"", "too many samples");
   }
 
   @Test
-  void whatIsNotThereIsToldInPlainText() {
-    ApiAnswer unknown = sandbox.send("POST nothing");
-    ApiAnswer wrongVerb = sandbox.send("POST rules");
+  void unknownPathsAndMethodsGetPlainTextErrors() {
+    ApiHttpResponse unknown = sandbox.send("POST nothing");
+    ApiHttpResponse wrongMethod = sandbox.send("POST rules");
 
     assertThat(unknown.status()).isEqualTo(404);
     assertThat(unknown.contentType()).startsWith("text/plain");
-    assertThat(wrongVerb.status()).isEqualTo(405);
-    assertThat(wrongVerb.allowedMethods()).containsExactly("GET");
+    assertThat(wrongMethod.status()).isEqualTo(405);
+    assertThat(wrongMethod.allowedMethods()).containsExactly("GET");
   }
 
-  /** At 10x for 12 s, then a pause; a minute of the sandbox is 6 s on the wall. */
+  /** The sandbox runs at 10x for 12 s and then pauses; a virtual minute takes 6 s. */
   @Test
-  void dashboardsFollowTheClockOnTheWall() {
+  void dashboardsFollowTheWallClock() {
     long wall = 1_800_000_000;
     ClockMap clock = new ClockMap(wall * 1000, START * 1000, 10);
     clock.anchor((wall + 12) * 1000, (START + 120) * 1000, 0);
-    WatchedSandbox mapped = new WatchedSandbox(clock);
+    PrometheusApiFixture mapped = new PrometheusApiFixture(clock);
 
     JsonNode etcd =
         mapped

@@ -1,7 +1,7 @@
 package dev.skew.serve.prometheus;
 
-import static dev.skew.serve.prometheus.WatchedSandbox.END;
-import static dev.skew.serve.prometheus.WatchedSandbox.START;
+import static dev.skew.serve.prometheus.PrometheusApiFixture.END;
+import static dev.skew.serve.prometheus.PrometheusApiFixture.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -15,7 +15,8 @@ class WallClockQueryTest {
 
   @Test
   void seriesAreListedAfterALongPause() {
-    WatchedSandbox paused = new WatchedSandbox(new ClockMap(WALL * 1000, END * 1000, 0));
+    PrometheusApiFixture paused =
+        new PrometheusApiFixture(new ClockMap(WALL * 1000, END * 1000, 0));
     String range = "&start=" + (WALL + 3300) + "&end=" + (WALL + 3600);
 
     for (String path : List.of("label/instance/values", "labels", "series")) {
@@ -27,7 +28,8 @@ class WallClockQueryTest {
   @ParameterizedTest
   @ValueSource(ints = {60, 1000})
   void aSecondAheadIsOneVirtualSecondAtAnySpeed(int speed) {
-    WatchedSandbox fast = new WatchedSandbox(new ClockMap(WALL * 1000, END * 1000, speed));
+    PrometheusApiFixture fast =
+        new PrometheusApiFixture(new ClockMap(WALL * 1000, END * 1000, speed));
     long ahead = WALL + 1;
 
     assertThat(fast.data("GET query?query=time()&time=" + ahead).at("/result/1").asLong())
@@ -47,7 +49,7 @@ class WallClockQueryTest {
     clock.rebase(WALL * 1000, END * 1000);
 
     assertThat(
-            new WatchedSandbox(clock)
+            new PrometheusApiFixture(clock)
                 .data("GET query?query=up&time=" + (WALL + 3599))
                 .get("result"))
         .isNotEmpty();

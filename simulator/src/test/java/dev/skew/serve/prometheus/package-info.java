@@ -1,4 +1,4 @@
-/** Tests of the interface for dashboards, with requests as clients send them. */
+/** Tests of the Prometheus API, with requests as real clients send them. */
 @NullMarked
 package dev.skew.serve.prometheus;
 

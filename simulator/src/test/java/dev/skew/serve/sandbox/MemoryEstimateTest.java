@@ -104,16 +104,16 @@ class MemoryEstimateTest {
   }
 
   private static long bytesAfterStart(Scenario scenario, List<RuleGroup> rules) {
-    try (World world =
-        new World(
+    try (SandboxRun run =
+        new SandboxRun(
             RunRequest.of(scenario, 1),
             List.of(),
             MonitoringSetup.of(rules),
             List.of(),
             0,
             checkpoint -> {})) {
-      world.advanceTo(15 * SimTime.SECOND);
-      return world.estimatedBytes();
+      run.advanceTo(15 * SimTime.SECOND);
+      return run.estimatedBytes();
     }
   }
 

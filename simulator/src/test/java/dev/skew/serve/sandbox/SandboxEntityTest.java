@@ -49,16 +49,16 @@ class SandboxEntityTest {
         - { name: config, target: consensus, open: { rate: 20/s }, keys: { count: 5 }, mix: { write: 100 } }
       """;
 
-  private static final Plan PLAN =
-      new Plan(
+  private static final SandboxDefinition DEFINITION =
+      new SandboxDefinition(
           "s.yaml",
           SCENARIO,
           5,
           "",
-          Plan.Omission.NONE,
+          SandboxDefinition.Omission.NONE,
           false,
           3,
-          new Plan.Keys("", ""),
+          new SandboxDefinition.TokenHashes("", ""),
           Instant.EPOCH,
           Model.DEFAULT.number(),
           List.of(),
@@ -68,8 +68,8 @@ class SandboxEntityTest {
   private ActorTestKit kit;
 
   @BeforeEach
-  void start(@TempDir Path folder) throws JournalException {
-    JournalSettings journal = JournalSettings.file(folder);
+  void start(@TempDir Path directory) throws JournalException {
+    JournalSettings journal = JournalSettings.file(directory);
     JournalSchema.prepare(journal);
     kit = ActorTestKit.create(journal.pekkoConfig().withFallback(ConfigFactory.load()));
   }
@@ -83,7 +83,7 @@ class SandboxEntityTest {
     return kit.spawn(
         SandboxEntity.create(
             id,
-            new Worlds(
+            new SandboxRunFactory(
                 Clock.systemUTC(),
                 List.of(),
                 firing -> {},
@@ -93,108 +93,115 @@ class SandboxEntityTest {
   }
 
   private <T> T ask(
-      ActorRef<Command> sandbox, Function<ActorRef<StatusReply<T>>, Command> question) {
+      ActorRef<Command> sandbox, Function<ActorRef<StatusReply<T>>, Command> request) {
     return AskPattern.askWithStatus(
-            sandbox, question::apply, Duration.ofSeconds(30), kit.scheduler())
+            sandbox, request::apply, Duration.ofSeconds(30), kit.scheduler())
         .toCompletableFuture()
         .join();
   }
 
-  private <T> T look(ActorRef<Command> sandbox, Function<World, T> question) {
-    return ask(sandbox, replyTo -> new SandboxProtocol.Look<>(question, replyTo));
+  private <T> T query(ActorRef<Command> sandbox, Function<SandboxRun, T> function) {
+    return ask(sandbox, replyTo -> new SandboxProtocol.Query<>(function, replyTo));
   }
 
-  private Done act(ActorRef<Command> sandbox, String id, String line) {
-    return ask(sandbox, replyTo -> new SandboxProtocol.Act(id, line, true, replyTo));
+  private CommandResult execute(ActorRef<Command> sandbox, String id, String line) {
+    return ask(sandbox, replyTo -> new SandboxProtocol.Execute(id, line, true, replyTo));
   }
 
   private void runTo(ActorRef<Command> sandbox, int second) {
-    Pace pace = Pace.running(1).rushingTo(second * SimTime.SECOND);
+    Pace pace = Pace.running(1).fastForwardTo(second * SimTime.SECOND);
     ask(
         sandbox,
         (ActorRef<StatusReply<Pace>> replyTo) -> new SandboxProtocol.SetPace(old -> pace, replyTo));
-    Poll.until(() -> look(sandbox, World::nowNanos) >= second * SimTime.SECOND);
+    Poll.until(() -> query(sandbox, SandboxRun::nowNanos) >= second * SimTime.SECOND);
   }
 
   @Test
-  void livesAgainToTheSameInstantWithTheSameHistory() {
+  void recoversToTheSameTimeAndHistory() {
     ActorRef<Command> sandbox = start("a");
     ask(
         sandbox,
-        (ActorRef<StatusReply<Plan>> replyTo) ->
-            new SandboxProtocol.Create(PLAN, Pace.running(1).paused(), Past.NONE, replyTo));
+        (ActorRef<StatusReply<SandboxDefinition>> replyTo) ->
+            new SandboxProtocol.Create(
+                DEFINITION, Pace.running(1).paused(), InheritedHistory.NONE, replyTo));
     runTo(sandbox, 20);
-    Done crash = act(sandbox, "one", "chaos node crash --nodes etcd-1 --duration 5s");
+    CommandResult crash = execute(sandbox, "one", "chaos node crash --nodes etcd-1 --duration 5s");
     runTo(sandbox, 40);
-    act(sandbox, "two", "chaos network delay --latency 30ms");
+    execute(sandbox, "two", "chaos network delay --latency 30ms");
     runTo(sandbox, 60);
     Tick tick = new Tick("split-brain", 10, 60 * SimTime.SECOND);
     ask(
         sandbox,
-        (ActorRef<StatusReply<Handling>> replyTo) -> new SandboxProtocol.TickStep(tick, replyTo));
-    Checkpoint before = look(sandbox, World::checkpoint);
-    RunRequest history = look(sandbox, World::request);
+        (ActorRef<StatusReply<ResponderActivity>> replyTo) ->
+            new SandboxProtocol.TickStep(tick, replyTo));
+    Checkpoint before = query(sandbox, SandboxRun::checkpoint);
+    RunRequest history = query(sandbox, SandboxRun::request);
     kit.stop(sandbox);
 
-    ActorRef<Command> again = start("a");
+    ActorRef<Command> recovered = start("a");
 
-    assertThat(look(again, World::nowNanos)).isEqualTo(60 * SimTime.SECOND);
-    assertThat(look(again, World::checkpoint)).isEqualTo(before);
-    assertThat(act(again, "one", "chaos node crash --nodes etcd-1 --duration 5s")).isEqualTo(crash);
-    Checklist checklist = look(again, world -> world.checklists().of(tick.runbook()).orElseThrow());
+    assertThat(query(recovered, SandboxRun::nowNanos)).isEqualTo(60 * SimTime.SECOND);
+    assertThat(query(recovered, SandboxRun::checkpoint)).isEqualTo(before);
+    assertThat(execute(recovered, "one", "chaos node crash --nodes etcd-1 --duration 5s"))
+        .isEqualTo(crash);
+    Checklist checklist =
+        query(recovered, run -> run.checklists().of(tick.runbook()).orElseThrow());
     assertThat(checklist.items().get(9).sinceNanos()).hasValue(tick.atNanos());
     assertThat(crash.atNanos()).isEqualTo(20 * SimTime.SECOND);
     assertThat(crash.outcome()).extracting(FaultEvent::kind).containsExactly("fault-injected");
 
-    List<Checkpoint> undisturbed = new ArrayList<>();
+    List<Checkpoint> replayed = new ArrayList<>();
     new Simulation()
         .run(
             history,
             new RunListener() {
               @Override
               public void onCheckpoint(Checkpoint checkpoint) {
-                undisturbed.add(checkpoint);
+                replayed.add(checkpoint);
               }
             });
-    assertThat(undisturbed.get(59)).isEqualTo(before);
+    assertThat(replayed.get(59)).isEqualTo(before);
   }
 
   @Test
-  void goesAtItsPace() {
+  void advancesAtTheConfiguredSpeed() {
     ActorRef<Command> sandbox = start("b");
     ask(
         sandbox,
-        (ActorRef<StatusReply<Plan>> replyTo) ->
-            new SandboxProtocol.Create(PLAN, Pace.running(100), Past.NONE, replyTo));
-    long began = System.nanoTime();
-    long first = look(sandbox, World::nowNanos);
-    Poll.until(() -> look(sandbox, World::nowNanos) >= first + 60 * SimTime.SECOND);
+        (ActorRef<StatusReply<SandboxDefinition>> replyTo) ->
+            new SandboxProtocol.Create(
+                DEFINITION, Pace.running(100), InheritedHistory.NONE, replyTo));
+    long startNanos = System.nanoTime();
+    long first = query(sandbox, SandboxRun::nowNanos);
+    Poll.until(() -> query(sandbox, SandboxRun::nowNanos) >= first + 60 * SimTime.SECOND);
 
-    assertThat(System.nanoTime() - began).isGreaterThan(400_000_000L);
+    assertThat(System.nanoTime() - startNanos).isGreaterThan(400_000_000L);
   }
 
   @Test
-  void refusesWithReasons() {
-    assertThatThrownBy(() -> look(start("c"), World::nowNanos))
+  void rejectionsHaveReasons() {
+    assertThatThrownBy(() -> query(start("c"), SandboxRun::nowNanos))
         .hasMessageContaining("unknown sandbox c");
 
     ActorRef<Command> sandbox = start("d");
     ask(
         sandbox,
-        (ActorRef<StatusReply<Plan>> replyTo) ->
-            new SandboxProtocol.Create(PLAN, Pace.running(1).paused(), Past.NONE, replyTo));
+        (ActorRef<StatusReply<SandboxDefinition>> replyTo) ->
+            new SandboxProtocol.Create(
+                DEFINITION, Pace.running(1).paused(), InheritedHistory.NONE, replyTo));
     assertThatThrownBy(
             () ->
                 ask(
                     sandbox,
-                    (ActorRef<StatusReply<Plan>> replyTo) ->
+                    (ActorRef<StatusReply<SandboxDefinition>> replyTo) ->
                         new SandboxProtocol.Create(
-                            PLAN, Pace.running(1).paused(), Past.NONE, replyTo)))
+                            DEFINITION, Pace.running(1).paused(), InheritedHistory.NONE, replyTo)))
         .hasMessageContaining("already");
-    act(sandbox, "one", "chaos network heal");
-    assertThatThrownBy(() -> act(sandbox, "one", "chaos clear"))
+    execute(sandbox, "one", "chaos network heal");
+    assertThatThrownBy(() -> execute(sandbox, "one", "chaos clear"))
         .hasMessageContaining("a different command already has the id one");
     runTo(sandbox, 600);
-    assertThatThrownBy(() -> act(sandbox, "two", "chaos clear")).hasMessageContaining("has ended");
+    assertThatThrownBy(() -> execute(sandbox, "two", "chaos clear"))
+        .hasMessageContaining("has ended");
   }
 }

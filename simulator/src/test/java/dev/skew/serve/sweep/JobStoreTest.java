@@ -29,16 +29,16 @@ class JobStoreTest {
   private static final Query FAILED = new Query(Resource.RUNS, true, 1, 2);
 
   @Test
-  void sqliteMigratesStoresAndExpires(@TempDir Path folder) throws Exception {
-    JournalSettings journal = JournalSettings.file(folder);
+  void sqliteMigratesStoresAndExpires(@TempDir Path directory) throws Exception {
+    JournalSettings journal = JournalSettings.file(directory);
 
     assertMigrates(journal, "sqlite.sql");
     assertStoresAndExpires(journal);
   }
 
   @Test
-  void postgresMigratesStoresAndExpires(@TempDir Path folder) throws Exception {
-    try (PostgresServer server = PostgresServer.in(folder)) {
+  void postgresMigratesStoresAndExpires(@TempDir Path directory) throws Exception {
+    try (PostgresServer server = PostgresServer.startIn(directory)) {
       JournalSettings journal =
           JournalSettings.postgres(
               server.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD);

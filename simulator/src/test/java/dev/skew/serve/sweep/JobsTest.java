@@ -18,44 +18,44 @@ class JobsTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create();
 
-  private final Jobs jobs = new Jobs(KIT.system());
+  private final JobActors jobs = new JobActors(KIT.system());
 
   @AfterAll
-  static void end() {
+  static void shutDown() {
     KIT.shutdownTestKit();
   }
 
   @Test
-  void whatHasBegunIsFoundHoweverLongItTakesToGetReady() {
-    ServiceKey<Question> key = ServiceKey.create(Question.class, "job 1");
+  void startedJobIsFoundEvenIfItsSetupIsSlow() {
+    ServiceKey<Request> key = ServiceKey.create(Request.class, "job 1");
     CountDownLatch ready = new CountDownLatch(1);
 
-    jobs.begin(key, slow(ready)).toCompletableFuture().join();
+    jobs.start(key, slow(ready)).toCompletableFuture().join();
 
-    CompletionStage<String> asked = jobs.ask(key, Question::new);
+    CompletionStage<String> response = jobs.ask(key, Request::new);
     ready.countDown();
-    assertThat(asked.toCompletableFuture().join()).isEqualTo("here");
+    assertThat(response.toCompletableFuture().join()).isEqualTo("here");
   }
 
-  private record Question(ActorRef<String> asker) {}
+  private record Request(ActorRef<String> replyTo) {}
 
-  private static Behavior<Question> slow(CountDownLatch ready) {
+  private static Behavior<Request> slow(CountDownLatch ready) {
     return Behaviors.setup(
         context -> {
           ready.await();
           return Behaviors.receiveMessage(
-              question -> {
-                question.asker().tell("here");
+              request -> {
+                request.replyTo().tell("here");
                 return Behaviors.same();
               });
         });
   }
 
   @Test
-  void whatNobodyBeganIsCalledByItsName() {
-    ServiceKey<Question> key = ServiceKey.create(Question.class, "job 2");
+  void unknownJobIsNamedInTheError() {
+    ServiceKey<Request> key = ServiceKey.create(Request.class, "job 2");
 
-    assertThatThrownBy(() -> jobs.ask(key, Question::new).toCompletableFuture().join())
+    assertThatThrownBy(() -> jobs.ask(key, Request::new).toCompletableFuture().join())
         .hasCauseInstanceOf(SandboxException.class)
         .hasMessageContaining("unknown job 2");
   }

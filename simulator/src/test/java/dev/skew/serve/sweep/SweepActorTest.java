@@ -28,7 +28,7 @@ class SweepActorTest {
       ActorTestKit.create(
           ConfigFactory.parseString(
                   """
-              pekko.actor.serialization-bindings."dev.skew.serve.sandbox.Sent" = jackson-cbor
+              pekko.actor.serialization-bindings."dev.skew.serve.sandbox.PeerMessage" = jackson-cbor
               pekko.actor.testkit.typed.timefactor = 10
               """)
               .withFallback(ConfigFactory.load()));
@@ -45,10 +45,10 @@ class SweepActorTest {
 
   @Test
   void aWorkerThatOffersItselfTwiceLosesNoSeed() {
-    ActorRef<Sweep.Command> sweep = spawn(1, 2);
+    ActorRef<SweepCoordinator.Command> sweep = spawn(1, 2);
 
-    sweep.tell(new Sweep.Idle(worker.ref()));
-    sweep.tell(new Sweep.Idle(worker.ref()));
+    sweep.tell(new SweepCoordinator.Idle(worker.ref()));
+    sweep.tell(new SweepCoordinator.Idle(worker.ref()));
     runSeed();
     runSeed();
 
@@ -57,10 +57,10 @@ class SweepActorTest {
 
   @Test
   void theSeedOfALostWorkerGoesToAnIdleOne() {
-    ActorRef<Sweep.Command> sweep = spawn(1, 1);
+    ActorRef<SweepCoordinator.Command> sweep = spawn(1, 1);
     TestProbe<SweepWorker.Command> lost = KIT.createTestProbe();
-    sweep.tell(new Sweep.Idle(lost.ref()));
-    sweep.tell(new Sweep.Idle(worker.ref()));
+    sweep.tell(new SweepCoordinator.Idle(lost.ref()));
+    sweep.tell(new SweepCoordinator.Idle(worker.ref()));
 
     lost.stop();
     runSeed();
@@ -70,9 +70,9 @@ class SweepActorTest {
 
   @Test
   void theLargestSeedDoesNotOverflow() {
-    ActorRef<Sweep.Command> sweep = spawn(Long.MAX_VALUE, Long.MAX_VALUE);
+    ActorRef<SweepCoordinator.Command> sweep = spawn(Long.MAX_VALUE, Long.MAX_VALUE);
 
-    sweep.tell(new Sweep.Idle(worker.ref()));
+    sweep.tell(new SweepCoordinator.Idle(worker.ref()));
     runSeed();
 
     assertThat(runs(sweep)).isEqualTo(new JobReply(true, Long.MAX_VALUE + "\n"));
@@ -82,7 +82,7 @@ class SweepActorTest {
   void requestsAndRepliesCanBeSentToOtherServers() {
     for (Object message :
         List.of(
-            new Sweep.Read(new Query(Resource.RUNS, true, 3, 4), client.ref()),
+            new SweepCoordinator.Read(new Query(Resource.RUNS, true, 3, 4), client.ref()),
             new JobReply(true, "{}"),
             new SweepWorker.Work(new Workload("a", "b", 1), 2, spawn(1, 1)))) {
       assertThat(KIT.serializationTestKit().verifySerialization(message, false)).isEqualTo(message);
@@ -90,22 +90,24 @@ class SweepActorTest {
   }
 
   @Test
-  void aResultIsStoredAfterADatabaseOutage(@TempDir Path folder) throws Exception {
-    try (PostgresServer database = PostgresServer.in(folder)) {
+  void aResultIsStoredAfterADatabaseOutage(@TempDir Path directory) throws Exception {
+    try (PostgresServer database = PostgresServer.startIn(directory)) {
       JournalSettings journal =
           JournalSettings.postgres(
               database.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD);
       JournalSchema.prepare(journal);
       DurableJobs jobs = new DurableJobs(KIT.system(), journal);
       Sweeps sweeps = new Sweeps(KIT.system(), jobs, 0);
-      jobs.begin(Sweep.keyOf("a"), onFinished -> Sweep.create(order(1, 1), onFinished))
+      jobs.start(
+              SweepCoordinator.keyOf("a"),
+              onFinished -> SweepCoordinator.create(order(1, 1), onFinished))
           .toCompletableFuture()
           .join()
-          .tell(new Sweep.Idle(worker.ref()));
+          .tell(new SweepCoordinator.Idle(worker.ref()));
 
       database.crash();
       assertThat(outcome(sweeps.progress("a"))).contains("\"over\":false");
-      assertThat(outcome(sweeps.begin("b", new Workload("b", "", 1), 1, 1, MonitoringNotes.NONE)))
+      assertThat(outcome(sweeps.start("b", new Workload("b", "", 1), 1, 1, MonitoringNotes.NONE)))
           .startsWith("the job was not started");
       runSeed();
       assertThat(outcome(sweeps.progress("a")))
@@ -126,24 +128,25 @@ class SweepActorTest {
     }
   }
 
-  private static SweepOrder order(long first, long last) {
-    return new SweepOrder(
+  private static SweepSpec order(long first, long last) {
+    return new SweepSpec(
         "a", List.of(new Workload("a", "", 1)), first, last, null, MonitoringNotes.NONE);
   }
 
-  private static ActorRef<Sweep.Command> spawn(long first, long last) {
-    return KIT.spawn(Sweep.create(order(first, last), rows -> {}));
+  private static ActorRef<SweepCoordinator.Command> spawn(long first, long last) {
+    return KIT.spawn(SweepCoordinator.create(order(first, last), rows -> {}));
   }
 
   private void runSeed() {
     SweepWorker.Work work = worker.expectMessageClass(SweepWorker.Work.class);
     work.replyTo()
         .tell(
-            new Sweep.Done(worker.ref(), new SeedRun(work.seed(), true, work.seed() + "\n", null)));
+            new SweepCoordinator.Done(
+                worker.ref(), new SeedRun(work.seed(), true, work.seed() + "\n", null)));
   }
 
-  private JobReply runs(ActorRef<Sweep.Command> sweep) {
-    sweep.tell(new Sweep.Read(RUNS, client.ref()));
+  private JobReply runs(ActorRef<SweepCoordinator.Command> sweep) {
+    sweep.tell(new SweepCoordinator.Read(RUNS, client.ref()));
     return client.receiveMessage();
   }
 }

@@ -10,10 +10,10 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.Experiment;
-import dev.skew.rehearse.tune.RuleBook;
-import dev.skew.rehearse.tune.Trial;
+import dev.skew.rehearse.tune.RuleSet;
 import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.Tuning;
+import dev.skew.rehearse.tune.TuningTrial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,9 +53,9 @@ class TrialScenarioTest {
     tuner.next().forEach(trial -> tuner.add(tuner.run(trial)));
 
     assertThat(tuner.next())
-        .extracting(Trial::label)
+        .extracting(TuningTrial::label)
         .contains("rolling-restart", "pause", "traffic-swing");
-    for (Trial trial : tuner.next()) {
+    for (TuningTrial trial : tuner.next()) {
       assertWritten(text, trial);
     }
   }
@@ -69,10 +69,10 @@ class TrialScenarioTest {
     return new Tuner(
         new Simulation(),
         Tuner.Setup.of(
-            RuleBook.of(rules, Routing.usual()), List.of(experiment), Tuning.Seeds.of(1, 2)));
+            RuleSet.of(rules, Routing.usual()), List.of(experiment), Tuning.Seeds.of(1, 2)));
   }
 
-  private static void assertWritten(String base, Trial trial) throws ScenarioException {
+  private static void assertWritten(String base, TuningTrial trial) throws ScenarioException {
     Optional<String> text = TrialScenario.text(base, trial.scenario());
     assertThat(text).as("%s in %s", trial.label(), trial.scenario().name()).isPresent();
     Scenario written = ScenarioReader.read("written", text.get());

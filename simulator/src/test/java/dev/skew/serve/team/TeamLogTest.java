@@ -8,13 +8,13 @@ import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.maturity.Answers;
 import dev.skew.rehearse.maturity.Item;
 import dev.skew.rehearse.maturity.PastRun;
-import dev.skew.rehearse.maturity.PastRun.Met;
+import dev.skew.rehearse.maturity.PastRun.PastFault;
 import dev.skew.rehearse.simulation.Report.Verdict;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.journal.PostgresServer;
-import dev.skew.serve.team.Standing.Point;
+import dev.skew.serve.team.TeamAssessment.Point;
 import dev.skew.world.fault.spi.FaultClass;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,25 +43,25 @@ class TeamLogTest {
         Verdict.PASSED,
         Medal.GOLD,
         true,
-        List.of(new Met(List.of(FaultClass.CLOCK), Medal.GOLD, List.of("ClockSkewHigh"))),
+        List.of(new PastFault(List.of(FaultClass.CLOCK), Medal.GOLD, List.of("ClockSkewHigh"))),
         Map.of("max(skew)", 0.25));
   }
 
-  /** Every message is written and read, as between the servers of a cluster. */
+  /** Serializes every message, as a cluster does. */
   private static final Config CLUSTER =
       ConfigFactory.parseString(
               """
               pekko.actor.serialize-messages = on
-              pekko.actor.serialization-bindings."dev.skew.serve.sandbox.Sent" = jackson-cbor
+              pekko.actor.serialization-bindings."dev.skew.serve.sandbox.PeerMessage" = jackson-cbor
               """)
           .withFallback(ConfigFactory.load());
 
-  /** Asks a server that is started for this, and stopped again. */
-  private static <T> T ask(JournalSettings journal, Instant now, Function<Team, T> question) {
+  /** Starts a server, applies the request and stops the server. */
+  private static <T> T withServer(JournalSettings journal, Instant now, Function<Team, T> request) {
     ActorTestKit kit = ActorTestKit.create(journal.pekkoConfig().withFallback(CLUSTER));
     try {
       Clock clock = Clock.fixed(now, ZoneOffset.UTC);
-      return question.apply(
+      return request.apply(
           new Team(kit.spawn(TeamLog.create(clock)), kit.system().ignoreRef(), kit.scheduler()));
     } finally {
       kit.shutdownTestKit();
@@ -69,53 +69,57 @@ class TeamLogTest {
   }
 
   @Test
-  void outlivesItsServerInAFile(@TempDir Path folder) throws JournalException {
-    outlivesItsServer(JournalSettings.file(folder));
+  void survivesRestartWithFileJournal(@TempDir Path directory) throws JournalException {
+    assertSurvivesRestart(JournalSettings.file(directory));
   }
 
   @Test
-  void outlivesItsServerInPostgres(@TempDir Path folder)
+  void survivesRestartWithPostgres(@TempDir Path directory)
       throws JournalException, IOException, InterruptedException {
-    try (PostgresServer server = PostgresServer.in(folder)) {
-      outlivesItsServer(
+    try (PostgresServer server = PostgresServer.startIn(directory)) {
+      assertSurvivesRestart(
           JournalSettings.postgres(
               server.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD));
     }
   }
 
-  private static void outlivesItsServer(JournalSettings journal) throws JournalException {
+  private static void assertSurvivesRestart(JournalSettings journal) throws JournalException {
     JournalSchema.prepare(journal);
-    ask(
+    withServer(
         journal,
         MONDAY,
         team -> {
-          for (int i = 0; i < Memory.MOST_RUNS + 1; i++) { // with snapshots on the way
-            team.keep(drill(i, MONDAY)).toCompletableFuture().join();
+          for (int i = 0; i < Memory.MAX_RUNS + 1; i++) { // enough to trigger snapshots
+            team.addRun(drill(i, MONDAY)).toCompletableFuture().join();
           }
-          team.keep(drill(Memory.MOST_RUNS, TUESDAY)).toCompletableFuture().join();
-          return team.answer(new Answers(Map.of(Item.PLAYBOOKS, 3))).toCompletableFuture().join();
+          team.addRun(drill(Memory.MAX_RUNS, TUESDAY)).toCompletableFuture().join();
+          return team.setAnswers(new Answers(Map.of(Item.PLAYBOOKS, 3)))
+              .toCompletableFuture()
+              .join();
         });
 
-    Standing standing = ask(journal, TUESDAY, team -> team.standing().toCompletableFuture().join());
+    TeamAssessment assessment =
+        withServer(journal, TUESDAY, team -> team.assessment().toCompletableFuture().join());
     List<PastRun> runs =
-        ask(journal, TUESDAY, team -> team.runs("clock-desync", 3).toCompletableFuture().join());
+        withServer(
+            journal, TUESDAY, team -> team.runs("clock-desync", 3).toCompletableFuture().join());
 
-    assertThat(standing.maturity().points()).isEqualTo(5 + 5 + 5 + 5 + 5 + 3);
-    assertThat(standing.history()).containsExactly(new Point(LocalDate.of(2026, 12, 14), 28));
+    assertThat(assessment.maturity().points()).isEqualTo(5 + 5 + 5 + 5 + 5 + 3);
+    assertThat(assessment.history()).containsExactly(new Point(LocalDate.of(2026, 12, 14), 28));
     assertThat(runs).containsExactly(drill(198, MONDAY), drill(199, MONDAY), drill(200, MONDAY));
   }
 
   @Test
-  void aScoreFadesWithItsEvidence(@TempDir Path folder) throws JournalException {
-    JournalSettings journal = JournalSettings.file(folder);
+  void scoreDropsWhenItsEvidenceExpires(@TempDir Path directory) throws JournalException {
+    JournalSettings journal = JournalSettings.file(directory);
     JournalSchema.prepare(journal);
-    ask(journal, MONDAY, team -> team.keep(drill(1, MONDAY)).toCompletableFuture().join());
+    withServer(journal, MONDAY, team -> team.addRun(drill(1, MONDAY)).toCompletableFuture().join());
 
-    Standing later =
-        ask(
+    TeamAssessment later =
+        withServer(
             journal,
             Instant.parse("2027-02-01T09:00:00Z"),
-            team -> team.standing().toCompletableFuture().join());
+            team -> team.assessment().toCompletableFuture().join());
 
     assertThat(later.history()).extracting(Point::points).containsExactly(4, 0);
   }

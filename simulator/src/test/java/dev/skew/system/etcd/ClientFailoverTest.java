@@ -1,21 +1,21 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Report;
 import org.junit.jupiter.api.Test;
 
-/** The client sends about 600 requests after the fault, 200 of them in a member's turn. */
+/** The client sends about 600 requests after the fault, 200 to each member. */
 class ClientFailoverTest {
 
   private static final String KILL = "chaos node crash --kind kill --nodes etcd-2";
 
   private static double failed(String consensus, String workload, String fault) {
     Report report =
-        play(
+        simulate(
             """
             name: failover
             duration: 45s
@@ -39,7 +39,7 @@ class ClientFailoverTest {
   }
 
   @Test
-  void stoppingFollowerIsLeftBeforeItRefusesRequests() {
+  void clientLeavesAStoppingFollowerBeforeItRefusesRequests() {
     assertThat(failed("", "mix: { write: 1 }", "chaos unit stop --nodes etcd-2")).isZero();
   }
 
@@ -50,7 +50,7 @@ class ClientFailoverTest {
   }
 
   @Test
-  void frozenFollowerKeepsItsShare() {
+  void pausedFollowerKeepsReceivingRequests() {
     assertThat(failed("", "mix: { write: 1 }", "chaos node pause --nodes etcd-2"))
         .isGreaterThan(150);
   }
@@ -61,7 +61,7 @@ class ClientFailoverTest {
   }
 
   @Test
-  void onlyReadsAreRepeatedWhenTheirConnectionCloses() {
+  void onlyReadsAreRetriedWhenTheirConnectionCloses() {
     String frozenThenKilled = "chaos node pause --nodes etcd-2 && sleep 1s && " + KILL;
 
     assertThat(failed("", "mix: { linearizable: 1 }", frozenThenKilled)).isZero();

@@ -1,10 +1,10 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
-import static dev.skew.rehearse.simulation.Plays.read;
-import static dev.skew.rehearse.simulation.Plays.texts;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.read;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
+import static dev.skew.rehearse.simulation.TestScenarios.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.RandomSource;
@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Replacing members and rebuilding a cluster, and what the checkers make of it. */
+/** Member replacement and cluster rebuilds, and their effect on the checkers. */
 class DisasterRecoveryTest {
 
   private static final String CLUSTER =
@@ -38,7 +38,7 @@ class DisasterRecoveryTest {
   @Test
   void aRestoreThatLosesNothingViolatesNothing() {
     Report report =
-        play(
+        simulate(
             CLUSTER + "consensus: { initialClusterState: existing }\n",
             at(18, "chaos etcd snapshot-save"),
             at(20, "chaos etcd lose-data --nodes role:etcd"),
@@ -51,7 +51,7 @@ class DisasterRecoveryTest {
   @Test
   void writesAfterTheSnapshotAreReportedAsLostAlthoughTheirKeysAreWrittenAgain() {
     Report report =
-        play(
+        simulate(
             CLUSTER.replace("write: 1, linearizable: 1", "write: 1") + ALLOW_LOSS,
             at(10, "chaos etcd snapshot-save"),
             at(25, "chaos etcd snapshot-restore"));
@@ -61,9 +61,9 @@ class DisasterRecoveryTest {
   }
 
   @Test
-  void forcingAMemberThatHasEverythingViolatesNothing() {
+  void forcingAnUpToDateMemberViolatesNothing() {
     Report report =
-        play(
+        simulate(
             CLUSTER,
             at(18, "chaos etcd force-new-cluster --node etcd-1"),
             at(27, "chaos raft add-member --node etcd-0"),
@@ -76,9 +76,9 @@ class DisasterRecoveryTest {
   }
 
   @Test
-  void forcingAMemberThatWasDownLosesWhatItMissed() {
+  void forcingAMemberThatWasDownLosesTheWritesItMissed() {
     Report report =
-        play(
+        simulate(
             CLUSTER.replace("write: 1, linearizable: 1", "write: 1") + ALLOW_LOSS,
             at(8, "chaos raft move-leader --to etcd-0"),
             at(10, "chaos node crash --kind kill --nodes etcd-2"),
@@ -91,7 +91,7 @@ class DisasterRecoveryTest {
   @Test
   void aMemberWithoutDataCannotBeForced() {
     Report report =
-        play(
+        simulate(
             CLUSTER,
             at(18, "chaos etcd lose-data --nodes etcd-2"),
             at(20, "chaos etcd force-new-cluster --node etcd-2"));
@@ -149,7 +149,7 @@ class DisasterRecoveryTest {
     }
   }
 
-  /** None of these can lose a write, in whichever order and state they meet the cluster. */
+  /** None of these commands can lose a write, in any order or cluster state. */
   @Test
   void randomMaintenanceAndFaultsViolateNothing() {
     List<String> commands =
@@ -182,7 +182,7 @@ class DisasterRecoveryTest {
                   4 + i,
                   String.format(commands.get(random.nextInt(commands.size())), random.nextInt(4))));
 
-      assertThat(play(seed, scenario, script).violations()).as("seed %d", seed).isEmpty();
+      assertThat(simulate(seed, scenario, script).violations()).as("seed %d", seed).isEmpty();
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
-import static dev.skew.rehearse.simulation.Plays.texts;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
+import static dev.skew.rehearse.simulation.TestScenarios.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Report;
@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** A member of the group votes twice in a term, from the lie to what becomes of the liar. */
+/** Detection and removal of a Byzantine member that votes twice in a term. */
 class DoubleVoteTest {
 
-  private static final String LIE = "chaos node lie --what vote --probability 1 --nodes etcd-1";
+  private static final String DOUBLE_VOTE =
+      "chaos node lie --what vote --probability 1 --nodes etcd-1";
 
   @Test
-  void theLiarIsAccusedAndRemovedAndNobodyElse() {
+  void onlyTheByzantineMemberIsAccusedAndRemoved() {
     Report report = run(4, "voteEvidence: true");
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
@@ -34,7 +35,7 @@ class DoubleVoteTest {
   }
 
   @Test
-  void asInEtcdNobodyNoticesUnlessTheScenarioSaysSo() {
+  void doubleVotesAreUndetectedByDefaultAsInEtcd() {
     Report report = run(4, "preVote: false");
 
     assertThat(texts(report))
@@ -43,9 +44,9 @@ class DoubleVoteTest {
         .noneMatch(text -> text.contains("removed from the cluster for voting twice"));
   }
 
-  /** With an odd number of members the liar's vote can be the one that two majorities share. */
+  /** With an odd number of members, two majorities can overlap in only the Byzantine member. */
   @Test
-  void theCheckersSeeTwoLeadersThatALiarMadeInOneTerm() {
+  void checkersDetectTwoLeadersInOneTermAfterADoubleVote() {
     List<Report> reports =
         LongStream.rangeClosed(1, 8).mapToObj(seed -> run(seed, 3, "preVote: false")).toList();
 
@@ -80,6 +81,6 @@ class DoubleVoteTest {
             fault: chaos node crash --kind kill --nodes leader --duration 500ms
         """
             .formatted(members, consensus);
-    return play(seed, scenario, at(5, LIE));
+    return simulate(seed, scenario, at(5, DOUBLE_VOTE));
   }
 }

@@ -7,7 +7,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.oracle.PublicRules;
 import dev.skew.rehearse.monitor.ScrapedScenario;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -143,7 +143,8 @@ class EtcdAlertsTest {
 
   private static List<String> firing(
       int minutes, int rate, String sections, List<RuleGroup> rules) {
-    return ScrapedScenario.of(Plays.read(CLUSTER.formatted(minutes, rate) + sections), rules)
+    return ScrapedScenario.of(
+            TestScenarios.read(CLUSTER.formatted(minutes, rate) + sections), rules)
         .monitoring()
         .episodes()
         .stream()

@@ -2,7 +2,7 @@ package dev.skew.system.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,7 +74,7 @@ class EtcdMaintenanceTest {
       String first = shell.type("etcdctl get key --prefix --rev=2");
 
       assertThat(first).hasLineCount(2);
-      assertThat(shell.answer("etcdctl watch key --prefix --rev=2").out())
+      assertThat(shell.execute("etcdctl watch key --prefix --rev=2").out())
           .startsWith("PUT\n" + first);
     }
   }
@@ -192,8 +192,12 @@ class EtcdMaintenanceTest {
   void modelOneRejectsTheSettingsAndCommandsOfTheBackend() {
     String scenario = "name: a\nduration: 1m\nmodel: 1\ntopology: { nodes: [{ role: etcd }] }\n";
 
-    assertThat(Plays.problems(scenario + SMALL)).singleElement().asString().contains("raftOnly");
-    assertThat(Plays.problems(scenario + "timeline: [{ at: 1s, fault: chaos etcd defrag }]"))
+    assertThat(TestScenarios.problems(scenario + SMALL))
+        .singleElement()
+        .asString()
+        .contains("raftOnly");
+    assertThat(
+            TestScenarios.problems(scenario + "timeline: [{ at: 1s, fault: chaos etcd defrag }]"))
         .singleElement()
         .asString()
         .contains("raftOnly");

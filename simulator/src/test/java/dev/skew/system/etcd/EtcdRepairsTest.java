@@ -3,8 +3,8 @@ package dev.skew.system.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.shell.ShellAnswer;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.system.etcd.server.MemberId;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -139,7 +139,7 @@ class EtcdRepairsTest {
       assertThat(shell.type("sleep 10", "etcdctl get marker --print-value-only"))
           .isEqualTo("old\n");
       assertServes(shell, 3);
-      assertThat(Plays.measured(shell.finish(), "acknowledged-writes-lost")).isPositive();
+      assertThat(TestScenarios.measured(shell.finish(), "acknowledged-writes-lost")).isPositive();
     }
   }
 
@@ -153,7 +153,7 @@ class EtcdRepairsTest {
           restore("etcd-2"),
           start("etcd-2"),
           "sleep 10");
-      ShellAnswer health = shell.answer("etcdctl endpoint health");
+      ShellAnswer health = shell.execute("etcdctl endpoint health");
       assertThat(health.out()).hasLineCount(2);
       assertThat(health.err()).contains("etcd-2:2379 is unhealthy");
 
@@ -205,7 +205,7 @@ class EtcdRepairsTest {
             "consensus: { certificateExpiry: 300d }\n"
                 + fault("chaos etcd expire-certificate --nodes etcd-1"))) {
       String check = " openssl x509 -in /etc/kubernetes/pki/etcd/server.crt -noout -checkend 0";
-      assertThat(shell.answer("ssh etcd-1" + check))
+      assertThat(shell.execute("ssh etcd-1" + check))
           .isEqualTo(ShellAnswer.of("Certificate will expire").withExitCode(1));
       shell.run("ssh etcd-0" + check);
       assertThat(shell.type("openssl s_client -connect etcd-1:2379 | openssl x509 -noout -enddate"))
@@ -250,7 +250,7 @@ class EtcdRepairsTest {
           - { invariant: log-matching, verdict: open }
           - { invariant: commit-monotone, verdict: open }
         """;
-    try (EtcdShell shell = new EtcdShell(Plays.read(split), 30)) {
+    try (EtcdShell shell = new EtcdShell(TestScenarios.read(split), 30)) {
       assertThat(shell.type("etcdctl endpoint status | grep -c true")).isEqualTo("2\n");
       assertThat(shell.type("etcdctl --endpoints=etcd-0:2379 get east- --prefix")).isEmpty();
 
@@ -267,7 +267,7 @@ class EtcdRepairsTest {
       assertServes(shell, 5);
       Report report = shell.finish();
       assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
-      assertThat(Plays.measured(report, "acknowledged-writes-lost")).isZero();
+      assertThat(TestScenarios.measured(report, "acknowledged-writes-lost")).isZero();
     }
   }
 
@@ -323,11 +323,11 @@ class EtcdRepairsTest {
   }
 
   private static EtcdShell shell(String sections) {
-    return new EtcdShell(Plays.read(CLUSTER + sections), 15);
+    return new EtcdShell(TestScenarios.read(CLUSTER + sections), 15);
   }
 
   private static String fault(String line) {
-    return "timeline:\n" + Plays.entry(5, line);
+    return "timeline:\n" + TestScenarios.entry(5, line);
   }
 
   private static String id(EtcdShell shell, String node) {

@@ -9,10 +9,10 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.Bastion;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +23,7 @@ final class EtcdShell implements AutoCloseable {
 
   EtcdShell(String version, String sections) {
     this(
-        Plays.read(
+        TestScenarios.read(
             """
         name: etcd
         duration: 1h
@@ -49,25 +49,25 @@ final class EtcdShell implements AutoCloseable {
     bastion.advanceTo(seconds * SimTime.SECOND);
   }
 
-  /** The line that adds a member, and appends the variables that it prints to the member's file. */
+  /** The command line that adds a member and appends the printed variables to the member's file. */
   static String addMember(String node, String flags) {
     return "(set -o pipefail; etcdctl member add %1$s --peer-urls=http://%1$s:2380 %2$s | ssh %1$s sudo tee -a /etc/default/etcd)"
         .formatted(node, flags);
   }
 
-  /** The output and the errors of the last of some lines. */
+  /** Runs the lines and returns the stdout and stderr of the last one. */
   String type(String... lines) {
     String text = "";
     for (String line : lines) {
-      text = answer(line).text();
+      text = execute(line).text();
     }
     return text;
   }
 
-  /** Types lines that must succeed. */
+  /** Runs lines that must succeed. */
   void run(String... lines) {
     for (String line : lines) {
-      ShellAnswer answer = answer(line);
+      ShellAnswer answer = execute(line);
       assertThat(answer.exitCode()).as("%s%n%s", line, answer.text()).isZero();
     }
   }
@@ -79,7 +79,7 @@ final class EtcdShell implements AutoCloseable {
     return run.report();
   }
 
-  ShellAnswer answer(String line) {
+  ShellAnswer execute(String line) {
     List<ShellAnswer> answers = new ArrayList<>();
     long nanos = bastion.run().nowNanos();
     bastion.type("oncall", nanos, line, (act, number) -> true, answers::add);

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a node's version selects, and how a member starts and counts failed calls. */
+/** Version-dependent behavior, member startup and the counting of failed calls. */
 class EtcdVersionsTest {
 
   private static final String PARTITION =
@@ -94,7 +94,7 @@ class EtcdVersionsTest {
 
   private static long millisToServe(String delay) {
     Scenario scenario =
-        Plays.read(
+        TestScenarios.read(
             """
         name: restart
         duration: 15s

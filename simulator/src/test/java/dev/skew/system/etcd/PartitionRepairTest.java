@@ -1,9 +1,9 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.rehearse.simulation.Plays.entry;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
-import static dev.skew.rehearse.simulation.Plays.texts;
+import static dev.skew.rehearse.simulation.TestScenarios.entry;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
+import static dev.skew.rehearse.simulation.TestScenarios.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Report;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is done to a consensus group that has come apart, and what checkers see of it. */
+/** Repairs of a split consensus group, and their effect on the checkers. */
 class PartitionRepairTest {
 
   private static final String GROUP =
@@ -53,12 +53,12 @@ class PartitionRepairTest {
         - { invariant: commit-monotone, verdict: open }
       """;
 
-  private static final String CUT =
+  private static final String PARTITION =
       entry(10, "chaos network partition --nodes etcd-3,etcd-4,client-1 --clients --duration 15s");
   private static final String FORCE = entry(11, "chaos raft promote --force --nodes etcd-3,etcd-4");
 
   @Test
-  void aMemberThatIsStartedWhileItsNewDataIsCopiedStartsOnceMoreWithThem() {
+  void memberStartedDuringTheCopyRestartsWithTheNewData() {
     Report report = run(FORCE, entry(12, "chaos node restart --nodes etcd-3"));
 
     assertThat(texts(report))
@@ -67,10 +67,10 @@ class PartitionRepairTest {
   }
 
   @Test
-  void aMinorityThatIsPromotedByForceAcknowledgesWritesThatItsReturnLoses() {
+  void forcedMinorityLosesAcknowledgedWritesWhenItRejoins() {
     Report report =
         run(
-            CUT,
+            PARTITION,
             FORCE,
             entry(35, "chaos raft promote --nodes etcd-0,etcd-1,etcd-2"),
             entry(40, "chaos raft rejoin --nodes etcd-3,etcd-4"));
@@ -85,10 +85,10 @@ class PartitionRepairTest {
   }
 
   @Test
-  void aReplayOfItsLogBringsThemBack() {
+  void walReplayRecoversTheMinorityWrites() {
     Report report =
         run(
-            CUT,
+            PARTITION,
             FORCE,
             entry(35, "chaos raft promote --nodes etcd-0,etcd-1,etcd-2"),
             entry(36, "chaos raft replay-wal --node etcd-4"),
@@ -100,10 +100,10 @@ class PartitionRepairTest {
   }
 
   @Test
-  void whatSomebodyHasChangedSinceIsNotReplayed() {
+  void writesToChangedKeysAreNotReplayed() {
     Report report =
         run(
-            CUT,
+            PARTITION,
             FORCE,
             entry(30, "chaos raft promote --nodes etcd-0,etcd-1,etcd-2"),
             entry(31, "chaos raft replay-wal --node etcd-4"),
@@ -118,10 +118,10 @@ class PartitionRepairTest {
   }
 
   @Test
-  void aMemberThatComesBackAsOneOfTheOtherClusterStaysApart() {
+  void restartedMembersOfTheOtherClusterStaySeparate() {
     Report report =
         run(
-            CUT,
+            PARTITION,
             FORCE,
             entry(35, "chaos raft promote --nodes etcd-0,etcd-1,etcd-2"),
             entry(40, "chaos node restart --nodes etcd-3,etcd-4"),
@@ -131,10 +131,10 @@ class PartitionRepairTest {
         .anyMatch(text -> text.matches(".*multiple leaders: .+; promote one partition first"));
   }
 
-  /** A quorum of two is one by their own count only. */
+  /** The two members have a quorum only in their own configuration. */
   @Test
-  void aMinorityThatForceHasMadeAClusterDoesNotStopTheMajority() {
-    Report report = run(CUT, FORCE, entry(35, "chaos raft promote --nodes etcd-3,etcd-4"));
+  void forcedMinorityCannotFenceTheMajority() {
+    Report report = run(PARTITION, FORCE, entry(35, "chaos raft promote --nodes etcd-3,etcd-4"));
 
     assertThat(texts(report))
         .anyMatch(
@@ -147,8 +147,9 @@ class PartitionRepairTest {
   }
 
   @Test
-  void thoseWhoLeadAreNotGivenTheDataOfOthersWhoLeadToo() {
-    Report report = run(CUT, FORCE, entry(35, "chaos raft rejoin --nodes etcd-0,etcd-1,etcd-2"));
+  void rejoinIsRefusedWhileThereAreSeveralLeaders() {
+    Report report =
+        run(PARTITION, FORCE, entry(35, "chaos raft rejoin --nodes etcd-0,etcd-1,etcd-2"));
 
     assertThat(texts(report))
         .anyMatch(
@@ -157,9 +158,9 @@ class PartitionRepairTest {
                     && text.matches(".*multiple leaders: .+; promote one partition first"));
   }
 
-  /** The disaster that the force is for: nobody but the two is left. */
+  /** The intended use of {@code --force}: only two members survive. */
   @Test
-  void survivorsOfALostMajorityServeAgainAndTakeTheOthersIn() {
+  void survivorsOfALostMajorityServeAgainAndRejoinTheOthers() {
     Report report =
         run(
             entry(20, "chaos node crash --nodes etcd-0,etcd-1,etcd-2"),
@@ -186,7 +187,7 @@ class PartitionRepairTest {
         "chaos raft rejoin --nodes etcd-2 | etcdserver: no leader",
         "chaos raft promote --nodes etcd-1,etcd-3,etcd-4 | etcdserver: no leader",
       })
-  void whatCannotBeDoneIsRefusedInEtcdsWords(String line, String reason) {
+  void impossibleRepairsAreRefusedWithEtcdErrors(String line, String reason) {
     Report report =
         run(
             entry(20, "chaos network partition --nodes etcd-0,etcd-1 --duration 20s"),
@@ -197,7 +198,7 @@ class PartitionRepairTest {
   }
 
   @Test
-  void whereTheLogHasEverythingThereIsNothingToReplay() {
+  void replayIsRefusedWithoutConflictingEntries() {
     Report report = run(entry(40, "chaos raft replay-wal --node etcd-4"));
 
     assertThat(texts(report))
@@ -205,6 +206,6 @@ class PartitionRepairTest {
   }
 
   private static Report run(String... timeline) {
-    return play(GROUP + "timeline:\n" + String.join("", timeline));
+    return simulate(GROUP + "timeline:\n" + String.join("", timeline));
   }
 }

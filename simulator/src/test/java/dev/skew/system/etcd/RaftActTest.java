@@ -6,7 +6,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.LiveRun;
 import dev.skew.world.fault.FakeScope;
 import dev.skew.world.fault.FaultSyntaxException;
-import dev.skew.world.fault.RecordedWorld;
+import dev.skew.world.fault.RecordingFaultTargets;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Feasibility;
@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands about the consensus group: how they are read, whom they mean, what comes of them. */
+/** Validation, node selection and results of the {@code chaos raft} commands. */
 class RaftActTest {
 
-  /** The members of {@link RecordedWorld}. */
+  /** The members of {@link RecordingFaultTargets}. */
   private static final String FIVE_MEMBERS =
       """
       name: group
@@ -34,8 +34,8 @@ class RaftActTest {
           - { role: client }
       """;
 
-  private final RecordedWorld world = new RecordedWorld();
-  private final List<String> told = new ArrayList<>();
+  private final RecordingFaultTargets world = new RecordingFaultTargets();
+  private final List<String> sentCommands = new ArrayList<>();
 
   @ParameterizedTest
   @CsvSource(
@@ -58,7 +58,7 @@ class RaftActTest {
         "chaos node lie --probability 0.5 | Byzantine responses require nodes of role"
             + " store; the topology has none",
       })
-  void whatNoRunCouldDoIsToldBefore(String line, @Nullable String reason)
+  void infeasibleCommandsAreRejectedBeforeTheRun(String line, @Nullable String reason)
       throws FaultSyntaxException {
     List<String> refusals =
         Feasibility.refusals(FaultGrammar.parse(line), FakeScope.of(world.members()));
@@ -67,7 +67,7 @@ class RaftActTest {
   }
 
   @Test
-  void aWorldWithoutAGroupSaysSo() throws FaultSyntaxException {
+  void topologyWithoutAConsensusGroupIsReported() throws FaultSyntaxException {
     assertThat(
             Feasibility.refusals(
                 FaultGrammar.parse("chaos raft step-down"), FakeScope.of(List.of())))
@@ -75,11 +75,11 @@ class RaftActTest {
   }
 
   @Test
-  void whatTheToolSaysIsInTheTrace() throws FaultSyntaxException {
-    try (LiveRun run = elected()) {
+  void toolOutputIsTraced() throws FaultSyntaxException {
+    try (LiveRun run = startWithLeader()) {
       NodeId from = leader(run);
       NodeId to = world.member((from.index() + 1) % 5).id();
-      operate(run);
+      attachWorld(run);
 
       world.nemesis().inject("1", FaultGrammar.parse("chaos raft move-leader --to " + to));
       run.advanceTo(10);
@@ -89,52 +89,53 @@ class RaftActTest {
           .containsExactly(
               "0s fault-injected " + to,
               "0s act-done Leadership transferred from " + from + " to " + to);
-      assertThat(world.nemesis().isDisturbing()).isFalse();
+      assertThat(world.nemesis().isDisrupting()).isFalse();
     }
   }
 
   @Test
-  void whereNobodyIsNamedAllWhoBelieveThatTheyLeadStepDown() throws FaultSyntaxException {
-    try (LiveRun run = elected()) {
+  void allSelfDeclaredLeadersStepDownByDefault() throws FaultSyntaxException {
+    try (LiveRun run = startWithLeader()) {
       NodeId paused = leader(run);
       run.perform("chaos node pause --nodes leader");
       run.advanceTo(15);
       NodeId successor = leader(run);
-      operate(run);
+      attachWorld(run);
 
       world.nemesis().inject("1", FaultGrammar.parse("chaos raft step-down"));
       run.advanceTo(16);
 
-      NodeActor.Terminate order = new NodeActor.Terminate(SimTime.SECOND);
+      NodeActor.Terminate terminate = new NodeActor.Terminate(SimTime.SECOND);
       assertThat(successor).isNotEqualTo(paused);
-      assertThat(told).containsExactlyInAnyOrder(order + " " + paused, order + " " + successor);
+      assertThat(sentCommands)
+          .containsExactlyInAnyOrder(terminate + " " + paused, terminate + " " + successor);
     }
   }
 
   @Test
-  void nobodyStepsDownWhereNobodyLeads() throws FaultSyntaxException {
+  void stepDownIsRefusedWithoutALeader() throws FaultSyntaxException {
     performWithoutLeader("chaos raft step-down");
 
     assertThat(world.lines())
         .containsExactly("1s fault-refused no member reports itself as leader");
-    assertThat(told).isEmpty();
+    assertThat(sentCommands).isEmpty();
   }
 
   @Test
-  void whatTheToolRefusesIsNotBegun() throws FaultSyntaxException {
+  void refusedCommandHasNoEffect() throws FaultSyntaxException {
     performWithoutLeader("chaos raft move-leader --to etcd-1");
 
     assertThat(world.lines())
         .containsExactly(
             "1s fault-refused no leader endpoint given at [etcd-0 etcd-1 etcd-2 etcd-3 etcd-4]");
-    assertThat(told).isEmpty();
+    assertThat(sentCommands).isEmpty();
   }
 
   private void performWithoutLeader(String line) throws FaultSyntaxException {
-    try (LiveRun run = elected()) {
+    try (LiveRun run = startWithLeader()) {
       run.perform("chaos node crash --nodes majority");
       run.advanceTo(15);
-      operate(run);
+      attachWorld(run);
 
       world.schedule(TimelineEntry.at(Duration.ofSeconds(1), FaultGrammar.parse(line)));
       world.run();
@@ -142,14 +143,14 @@ class RaftActTest {
     }
   }
 
-  /** Lets the recorded world's commands act on a running group. */
-  private void operate(LiveRun run) {
+  /** Connects the recorded world's commands to a running group. */
+  private void attachWorld(LiveRun run) {
     world.provide(run.cluster());
     world.provide(run.cluster().deployment(EtcdSystem.ROLE));
-    run.onCommand((node, command) -> told.add(command + " " + node));
+    run.onCommand((node, command) -> sentCommands.add(command + " " + node));
   }
 
-  private static LiveRun elected() {
+  private static LiveRun startWithLeader() {
     LiveRun run = new LiveRun(FIVE_MEMBERS);
     run.advanceTo(5);
     return run;

@@ -1,9 +1,9 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
-import static dev.skew.rehearse.simulation.Plays.texts;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
+import static dev.skew.rehearse.simulation.TestScenarios.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Report;
@@ -12,7 +12,7 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Members come and go, and etcd says no where a quorum would go with them. */
+/** Membership changes, which etcd rejects if they would cost the quorum. */
 class RaftMembersTest {
 
   private static final String GROUP =
@@ -37,7 +37,7 @@ class RaftMembersTest {
   private static final String ADD = "chaos raft add-member --node etcd-3";
 
   @Test
-  void aSpareStandsByAndNobodyAsksIt() {
+  void spareStaysDownAndGetsNoRequests() {
     Report report = run();
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
@@ -45,7 +45,10 @@ class RaftMembersTest {
     assertThat(report.measures()).containsEntry("operations-failed", 0.0);
   }
 
-  /** Of four members three are a quorum: with two of the first three it takes the new one. */
+  /**
+   * Four members have a quorum of three, so the new member is needed while one of the others is
+   * paused.
+   */
   @Test
   void aMemberThatWasAddedCatchesUpAndVotes() {
     Report report = run(at(10, ADD), at(30, "chaos node pause --nodes etcd-0 --duration 20s"));
@@ -56,7 +59,7 @@ class RaftMembersTest {
   }
 
   @Test
-  void whoIsThereAlreadyIsNotAddedAgain() {
+  void existingMemberIsNotAddedAgain() {
     Report report = run(at(10, "chaos raft add-member --node etcd-1"));
 
     assertThat(texts(report))
@@ -65,7 +68,7 @@ class RaftMembersTest {
   }
 
   @Test
-  void nobodyIsAddedWhileAMemberIsAway() {
+  void addIsRejectedWhileAMemberIsDown() {
     Report report =
         run(at(8, "chaos node crash --kind kill --nodes follower --duration 30s"), at(20, ADD));
 
@@ -73,7 +76,7 @@ class RaftMembersTest {
   }
 
   @Test
-  void aMemberThatIsRemovedEndsAndTheOthersGoOn() {
+  void removedMemberExitsAndTheOthersContinue() {
     Report report =
         run(
             at(10, "chaos raft move-leader --to etcd-0"),
@@ -88,7 +91,7 @@ class RaftMembersTest {
   }
 
   @Test
-  void aMemberIsNotRemovedWhereTheRestWouldBeNoQuorum() {
+  void removalIsRejectedIfItWouldLoseQuorum() {
     Report report =
         run(
             at(8, "chaos raft move-leader --to etcd-0"),
@@ -102,9 +105,9 @@ class RaftMembersTest {
             "chaos raft remove-member --node etcd-2: Member etcd-2 removed from cluster");
   }
 
-  /** What it does not know it is told by whomever it asks (rafthttp: 410 Gone). */
+  /** It learns of its removal from the first peer that it contacts (rafthttp: 410 Gone). */
   @Test
-  void aMemberThatWasRemovedWhileItWasAwayEndsWhenItComesBackAndDisturbsNobody() {
+  void memberRemovedDuringAPartitionExitsAfterTheHealWithoutAnElection() {
     Report report =
         run(
             at(8, "chaos raft move-leader --to etcd-0"),
@@ -112,10 +115,10 @@ class RaftMembersTest {
             at(20, "chaos raft remove-member --node etcd-2"));
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
-    List<TimelineEntry> ends =
+    List<TimelineEntry> exits =
         report.timeline().stream().filter(entry -> entry.text().equals("etcd-2 is down")).toList();
-    assertThat(ends).hasSize(1);
-    assertThat(ends.get(0).atNanos()).isGreaterThan(30_000_000_000L);
+    assertThat(exits).hasSize(1);
+    assertThat(exits.get(0).atNanos()).isGreaterThan(30_000_000_000L);
     Report undisturbed = run(at(8, "chaos raft move-leader --to etcd-0"));
     assertThat(measured(report, "leader-changes"))
         .isEqualTo(measured(undisturbed, "leader-changes"));
@@ -124,7 +127,7 @@ class RaftMembersTest {
   @Test
   void inModelOneARemovedMemberCannotReturn() {
     Report report =
-        play(
+        simulate(
             GROUP + "model: 1\n",
             at(8, "chaos raft move-leader --to etcd-0"),
             at(10, "chaos raft remove-member --node etcd-2"),
@@ -135,6 +138,6 @@ class RaftMembersTest {
   }
 
   private static Report run(TimedCommand... commands) {
-    return play(GROUP, commands);
+    return simulate(GROUP, commands);
   }
 }

@@ -2,7 +2,7 @@ package dev.skew.system.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import org.junit.jupiter.api.Test;
 
 class ServerDetailsTest {
@@ -95,7 +95,7 @@ class ServerDetailsTest {
         topology:
           nodes: [{ role: etcd, count: 3 }, { role: etcd, spare: true }]
         """;
-    try (EtcdShell shell = new EtcdShell(Plays.read(scenario), 10)) {
+    try (EtcdShell shell = new EtcdShell(TestScenarios.read(scenario), 10)) {
       shell.run(LEAD, REMOVE, "sleep 5", "chaos raft add-member --node etcd-3", "sleep 40");
 
       assertThat(shell.value(TARGETS)).isEqualTo(3);

@@ -2,7 +2,7 @@ package dev.skew.system.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import org.junit.jupiter.api.Test;
 
 class StartupTest {
@@ -20,7 +20,7 @@ class StartupTest {
 
   private static EtcdShell shell(String consensus) {
     return new EtcdShell(
-        Plays.read(
+        TestScenarios.read(
             """
             name: startup
             duration: 1h

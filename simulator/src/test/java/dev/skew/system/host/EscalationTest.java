@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Other teams fix what a ticket locates, and nothing else. */
+/** Other teams fix only the fault that a ticket locates. */
 class EscalationTest {
 
   private static final String FAST = "hosts: { escalation: { reply: 10s, repair: 20s } }";
@@ -23,36 +23,36 @@ class EscalationTest {
         "host memory-leak --process server --rate 1MiB/s | application | RSS keeps growing"
       })
   void theRightTeamFixesAFaultAfterADelay(String fault, String team, String evidence) {
-    try (HostDesk desk = new HostDesk(FAST, fault + " --nodes etcd-1")) {
-      desk.run("escalate " + team + " --node etcd-1 --evidence \"" + evidence + "\"");
-      assertThat(desk.run("escalate status"))
+    try (HostSession session = new HostSession(FAST, fault + " --nodes etcd-1")) {
+      session.run("escalate " + team + " --node etcd-1 --evidence \"" + evidence + "\"");
+      assertThat(session.run("escalate status"))
           .contains("open", evidence)
           .doesNotContain("Confirmed");
-      assertThat(desk.run("sleep 29", "escalate status")).contains("in progress");
-      assertThat(desk.cleared()).isEmpty();
-      assertThat(desk.run("sleep 2", "escalate status")).contains("resolved");
-      assertThat(desk.cleared()).hasSize(1);
+      assertThat(session.run("sleep 29", "escalate status")).contains("in progress");
+      assertThat(session.cleared()).isEmpty();
+      assertThat(session.run("sleep 2", "escalate status")).contains("resolved");
+      assertThat(session.cleared()).hasSize(1);
     }
   }
 
   @Test
   void wrongTicketsAreRejectedOneAtATime() {
-    try (HostDesk desk =
-        new HostDesk(
+    try (HostSession session =
+        new HostSession(
             FAST,
             "network partition --cause switch --nodes etcd-1",
             "network partition --nodes etcd-2")) {
-      desk.run(
+      session.run(
           "escalate datacenter --node etcd-1 --evidence 'ping fails'",
           "escalate network --node etcd-2 --evidence 'ping fails'",
           "escalate network --node all --evidence 'ping fails'",
           "escalate network --node etcd-1 --evidence 'please help'");
 
-      assertThat(desk.run("sleep 25", "escalate status"))
+      assertThat(session.run("sleep 25", "escalate status"))
           .contains("Ticket 4  network  etcd-1  open");
-      assertThat(desk.run("sleep 1m", "escalate status | grep -c rejected")).isEqualTo("4\n");
-      assertThat(desk.cleared()).isEmpty();
-      assertThat(desk.events(TicketEvent.class))
+      assertThat(session.run("sleep 1m", "escalate status | grep -c rejected")).isEqualTo("4\n");
+      assertThat(session.cleared()).isEmpty();
+      assertThat(session.events(TicketEvent.class))
           .filteredOn(event -> event.stage() == TicketEvent.Stage.OPENED)
           .extracting(event -> event.ticket().finding().label())
           .containsExactly("not-found", "not-found", "too-broad", "no-evidence");
@@ -61,51 +61,51 @@ class EscalationTest {
 
   @Test
   void theOutputOfAToolIsEvidence() {
-    try (HostDesk desk =
-        new HostDesk(FAST, "network loss --probability 100% --cause switch --nodes etcd-1")) {
-      desk.run(
+    try (HostSession session =
+        new HostSession(FAST, "network loss --probability 100% --cause switch --nodes etcd-1")) {
+      session.run(
           "ssh etcd-0 ping -c 1 etcd-1 | tail -n 3 | escalate network --node 10.0.0.11",
           "sleep 31");
-      assertThat(desk.ping("etcd-0", "etcd-1")).isEqualTo(1);
+      assertThat(session.ping("etcd-0", "etcd-1")).isEqualTo(1);
     }
   }
 
   @Test
   void aTicketAboutATimeServerMustNameIt() {
-    try (HostDesk desk =
-        new HostDesk(FAST, "time source --name pool.ntp.org --state wrong --error +30s")) {
-      desk.run("escalate network --node etcd-1 --evidence 'the clock is off'", "sleep 31");
-      assertThat(desk.cleared()).isEmpty();
-      desk.run(
+    try (HostSession session =
+        new HostSession(FAST, "time source --name pool.ntp.org --state wrong --error +30s")) {
+      session.run("escalate network --node etcd-1 --evidence 'the clock is off'", "sleep 31");
+      assertThat(session.cleared()).isEmpty();
+      session.run(
           "escalate network --node etcd-1 --evidence 'pool.ntp.org is 30 s ahead'", "sleep 31");
-      assertThat(desk.cleared()).hasSize(1);
+      assertThat(session.cleared()).hasSize(1);
     }
   }
 
   @Test
   void machinesAreRepairedOneByOne() {
-    try (HostDesk desk = new HostDesk(FAST, "node crash --nodes etcd-1,etcd-2")) {
-      desk.run(
+    try (HostSession session = new HostSession(FAST, "node crash --nodes etcd-1,etcd-2")) {
+      session.run(
           "escalate datacenter --node etcd-1 --evidence 'no ssh'",
           "sleep 35",
           "ssh etcd-1 systemctl is-active etcd");
-      assertThat(desk.ping("etcd-0", "etcd-2")).isEqualTo(-1);
+      assertThat(session.ping("etcd-0", "etcd-2")).isEqualTo(-1);
     }
   }
 
   @Test
   void aDefectBeyondRepairIsConfirmedAndStays() {
-    try (HostDesk desk =
-        new HostDesk(
+    try (HostSession session =
+        new HostSession(
             "hosts: { escalation: { reply: 5s, repair: 5s, beyondRepair: [machine] } }",
             "node crash --nodes etcd-1")) {
       assertThat(
-              desk.run(
+              session.run(
                   "escalate datacenter --node etcd-1 --evidence 'no ssh'",
                   "sleep 20",
                   "escalate status"))
           .contains("beyond repair");
-      assertThat(desk.cleared()).isEmpty();
+      assertThat(session.cleared()).isEmpty();
     }
   }
 }

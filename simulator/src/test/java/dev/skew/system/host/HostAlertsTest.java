@@ -6,7 +6,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.oracle.PublicRules;
 import dev.skew.rehearse.monitor.ScrapedScenario;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +85,7 @@ class HostAlertsTest {
   }
 
   private static List<String> firing(String duration, List<RuleGroup> rules) {
-    return ScrapedScenario.of(Plays.read(SCENARIO.formatted(duration)), rules)
+    return ScrapedScenario.of(TestScenarios.read(SCENARIO.formatted(duration)), rules)
         .monitoring()
         .episodes()
         .stream()

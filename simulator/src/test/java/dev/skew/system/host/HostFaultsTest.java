@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.rehearse.monitor.ScrapedScenario;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.List;
@@ -20,21 +20,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What host faults do to a server, and what the exporters show of them. */
+/** The effects of host faults on a server and on its metrics. */
 class HostFaultsTest {
 
   private static final String IS_UP = "up{job='etcd'}";
   private static final String AVAILABLE = "node_filesystem_avail_bytes{mountpoint='/'}";
   private static final String RESTARTS = "node_systemd_service_restart_total{name='etcd.service'}";
 
-  static String scenario(String more, String... timeline) {
+  static String scenario(String extraKeys, String... timeline) {
     return """
         name: host
         duration: 3m
         topology: { nodes: [{ role: etcd }, { role: client }] }
         workloads: [{ name: puts, target: consensus, open: { rate: 2/s }, mix: { write: 1 } }]
         """
-        + more
+        + extraKeys
         + "\ntimeline: ["
         + Stream.of(timeline)
             .map(
@@ -45,12 +45,13 @@ class HostFaultsTest {
         + "]";
   }
 
-  private static ScrapedScenario scraped(String more, String... timeline) {
-    return ScrapedScenario.of(scenario(more, timeline));
+  private static ScrapedScenario scraped(String extraKeys, String... timeline) {
+    return ScrapedScenario.of(scenario(extraKeys, timeline));
   }
 
   private static Report report(String scenario) {
-    return new Simulation().run(RunRequest.of(Plays.read(scenario), 1), new RunListener() {});
+    return new Simulation()
+        .run(RunRequest.of(TestScenarios.read(scenario), 1), new RunListener() {});
   }
 
   private static double measure(String name, String... timeline) {
@@ -220,7 +221,7 @@ class HostFaultsTest {
         "remove --path log | must be an absolute path",
         "nic-errors --probability 100% | chaos network partition"
       })
-  void invalidCommandsNameTheRemedy(String command, String message) {
+  void invalidCommandsExplainTheFix(String command, String message) {
     assertThatThrownBy(() -> FaultGrammar.parse("chaos host " + command + " --nodes 1"))
         .hasMessageContaining(message);
   }

@@ -6,9 +6,9 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.Bastion;
 import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.Plays;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class HostToolsTest {
 
   /** Types lines on the host ten seconds apart, from one minute after the fault. */
   private static List<String> session(String fault, String... lines) {
-    Scenario scenario = Plays.read(HostFaultsTest.scenario("", "1s host " + fault));
+    Scenario scenario = TestScenarios.read(HostFaultsTest.scenario("", "1s host " + fault));
     List<String> answers = new ArrayList<>();
     try (Bastion bastion =
         new Bastion(
@@ -31,7 +31,7 @@ class HostToolsTest {
             "me",
             (61 + 10L * i) * SimTime.SECOND,
             "ssh etcd-0 " + lines[i],
-            (act, number) -> true,
+            (action, number) -> true,
             answer -> answers.add(answer.text()));
       }
       bastion.advanceTo(179 * SimTime.SECOND);
@@ -40,18 +40,18 @@ class HostToolsTest {
   }
 
   @Test
-  void aRunawayProcessLeadsTheListUntilItIsKilled() {
-    List<String> said =
+  void runawayProcessIsListedFirstUntilItIsKilled() {
+    List<String> outputs =
         session("cpu-hog", "ps aux --sort=-%cpu | head -n 2", "kill 21000", "ps aux", "kill 21000");
 
-    assertThat(said.get(0)).containsPattern("21000 +400 .* R .*/report-job");
-    assertThat(said.get(2)).contains("etcd").doesNotContain("report-job");
-    assertThat(said.get(3)).contains("No such process");
+    assertThat(outputs.get(0)).containsPattern("21000 +400 .* R .*/report-job");
+    assertThat(outputs.get(2)).contains("etcd").doesNotContain("report-job");
+    assertThat(outputs.get(3)).contains("No such process");
   }
 
   @Test
   void aDeletedLogKeepsItsSpaceUntilItsWriterStops() {
-    List<String> said =
+    List<String> outputs =
         session(
             "log-growth --rate 10GiB/s",
             "du -ah /var/log",
@@ -62,16 +62,16 @@ class HostToolsTest {
             "systemctl stop audit-agent",
             "df -h");
 
-    assertThat(said.get(0)).contains("91G\t/var/log/audit-agent.log\n");
-    assertThat(said.get(1)).contains("activating (auto-restart) (Result: exit-code)");
-    assertThat(said.get(3)).containsPattern("^[\\d.]+K\t");
-    assertThat(said.get(4)).contains("100% /");
-    assertThat(said.get(6)).contains(" 5% /");
+    assertThat(outputs.get(0)).contains("91G\t/var/log/audit-agent.log\n");
+    assertThat(outputs.get(1)).contains("activating (auto-restart) (Result: exit-code)");
+    assertThat(outputs.get(3)).containsPattern("^[\\d.]+K\t");
+    assertThat(outputs.get(4)).contains("100% /");
+    assertThat(outputs.get(6)).contains(" 5% /");
   }
 
   @Test
   void truncatingALogFreesItsSpaceAndStoppingItsWriterDoesNot() {
-    List<String> said =
+    List<String> outputs =
         session(
             "log-growth --rate 10GiB/s",
             "systemctl stop audit-agent",
@@ -79,13 +79,13 @@ class HostToolsTest {
             "truncate -s 0 /var/log/audit-agent.log",
             "df");
 
-    assertThat(said.get(1)).contains("100% /");
-    assertThat(said.get(3)).contains(" 5% /");
+    assertThat(outputs.get(1)).contains("100% /");
+    assertThat(outputs.get(3)).contains(" 5% /");
   }
 
   @Test
   void aHostWithFreeSpaceCanRunOutOfInodes() {
-    List<String> said =
+    List<String> outputs =
         session(
             "inode-leak --rate 200000/s",
             "df -h",
@@ -96,27 +96,27 @@ class HostToolsTest {
             "rm -rf /var/spool/mailer",
             "df -i");
 
-    assertThat(said.get(0)).contains(" 5% /");
-    assertThat(said.get(1)).contains("100% /");
-    assertThat(said.get(2)).isEqualTo("6.2M\t/var/spool/mailer\n");
-    assertThat(said.get(4)).contains("Is a directory");
-    assertThat(said.get(6)).contains(" 2% /");
+    assertThat(outputs.get(0)).contains(" 5% /");
+    assertThat(outputs.get(1)).contains("100% /");
+    assertThat(outputs.get(2)).isEqualTo("6.2M\t/var/spool/mailer\n");
+    assertThat(outputs.get(4)).contains("Is a directory");
+    assertThat(outputs.get(6)).contains(" 2% /");
   }
 
   @Test
   void aLeakShowsInFreeAndPs() {
-    List<String> said =
+    List<String> outputs =
         session(
             "memory-leak --rate 1GiB/s --limit 12GiB",
             "free -h",
             "ps aux --sort=-%mem | head -n 2");
 
-    assertThat(said.get(0)).containsPattern("Mem: +16Gi +13Gi");
-    assertThat(said.get(1)).containsPattern("75.1 .*/metrics-agent");
+    assertThat(outputs.get(0)).containsPattern("Mem: +16Gi +13Gi");
+    assertThat(outputs.get(1)).containsPattern("75.1 .*/metrics-agent");
   }
 
   @Test
-  void unsupportedFormsSaySo() {
+  void unsupportedFormsAreReported() {
     assertThat(
             session("cpu-hog", "ps -L", "rm -rf /usr", "kill -HUP 800", "truncate -s 1 /var/log/x"))
         .hasSize(4)

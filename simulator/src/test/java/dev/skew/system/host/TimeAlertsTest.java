@@ -64,7 +64,7 @@ class TimeAlertsTest {
         """
             .formatted(
                 daemon,
-                TimeDesk.TWO,
+                TimeSession.TWO,
                 fault.isEmpty() ? "" : "{ at: 20m, fault: chaos time " + fault + " }");
     RunRequest request = RunRequest.of(ScenarioReader.read("alerts.yaml", scenario), 1);
     Monitoring monitoring = new Monitoring(request, rules);

@@ -1,8 +1,8 @@
 package dev.skew.system.host;
 
-import static dev.skew.system.host.TimeDesk.ONE;
-import static dev.skew.system.host.TimeDesk.THREE;
-import static dev.skew.system.host.TimeDesk.TWO;
+import static dev.skew.system.host.TimeSession.ONE;
+import static dev.skew.system.host.TimeSession.THREE;
+import static dev.skew.system.host.TimeSession.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -26,111 +26,111 @@ class TimeSourcesTest {
   @CsvSource({"ntpd,+30s", "ntpd,-400ms", "chrony,+30s", "chrony,-400ms"})
   void threeSourcesOutvoteAWrongOne(String daemon, String error) throws ScenarioException {
     String servers = THREE.replace("ntp-a", "ntp-a, stratum: 1");
-    try (TimeDesk desk = new TimeDesk("daemon: " + daemon, servers)) {
-      assertThat(desk.ssh("ntpq -p")).contains("*ntp-a");
+    try (TimeSession session = new TimeSession("daemon: " + daemon, servers)) {
+      assertThat(session.ssh("ntpq -p")).contains("*ntp-a");
 
-      desk.run(WRONG + error, "sleep 20m");
+      session.run(WRONG + error, "sleep 20m");
 
-      assertThat(desk.value(WORST_SKEW)).isLessThan(0.005);
-      assertThat(desk.ssh("ntpq -p")).contains("xntp-a").containsPattern("\\*ntp-[bc]");
-      assertThat(desk.ssh("chronyc sources")).contains("^x ntp-a");
+      assertThat(session.value(WORST_SKEW)).isLessThan(0.005);
+      assertThat(session.ssh("ntpq -p")).contains("xntp-a").containsPattern("\\*ntp-[bc]");
+      assertThat(session.ssh("chronyc sources")).contains("^x ntp-a");
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ntpd", "chrony"})
   void twoSourcesHaveNoMajorityUntilAThirdIsAdded(String daemon) throws ScenarioException {
-    try (TimeDesk desk = new TimeDesk("daemon: " + daemon, TWO)) {
-      desk.run(WRONG + "+30s", "sleep 15m");
+    try (TimeSession session = new TimeSession("daemon: " + daemon, TWO)) {
+      session.run(WRONG + "+30s", "sleep 15m");
 
-      assertThat(desk.ssh("ntpq -p")).contains("xntp-a", "xntp-b");
-      assertThat(desk.ssh("chronyc tracking")).contains("Not synchronised");
-      desk.ssh("systemctl restart ntp; sleep 2m");
-      assertThat(desk.value(WORST_SKEW)).isLessThan(0.005);
+      assertThat(session.ssh("ntpq -p")).contains("xntp-a", "xntp-b");
+      assertThat(session.ssh("chronyc tracking")).contains("Not synchronised");
+      session.ssh("systemctl restart ntp; sleep 2m");
+      assertThat(session.value(WORST_SKEW)).isLessThan(0.005);
 
-      desk.run("chaos time add-source --name ntp-c", "sleep 2m");
+      session.run("chaos time add-source --name ntp-c", "sleep 2m");
 
-      assertThat(desk.ssh("ntpq -p")).contains("xntp-a").containsPattern("\\*ntp-[bc]");
+      assertThat(session.ssh("ntpq -p")).contains("xntp-a").containsPattern("\\*ntp-[bc]");
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ntpd", "chrony"})
   void oneSourceIsFollowedUntilItIsReplaced(String daemon) throws ScenarioException {
-    try (TimeDesk desk = new TimeDesk("daemon: " + daemon, ONE)) {
-      desk.run(WRONG + "+30s", "sleep 25m");
+    try (TimeSession session = new TimeSession("daemon: " + daemon, ONE)) {
+      session.run(WRONG + "+30s", "sleep 25m");
 
-      assertThat(desk.skew()).isCloseTo(30, within(0.01));
-      assertThat(desk.value("node_timex_sync_status * node_ntp_sanity")).isEqualTo(1);
+      assertThat(session.skew()).isCloseTo(30, within(0.01));
+      assertThat(session.value("node_timex_sync_status * node_ntp_sanity")).isEqualTo(1);
 
-      desk.run("chaos time remove-source --name ntp-a", "sleep 2m");
-      assertThat(desk.ssh("ntpq -p")).hasLineCount(2);
-      desk.run("chaos time add-source --name ntp-b", "sleep 15m");
+      session.run("chaos time remove-source --name ntp-a", "sleep 2m");
+      assertThat(session.ssh("ntpq -p")).hasLineCount(2);
+      session.run("chaos time add-source --name ntp-b", "sleep 15m");
 
-      assertThat(desk.skew()).isCloseTo(0, within(0.01));
+      assertThat(session.skew()).isCloseTo(0, within(0.01));
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ntpd", "chrony"})
-  void anUnreachableSourceIsLeftAndRecovers(String daemon) throws ScenarioException {
-    try (TimeDesk desk = new TimeDesk("daemon: " + daemon, TWO)) {
-      desk.run(SILENT + " --duration 30m", "sleep 29m");
+  void unreachableSourceIsDeselectedAndRecovers(String daemon) throws ScenarioException {
+    try (TimeSession session = new TimeSession("daemon: " + daemon, TWO)) {
+      session.run(SILENT + " --duration 30m", "sleep 29m");
 
-      assertThat(desk.ssh("chronyc sources"))
+      assertThat(session.ssh("chronyc sources"))
           .containsPattern("ntp-a +2 +6 +0 ")
           .contains("^* ntp-b");
-      assertThat(desk.value("node_scrape_collector_success{collector=\"ntp\"}")).isZero();
-      assertThat(desk.type("ssh mysql-0 ntpdate -b ntp-a").err()).contains("no server suitable");
+      assertThat(session.value("node_scrape_collector_success{collector=\"ntp\"}")).isZero();
+      assertThat(session.type("ssh mysql-0 ntpdate -b ntp-a").err()).contains("no server suitable");
 
-      desk.run("sleep 12m");
+      session.run("sleep 12m");
 
-      assertThat(desk.ssh("chronyc sources")).containsPattern("ntp-a +2 +6 +377 ");
+      assertThat(session.ssh("chronyc sources")).containsPattern("ntp-a +2 +6 +377 ");
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ntpd", "chrony"})
   void aRestartUndoesOnlyTemporaryChanges(String daemon) throws ScenarioException {
-    try (TimeDesk desk = new TimeDesk("daemon: " + daemon, THREE)) {
-      desk.run("chaos time remove-source --name ntp-a");
-      desk.ssh("chronyc delete 10.0.0.2 && chronyc add server ntp-d iburst");
-      assertThat(desk.ssh("sleep 30; ntpq -p")).contains("ntp-c", "ntp-d").hasLineCount(4);
+    try (TimeSession session = new TimeSession("daemon: " + daemon, THREE)) {
+      session.run("chaos time remove-source --name ntp-a");
+      session.ssh("chronyc delete 10.0.0.2 && chronyc add server ntp-d iburst");
+      assertThat(session.ssh("sleep 30; ntpq -p")).contains("ntp-c", "ntp-d").hasLineCount(4);
 
-      desk.ssh("systemctl restart chronyd");
+      session.ssh("systemctl restart chronyd");
 
-      assertThat(desk.ssh("sleep 30; ntpq -p")).contains("ntp-b", "ntp-c", "*").hasLineCount(4);
+      assertThat(session.ssh("sleep 30; ntpq -p")).contains("ntp-b", "ntp-c", "*").hasLineCount(4);
     }
   }
 
   @Test
   void ntpdateUsesTheNamedServerAndARestartTheMajority() throws ScenarioException {
-    try (TimeDesk desk = new TimeDesk(THREE)) {
-      desk.run(WRONG + "+30s");
+    try (TimeSession session = new TimeSession(THREE)) {
+      session.run(WRONG + "+30s");
 
-      assertThat(desk.ssh("ntpdate -q ntp-a")).containsPattern("offset \\+(29\\.99|30\\.00)");
-      assertThat(desk.skew()).isCloseTo(0, within(0.005));
-      desk.ssh("ntpdate -b ntp-a");
-      assertThat(desk.skew()).isCloseTo(30, within(0.005));
-      desk.ssh("systemctl restart ntp");
-      assertThat(desk.skew()).isCloseTo(0, within(0.005));
+      assertThat(session.ssh("ntpdate -q ntp-a")).containsPattern("offset \\+(29\\.99|30\\.00)");
+      assertThat(session.skew()).isCloseTo(0, within(0.005));
+      session.ssh("ntpdate -b ntp-a");
+      assertThat(session.skew()).isCloseTo(30, within(0.005));
+      session.ssh("systemctl restart ntp");
+      assertThat(session.skew()).isCloseTo(0, within(0.005));
     }
   }
 
   @Test
-  void mistakenCommandsAreRefused() throws ScenarioException {
-    try (TimeDesk desk = new TimeDesk(TWO)) {
-      assertThat(desk.type(SILENT.replace("ntp-a", "other")).err())
+  void invalidCommandsAreRejected() throws ScenarioException {
+    try (TimeSession session = new TimeSession(TWO)) {
+      assertThat(session.type(SILENT.replace("ntp-a", "other")).err())
           .contains("unknown time source", "ntp-a, ntp-b");
-      assertThat(desk.type("chaos time source --name ntp-a --state wrong").err())
+      assertThat(session.type("chaos time source --name ntp-a --state wrong").err())
           .contains("requires an error");
-      assertThat(desk.type("chaos time remove-source --name ntp-c").err())
+      assertThat(session.type("chaos time remove-source --name ntp-c").err())
           .contains("none of the selected nodes uses");
-      assertThat(desk.type("chaos time add-source --name ntp-b").err()).contains("already use");
-      assertThat(desk.type("chaos time makestep --nodes all").err()).contains("runs ntpd");
-      assertThat(desk.type("ssh mysql-0 chronyc delete ntp-c").err())
+      assertThat(session.type("chaos time add-source --name ntp-b").err()).contains("already use");
+      assertThat(session.type("chaos time makestep --nodes all").err()).contains("runs ntpd");
+      assertThat(session.type("ssh mysql-0 chronyc delete ntp-c").err())
           .contains("503 No such source");
-      assertThat(desk.type("ssh mysql-0 chronyc burst 4/4").err()).contains("not supported");
+      assertThat(session.type("ssh mysql-0 chronyc burst 4/4").err()).contains("not supported");
     }
   }
 
@@ -141,7 +141,7 @@ class TimeSourcesTest {
         "timeline: [{ at: 1s, fault: " + SILENT + " }] | unknown time source \"ntp-a\"",
         "clocks: { default: { ntp: { chrony: { rtcSync: false } } } } | add daemon: chrony"
       })
-  void mistakenScenariosAreRejected(String line, String message) {
+  void invalidScenariosAreRejected(String line, String message) {
     String text = "name: s\nduration: 1m\ntopology: { nodes: [{ role: mysql }] }\n" + line;
 
     assertThatThrownBy(() -> ScenarioReader.read("s.yaml", text)).hasMessageContaining(message);

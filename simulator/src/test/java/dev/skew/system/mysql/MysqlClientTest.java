@@ -3,10 +3,10 @@ package dev.skew.system.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.shell.Desk;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,13 +31,16 @@ class MysqlClientTest {
         - { at: 15s, fault: chaos mysql connection-leak --nodes mysql-0 }
       """;
 
-  private final Desk desk =
-      new Desk(
-          RunRequest.of(Plays.read(SCENARIO), 1), 25 * SimTime.SECOND, List.of(), RunListener.NONE);
+  private final SingleUserShell session =
+      new SingleUserShell(
+          RunRequest.of(TestScenarios.read(SCENARIO), 1),
+          25 * SimTime.SECOND,
+          List.of(),
+          RunListener.NONE);
 
   @AfterEach
   void close() {
-    desk.close();
+    session.close();
   }
 
   @Test
@@ -67,10 +70,10 @@ class MysqlClientTest {
     assertThat(primary(sleepers)).contains("user: reports");
 
     assertThat(primary("ALTER USER 'reports'@'%' ACCOUNT LOCK")).isEmpty();
-    desk.type("chaos mysql kill --user reports --nodes mysql-0; sleep 2");
+    session.type("chaos mysql kill --user reports --nodes mysql-0; sleep 2");
 
     assertThat(primary("SHOW PROCESSLIST")).doesNotContain("reports");
-    assertThat(ask("mysql-1", "ALTER USER reports ACCOUNT UNLOCK")).startsWith("ERROR 1290");
+    assertThat(sql("mysql-1", "ALTER USER reports ACCOUNT UNLOCK")).startsWith("ERROR 1290");
     assertThat(primary("ALTER USER nobody ACCOUNT LOCK")).startsWith("ERROR 1396");
   }
 
@@ -113,19 +116,19 @@ class MysqlClientTest {
     String position =
         primary("SHOW MASTER STATUS\\G").replaceFirst("(?s).*Position: (\\d+).*", "$1");
 
-    assertThat(ask("mysql-1", "SHOW SLAVE STATUS\\G"))
+    assertThat(sql("mysql-1", "SHOW SLAVE STATUS\\G"))
         .contains("Exec_Master_Log_Pos: " + position + "\n", "Master_Server_Id: 1");
-    assertThat(ask("mysql-2", "SHOW REPLICA STATUS\\G"))
+    assertThat(sql("mysql-2", "SHOW REPLICA STATUS\\G"))
         .contains("Exec_Source_Log_Pos: " + position + "\n");
-    assertThat(ask("mysql-2", "SHOW SLAVE STATUS")).startsWith("ERROR 1064");
-    assertThat(desk.type("mysql -e 'SHOW PROCESSLIST'").text()).contains("-h NODE");
+    assertThat(sql("mysql-2", "SHOW SLAVE STATUS")).startsWith("ERROR 1064");
+    assertThat(session.type("mysql -e 'SHOW PROCESSLIST'").text()).contains("-h NODE");
   }
 
   private String primary(String statement) {
-    return ask("mysql-0", statement);
+    return sql("mysql-0", statement);
   }
 
-  private String ask(String server, String statement) {
-    return desk.type("mysql -h " + server + " -e \"" + statement + "\"").text();
+  private String sql(String server, String statement) {
+    return session.type("mysql -h " + server + " -e \"" + statement + "\"").text();
   }
 }

@@ -7,7 +7,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.oracle.PublicRules;
 import dev.skew.rehearse.monitor.ScrapedScenario;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,7 +90,7 @@ class MysqlExporterTest {
   void aLeakResumesAfterARestart() {
     String timeline =
         fault("chaos mysql connection-leak --rate 1/s --nodes mysql-0")
-            + Plays.entry(50, "chaos node crash --duration 10s --nodes mysql-0");
+            + TestScenarios.entry(50, "chaos node crash --duration 10s --nodes mysql-0");
 
     ScrapedScenario run = run("100s", "8.0.36", timeline);
 
@@ -126,7 +126,8 @@ class MysqlExporterTest {
   }
 
   private static List<String> alerts(List<RuleGroup> rules, String timeline) {
-    return ScrapedScenario.of(Plays.read(SCENARIO.formatted("8m", "8.0.36") + timeline), rules)
+    return ScrapedScenario.of(
+            TestScenarios.read(SCENARIO.formatted("8m", "8.0.36") + timeline), rules)
         .monitoring()
         .episodes()
         .stream()
@@ -135,7 +136,7 @@ class MysqlExporterTest {
   }
 
   private static String fault(String command) {
-    return "timeline:\n" + Plays.entry(20, command);
+    return "timeline:\n" + TestScenarios.entry(20, command);
   }
 
   private static ScrapedScenario run(String duration, String version, String rest) {

@@ -32,7 +32,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A MySQL server at work: its effects become messages, timers and records of its log. */
+/** The server turns its node's effects into messages, timers and log records. */
 class MysqlServerTest {
 
   private final TestNode node = new TestNode();
@@ -40,54 +40,54 @@ class MysqlServerTest {
   @Test
   void aWriteIsAnsweredOnceTheLogIsOnDisk() {
     MysqlSoftware software = install(null);
-    node.runs(software.boot(node, 0));
+    node.start(software.boot(node, 0));
 
-    ask(1, new Operation.Put("k", "v"), "");
-    int early = node.answers().size();
+    sendRequest(1, new Operation.Put("k", "v"), "");
+    int early = node.responses().size();
     node.runFor(SimTime.SECOND);
 
     assertThat(early).isZero();
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.OK);
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.OK);
     assertThat(LongStream.of(software.disk().syncs().counts()).sum()).isPositive();
   }
 
   @Test
-  void whatWasAnsweredSurvivesALossOfPowerAndWhatWasNotSyncedDoesNot() {
+  void onlyAcknowledgedWritesSurviveAPowerLoss() {
     MysqlSoftware software = install(null);
-    node.runs(software.boot(node, 0));
-    ask(1, new Operation.Put("a", "v"), "");
+    node.start(software.boot(node, 0));
+    sendRequest(1, new Operation.Put("a", "v"), "");
     node.runFor(SimTime.SECOND);
-    ask(2, new Operation.Put("b", "v"), "");
+    sendRequest(2, new Operation.Put("b", "v"), "");
 
     software.disk().powerLost();
     MysqlServer server = software.boot(node, 1);
-    node.runs(server);
+    node.start(server);
 
     assertThat(server.node().rows()).containsOnlyKeys("a");
     assertThat(server.node().executed()).hasToString("etcd-0:1-1");
   }
 
   @Test
-  void aServerWhoseDiskIsFullAnswersNobodyAndStaysUp() {
+  void serverWithAFullDiskBlocksWritesAndStaysUp() {
     MysqlSoftware software = install(null);
-    node.runs(software.boot(node, 0));
+    node.start(software.boot(node, 0));
     software.disk().fill(true);
 
-    ask(1, new Operation.Put("k", "v"), "");
+    sendRequest(1, new Operation.Put("k", "v"), "");
 
     node.runFor(2 * SimTime.MINUTE);
-    int early = node.answers().size();
+    int early = node.responses().size();
     software.disk().fill(false);
     node.runFor(2 * SimTime.MINUTE);
 
     assertThat(node.panics).isEmpty();
     assertThat(early).isZero();
-    assertThat(node.answers()).singleElement().extracting("outcome").isEqualTo(Outcome.OK);
+    assertThat(node.responses()).singleElement().extracting("outcome").isEqualTo(Outcome.OK);
   }
 
   @Test
-  void aReplicaAsksLikeAnyClientAndIsAnsweredOnAStreamOfItsOwn() {
-    node.runs(install(PEER).boot(node, 0));
+  void dumpRequestUsesTheClientChannelAndItsResponseTheReplicationStream() {
+    node.start(install(PEER).boot(node, 0));
     node.receive(PEER, new ReplicaMessage.DumpRequest(7, GtidSet.EMPTY));
 
     assertThat(channelsOf(ReplicaMessage.DumpRequest.class)).containsOnly(Channel.CLIENT_REQUEST);
@@ -95,9 +95,9 @@ class MysqlServerTest {
   }
 
   @Test
-  void onlyABrokenReplicationStreamIsNews() {
+  void onlyABrokenReplicationStreamLosesTheSource() {
     MysqlServer server = install(PEER).boot(node, 0);
-    node.runs(server);
+    node.start(server);
     server.onMessage(PEER, Channel.REPLICATION, started());
 
     server.onDisconnect(PEER, Channel.CLIENT_REQUEST);
@@ -110,17 +110,17 @@ class MysqlServerTest {
   }
 
   @Test
-  void ordersAndCancellationsReachTheServer() {
+  void commandsAndCancellationsReachTheServer() {
     MysqlServer server = install(null).boot(node, 0);
-    node.runs(server);
-    ask(1, new Operation.Get("k", Consistency.ONE), "etcd-0:1-1");
+    node.start(server);
+    sendRequest(1, new Operation.Get("k", Consistency.ONE), "etcd-0:1-1");
 
     node.receive(CLIENT, new CancelRequest(1));
-    ask(2, new Operation.Put("k", "v"), "");
+    sendRequest(2, new Operation.Put("k", "v"), "");
     node.runFor(SimTime.SECOND);
     node.receive(SELF, new ReplicaOrder.ReadOnly(true));
 
-    assertThat(node.answers()).extracting(answer -> answer.id()).containsExactly(2L);
+    assertThat(node.responses()).extracting(answer -> answer.id()).containsExactly(2L);
     assertThat(server.node().isReadOnly()).isTrue();
   }
 
@@ -139,7 +139,7 @@ class MysqlServerTest {
         .toList();
   }
 
-  private void ask(long id, Operation operation, String context) {
+  private void sendRequest(long id, Operation operation, String context) {
     node.receive(CLIENT, new ClientRequest(id, operation, context, 10));
   }
 

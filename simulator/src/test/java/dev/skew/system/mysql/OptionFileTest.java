@@ -52,7 +52,7 @@ class OptionFileTest {
     "max_connections, cannot set max_connections",
     "[mysqld, closing bracket"
   })
-  void refusesWhatTheServerDoesNotStartWith(String line, String error) {
+  void rejectsOptionsThatPreventStartup(String line, String error) {
     assertThat(file.unsupported(file.text() + line).orElseThrow()).contains(error);
   }
 }

@@ -1,9 +1,9 @@
 package dev.skew.system.mysql;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.entry;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.entry;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.monitor.ScrapedScenario;
@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What replicas and clients see of a primary that is killed, frozen, full or cut off. */
+/**
+ * How replicas and clients see a primary that is killed, paused, out of disk space or partitioned.
+ */
 class PrimaryOutageTest {
 
   private static final String SERVERS =
@@ -65,7 +67,7 @@ class PrimaryOutageTest {
   @CsvSource({"true, false", "false, true"})
   void acknowledgedWritesSurviveAFailoverOnlyWithSemiSync(boolean isSemiSync, boolean areLost) {
     Report report =
-        play(
+        simulate(
             SERVERS.replace("100s", "20s")
                 + "replication: { server: { semiSync: "
                 + isSemiSync

@@ -3,7 +3,7 @@ package dev.skew.system.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.monitor.ScrapedScenario;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.testkit.Soak;
 import java.util.List;
 import java.util.Random;
@@ -75,7 +75,7 @@ class RandomCommandsTest {
     for (int second = 2; second < 50; second += 1 + random.nextInt(2)) {
       String command = COMMANDS.get(random.nextInt(COMMANDS.size()));
       scenario.append(
-          Plays.entry(second, "chaos " + command + " --nodes mysql-" + random.nextInt(3)));
+          TestScenarios.entry(second, "chaos " + command + " --nodes mysql-" + random.nextInt(3)));
     }
 
     ScrapedScenario run = ScrapedScenario.of(scenario.toString());

@@ -66,17 +66,17 @@ class RealMysqlTest {
       "Com_(insert|update|delete|begin|commit)|Handler_(?!write).*|Innodb_rows_.*"
           + "|Binlog_cache_use|Queries|Questions";
 
-  /** It follows the descriptor limit of the machine. */
+  /** This value depends on the machine's descriptor limit. */
   private static final String NOT_A_DEFAULT = "open_files_limit";
 
   @ParameterizedTest
   @ValueSource(strings = {"SKEW_MYSQL_80", "SKEW_MYSQL_84"})
-  void seriesDefaultsAndCountsAreThoseOfARealServer(String variable, @TempDir Path folder)
+  void seriesDefaultsAndCountsAreThoseOfARealServer(String variable, @TempDir Path directory)
       throws Exception {
     Path bin = Path.of(System.getenv().getOrDefault(variable, "$" + variable));
     RealTools.require(RealMysql.EXPORTER, bin + "/mysqld", bin + "/mysql");
-    try (RealMysql primary = new RealMysql(bin, folder.resolve("1"), 1);
-        RealMysql replica = new RealMysql(bin, folder.resolve("2"), 2)) {
+    try (RealMysql primary = new RealMysql(bin, directory.resolve("1"), 1);
+        RealMysql replica = new RealMysql(bin, directory.resolve("2"), 2)) {
       primary.awaitStart();
       replica.awaitStart();
       primary.sql(SETUP);
@@ -93,7 +93,7 @@ class RealMysqlTest {
       assertThat(
               replica.sql("SHOW REPLICA STATUS").lines().findFirst().orElseThrow().split("\t", -1))
           .containsSubsequence(
-              ReplicaColumns.CURRENT.stream().map(Reading::name).toArray(String[]::new));
+              ReplicaColumns.CURRENT.stream().map(StatusField::name).toArray(String[]::new));
     }
   }
 
@@ -110,7 +110,9 @@ class RealMysqlTest {
     assertThat(simulated).hasSizeGreaterThan(140).isSubsetOf(shapes(realPage));
   }
 
-  /** The type lines and series of a page, without values, empty labels and host-specific ones. */
+  /**
+   * The type lines and series of a scrape, without values, empty labels and host-specific labels.
+   */
   private static Set<String> shapes(String page) {
     return page.lines()
         .filter(line -> line.startsWith("mysql_") || line.startsWith("# TYPE mysql_"))
@@ -118,15 +120,15 @@ class RealMysqlTest {
         .map(line -> line.replaceAll("\\w+=\"\",", ""))
         .map(line -> line.replaceAll("(host|uuid|user|comment)=\"[^\"]*\"", "$1"))
         .filter(line -> !line.contains("command=\"sleep\""))
-        // A worker's command is Connect until its first transaction, which it gets by chance.
+        // A worker's command is Connect until its first transaction, whose assignment is random.
         .map(line -> line.replaceFirst("connect(?=.*from_coordinator)", "query"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static void compareDefaults(ScrapedScenario run, Map<String, String> real) {
     assertThat(real)
-        .containsKeys(GlobalVariables.ALL.stream().map(Reading::name).toArray(String[]::new));
-    for (Reading each : GlobalVariables.ALL) {
+        .containsKeys(GlobalVariables.ALL.stream().map(StatusField::name).toArray(String[]::new));
+    for (StatusField each : GlobalVariables.ALL) {
       if (each.metric() != null && !each.name().equals(NOT_A_DEFAULT)) {
         String value =
             Objects.requireNonNull(real.get(each.name())).replace("ON", "1").replace("OFF", "0");
@@ -154,7 +156,7 @@ class RealMysqlTest {
     awaitReplication(primary, replica);
     for (int i = 0; i < servers.size(); i++) {
       Map<String, String> after = servers.get(i).show("STATUS");
-      for (Reading each : GlobalStatus.ALL) {
+      for (StatusField each : GlobalStatus.ALL) {
         assertThat(after).containsKey(each.name());
         if (each.name().matches(COMPARED)) {
           double real = number(after, each) - number(before.get(i), each);
@@ -182,19 +184,19 @@ class RealMysqlTest {
         .endsWith("\n0\n");
   }
 
-  private static Reading status(String name) {
+  private static StatusField status(String name) {
     return GlobalStatus.ALL.stream()
         .filter(each -> each.name().equals(name))
         .findFirst()
         .orElseThrow();
   }
 
-  private static double number(Map<String, String> values, Reading reading) {
-    return Double.parseDouble(Objects.requireNonNull(values.get(reading.name())));
+  private static double number(Map<String, String> values, StatusField field) {
+    return Double.parseDouble(Objects.requireNonNull(values.get(field.name())));
   }
 
-  private static double simulated(ScrapedScenario run, Reading reading, String node) {
-    String name = Objects.requireNonNull(reading.metric()).name();
-    return run.sum(name + reading.labels().with("instance", node + ":9104"), 60);
+  private static double simulated(ScrapedScenario run, StatusField field, String node) {
+    String name = Objects.requireNonNull(field.metric()).name();
+    return run.sum(name + field.labels().with("instance", node + ":9104"), 60);
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.skew.rehearse.simulation.LiveRun;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.world.fault.FakeScope;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
@@ -12,7 +12,7 @@ import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
-import dev.skew.world.fault.RecordedWorld;
+import dev.skew.world.fault.RecordingFaultTargets;
 import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.FaultEvent;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands of replication: as the chaos menu prints them, on replicas, or refused. */
+/** Parsing, execution and validation of the replication commands. */
 class ReplicationFaultTest {
 
   private static final String FOUR_SERVERS =
@@ -43,13 +43,13 @@ class ReplicationFaultTest {
       """;
 
   private static final List<FaultTargets.Member> SERVERS =
-      Plays.read(FOUR_SERVERS).topology().members();
+      TestScenarios.read(FOUR_SERVERS).topology().members();
 
-  private final List<String> orders = new ArrayList<>();
+  private final List<String> delivered = new ArrayList<>();
   private final List<String> refusals = new ArrayList<>();
 
   @Test
-  void theFifthLineOfTheChaosMenuIsUnderstoodAsItIsPrinted() throws FaultSyntaxException {
+  void throttleExampleOfTheChaosMenuParses() throws FaultSyntaxException {
     FaultCommand command = command("chaos throttle replication --latency 10s --replicas 2");
 
     assertThat(command)
@@ -73,7 +73,7 @@ class ReplicationFaultTest {
         "chaos replication read-only --off --nodes mysql-0",
         "chaos replication rebuild --nodes mysql-2"
       })
-  void whatIsWrittenIsWhatWasRead(String line) throws FaultSyntaxException {
+  void commandsRoundTrip(String line) throws FaultSyntaxException {
     assertThat(FaultGrammar.render(command(line))).isEqualTo(line);
   }
 
@@ -87,7 +87,7 @@ class ReplicationFaultTest {
         "chaos throttle replication --replicas 2",
         "chaos replication promote --node mysql-1 --duration 5s"
       })
-  void whatIsMissingOrManifoldIsRefused(String line) {
+  void missingOrExtraArgumentsAreRejected(String line) {
     assertThat(
             catchThrowableOfType(FaultSyntaxException.class, () -> FaultGrammar.parse(line))
                 .mistakes())
@@ -95,21 +95,21 @@ class ReplicationFaultTest {
   }
 
   @Test
-  void aCountMeansReplicasAndNeverThePrimary() {
+  void selectorMatchesOnlyReplicas() {
     schedule(1, "chaos throttle replication --latency 10s --replicas all");
 
-    assertThat(orders)
+    assertThat(delivered)
         .containsExactly("throttle mysql-1 10s", "throttle mysql-2 10s", "throttle mysql-3 10s");
   }
 
   @Test
-  void theLastThrottleCountsAndTheOneBeforeItComesBack() {
+  void lastThrottleWinsAndThePreviousOneIsRestored() {
     schedule(
         6,
         "chaos throttle replication --latency 10s --replicas mysql-1 --duration 5s",
         "chaos throttle replication --latency 0s --replicas mysql-1 --duration 2s");
 
-    assertThat(orders)
+    assertThat(delivered)
         .containsExactly(
             "throttle mysql-1 10s",
             "throttle mysql-1 0s",
@@ -118,13 +118,13 @@ class ReplicationFaultTest {
   }
 
   @Test
-  void aThrottleThatEndsBeforeALaterOneDoesNotComeBack() {
+  void throttleThatEndsBeforeALaterOneIsNotRestored() {
     schedule(
         5,
         "chaos throttle replication --latency 10s --replicas mysql-1 --duration 2s",
         "chaos throttle replication --latency 5s --replicas mysql-1 --duration 3s");
 
-    assertThat(orders)
+    assertThat(delivered)
         .containsExactly(
             "throttle mysql-1 10s",
             "throttle mysql-1 5s",
@@ -136,7 +136,7 @@ class ReplicationFaultTest {
   void threadsThatWereStoppedStartAgainAtTheEnd() {
     schedule(5, "chaos replication stop --thread sql --nodes mysql-1 --duration 2s");
 
-    assertThat(orders).containsExactly("Stop[thread=SQL] mysql-1", "Start[thread=SQL] mysql-1");
+    assertThat(delivered).containsExactly("Stop[thread=SQL] mysql-1", "Start[thread=SQL] mysql-1");
   }
 
   @Test
@@ -147,7 +147,7 @@ class ReplicationFaultTest {
         "chaos replication start --thread io --nodes mysql-1",
         "chaos replication start --nodes mysql-1");
 
-    assertThat(orders)
+    assertThat(delivered)
         .containsExactly(
             "Stop[thread=SQL] mysql-1",
             "Start[thread=IO] mysql-1",
@@ -156,21 +156,23 @@ class ReplicationFaultTest {
   }
 
   @Test
-  void whatAServerRefusesIsNotDone() {
+  void refusedCommandHasNoEffect() {
     schedule(2, "chaos node crash --nodes mysql-0", "chaos replication promote --node mysql-1");
 
-    assertThat(orders).isEmpty();
+    assertThat(delivered).isEmpty();
     assertThat(refusals)
         .containsExactly(MysqlReason.SWITCHOVER_NEEDS_PRIMARY.with("mysql-0").text());
   }
 
   @Test
-  void aWorldWithoutReplicasSaysSoBeforeTheRun() throws FaultSyntaxException {
+  void topologyWithoutReplicasIsRejectedBeforeTheRun() throws FaultSyntaxException {
     FaultScript script =
         FaultGrammar.parse("chaos throttle replication --latency 10s --replicas 2");
 
     assertThat(Feasibility.refusals(script, FakeScope.of(SERVERS))).isEmpty();
-    assertThat(Feasibility.refusals(script, FakeScope.of(List.of(new RecordedWorld().member(0)))))
+    assertThat(
+            Feasibility.refusals(
+                script, FakeScope.of(List.of(new RecordingFaultTargets().member(0)))))
         .hasSize(1);
   }
 
@@ -182,7 +184,8 @@ class ReplicationFaultTest {
         + " commands apply only to MySQL servers'",
     "chaos store timeout --factor 2, no quorum store"
   })
-  void whatNoRunCouldDoIsSaidBeforeIt(String line, String reason) throws FaultSyntaxException {
+  void infeasibleCommandsAreRejectedBeforeTheRun(String line, String reason)
+      throws FaultSyntaxException {
     List<FaultTargets.Member> members = new ArrayList<>(SERVERS);
     members.add(new FaultTargets.Member(new NodeId(9, "db-0"), "service", new Region("local")));
 
@@ -191,7 +194,7 @@ class ReplicationFaultTest {
         .satisfies(refusal -> assertThat(refusal).startsWith(reason));
   }
 
-  /** Performs one line a second on running servers, and lets so many seconds pass in all. */
+  /** Performs one line per second on running servers, and runs for {@code seconds} in total. */
   private void schedule(int seconds, String... lines) {
     int booted = 5;
     try (LiveRun run = new LiveRun(FOUR_SERVERS)) {
@@ -212,11 +215,12 @@ class ReplicationFaultTest {
       return;
     }
     if (delivery.message() instanceof ReplicaOrder.Delay delay) {
-      orders.add("throttle " + node + " " + Quantities.duration(Duration.ofNanos(delay.nanos())));
+      delivered.add(
+          "throttle " + node + " " + Quantities.duration(Duration.ofNanos(delay.nanos())));
     } else if (delivery.message() instanceof ReplicaOrder.UsualDelay) {
-      orders.add("throttle " + node + " as usual");
+      delivered.add("throttle " + node + " as usual");
     } else if (!(delivery.message() instanceof ServerOrder.WriteHeartbeat)) {
-      orders.add(delivery.message() + " " + node);
+      delivered.add(delivery.message() + " " + node);
     }
   }
 

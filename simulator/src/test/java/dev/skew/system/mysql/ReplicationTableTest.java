@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a file says of replicas, and what it must not say. */
+/** Parsing and validation of a scenario's replication settings. */
 class ReplicationTableTest {
 
   private static final String HEAD =
@@ -27,7 +27,7 @@ class ReplicationTableTest {
       """;
 
   @Test
-  void whatIsLeftOutIsAsMysqlHasIt() throws ScenarioException {
+  void omittedSettingsHaveMysqlDefaults() throws ScenarioException {
     Scenario scenario = read("replication: { retention: 1h, heartbeat: 2s, netTimeout: 5s }\n");
 
     ReplicationSettings settings = scenario.machinery().replication();
@@ -38,7 +38,7 @@ class ReplicationTableTest {
   }
 
   @Test
-  void aHeartbeatMustComeBeforeSomebodyGivesUp() {
+  void heartbeatMustBeShorterThanNetTimeout() {
     assertThat(problems("replication: { heartbeat: 60s }\n"))
         .singleElement()
         .asString()
@@ -46,7 +46,7 @@ class ReplicationTableTest {
   }
 
   @Test
-  void replicasAreReadOneByOneAndWrittenInSingleRows() {
+  void replicasRejectQuorumReadsAndCompareAndSet() {
     List<String> problems =
         problems(
             """
@@ -65,7 +65,7 @@ class ReplicationTableTest {
   }
 
   @Test
-  void onlyReplicasHaveAPositionToWaitFor() {
+  void waitForPositionRequiresTargetReplicas() {
     List<String> problems =
         problems(
             """

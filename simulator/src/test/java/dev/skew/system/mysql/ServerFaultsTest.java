@@ -1,11 +1,11 @@
 package dev.skew.system.mysql;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.entry;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
-import static dev.skew.rehearse.simulation.Plays.problems;
-import static dev.skew.rehearse.simulation.Plays.texts;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.entry;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.problems;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
+import static dev.skew.rehearse.simulation.TestScenarios.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Report;
@@ -37,14 +37,14 @@ class ServerFaultsTest {
         "chaos node crash --kind kill --duration 1s --nodes mysql-0",
         "chaos clear"
       })
-  void aLongTransactionEndsWithItsCause(String remedy) {
+  void aLongTransactionEndsWithItsCause(String fix) {
     String expect =
         """
         replication: { connectRetry: 1s }
         expect: [{ measure: recovery-time, comparator: at-most, value: 5s }]
         """;
 
-    Report report = play(SERVERS + expect, at(5, TRANSACTION), at(10, remedy));
+    Report report = simulate(SERVERS + expect, at(5, TRANSACTION), at(10, fix));
 
     assertThat(measured(report, "operations-unknown")).isBetween(5.0, 35.0);
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
@@ -53,7 +53,7 @@ class ServerFaultsTest {
   @Test
   void aSecondTransactionIsRefusedOnlyWhileTheFirstIsOpen() {
     Report report =
-        play(
+        simulate(
             SERVERS,
             at(5, TRANSACTION),
             at(6, TRANSACTION),
@@ -69,7 +69,7 @@ class ServerFaultsTest {
   void aMetadataLockEndsWhenAlterTableIsKilledAndCanBeInjectedAgain() {
     String lock = "chaos mysql metadata-lock --nodes mysql-0";
     Report report =
-        play(
+        simulate(
             SERVERS.substring(0, SERVERS.indexOf("workloads:")),
             at(5, lock),
             at(6, "chaos mysql kill --id 15 --nodes mysql-0"),
@@ -92,17 +92,17 @@ class ServerFaultsTest {
             + "replication: { server: { heartbeatInterval: 0s } }";
 
     Report report =
-        play(failover, at(10, "chaos mysql commit-empty --gtid mysql-0:15 --nodes mysql-1"));
+        simulate(failover, at(10, "chaos mysql commit-empty --gtid mysql-0:15 --nodes mysql-1"));
 
     assertThat(measured(report, "transactions-lost"))
         .isGreaterThan(15)
-        .isEqualTo(measured(play(failover), "transactions-lost"));
+        .isEqualTo(measured(simulate(failover), "transactions-lost"));
   }
 
   @Test
   void aLeakNeedsAConnectionLimit() {
     Report report =
-        play(SERVERS + "model: 1", at(5, "chaos mysql connection-leak --nodes mysql-0"));
+        simulate(SERVERS + "model: 1", at(5, "chaos mysql connection-leak --nodes mysql-0"));
 
     assertThat(texts(report)).anyMatch(text -> text.endsWith("replication.server.maxConnections"));
   }
@@ -117,7 +117,7 @@ class ServerFaultsTest {
         replication: { retention: 1s, fileSize: 4KiB }
         """;
 
-    Report report = play(SERVERS + settings.formatted(model));
+    Report report = simulate(SERVERS + settings.formatted(model));
 
     assertThat(texts(report).stream().anyMatch(text -> text.contains("no disk space")))
         .isEqualTo(fillsUp);
@@ -139,7 +139,7 @@ class ServerFaultsTest {
         "set-global --variable x --value 1 --nodes mysql-0 | must be one of max_connections",
         "set-global --variable max_connections --value 0 --nodes mysql-0 | between 1 and 100000"
       })
-  void aWrongCommandIsRejectedWithItsRemedy(String command, String message) {
+  void invalidCommandIsRejectedWithAHint(String command, String message) {
     assertThat(problems(SERVERS + "timeline:\n" + entry(5, "chaos mysql " + command)))
         .singleElement()
         .asString()

@@ -10,44 +10,46 @@ class WriteStatementsTest {
   private static final String WORKER =
       " FROM performance_schema.replication_applier_status_by_worker WHERE last_error_number > 0";
 
-  private final MysqlDesk desk = new MysqlDesk("");
+  private final MysqlTestSession session = new MysqlTestSession("");
 
   @AfterEach
   void close() {
-    desk.close();
+    session.close();
   }
 
   @Test
   void anErrantRowStopsTheApplierUntilTheTransactionIsSkipped() {
     String insert = "INSERT INTO app.kv VALUES ('order-1', '%s')";
-    assertThat(desk.sql(1, insert.formatted("replica"))).startsWith("ERROR 1290");
-    desk.sql(
+    assertThat(session.sql(1, insert.formatted("replica"))).startsWith("ERROR 1290");
+    session.sql(
         1, "SET GLOBAL super_read_only = OFF; SET sql_log_bin = 0; " + insert.formatted("replica"));
-    desk.sql(0, insert.formatted("primary") + "; DO SLEEP(1)");
-    assertThat(desk.sql(0, insert.formatted("again"))).startsWith("ERROR 1062 (23000) at line 1");
-    assertThat(desk.errorLog(1))
+    session.sql(0, insert.formatted("primary") + "; DO SLEEP(1)");
+    assertThat(session.sql(0, insert.formatted("again")))
+        .startsWith("ERROR 1062 (23000) at line 1");
+    assertThat(session.errorLog(1))
         .containsSubsequence("Duplicate entry 'order-1'", "MY-001062", "MY-001756");
-    String gtid = desk.sql(1, "SELECT applying_transaction" + WORKER);
+    String gtid = session.sql(1, "SELECT applying_transaction" + WORKER);
 
     assertThat(
-            desk.sql(
+            session.sql(
                 1,
                 "SET GLOBAL sql_replica_skip_counter = 1; SHOW WARNINGS; START REPLICA; DO SLEEP(1)"))
         .startsWith("Warning\t4016");
-    assertThat(desk.status(1)).contains("Last_SQL_Errno: 1062", "Coordinator stopped");
+    assertThat(session.status(1)).contains("Last_SQL_Errno: 1062", "Coordinator stopped");
     String skip = "SET gtid_next = '" + gtid + "'; BEGIN; COMMIT; ";
-    assertThat(desk.sql(1, skip + "START REPLICA")).startsWith("ERROR 1837");
-    desk.sql(1, skip + "SET gtid_next = AUTOMATIC; START REPLICA; DO SLEEP(1)");
+    assertThat(session.sql(1, skip + "START REPLICA")).startsWith("ERROR 1837");
+    session.sql(1, skip + "SET gtid_next = AUTOMATIC; START REPLICA; DO SLEEP(1)");
 
-    assertThat(desk.status(1)).contains("Replica_SQL_Running: Yes").doesNotContain("mysql-1:");
-    assertThat(desk.sql(1, "SELECT v FROM app.kv WHERE k = 'order-1'")).isEqualTo("replica");
+    assertThat(session.status(1)).contains("Replica_SQL_Running: Yes").doesNotContain("mysql-1:");
+    assertThat(session.sql(1, "SELECT v FROM app.kv WHERE k = 'order-1'")).isEqualTo("replica");
   }
 
   @Test
   void anErrantWriteThatWouldChangeNothingIsRefused() {
-    desk.sql(0, "INSERT INTO kv VALUES ('a', 1); DO SLEEP(1)");
+    session.sql(0, "INSERT INTO kv VALUES ('a', 1); DO SLEEP(1)");
 
-    assertThat(desk.type("chaos mysql errant-write --op update --key a --value 1 --nodes mysql-1"))
+    assertThat(
+            session.type("chaos mysql errant-write --op update --key a --value 1 --nodes mysql-1"))
         .contains("already has this value");
   }
 
@@ -55,19 +57,19 @@ class WriteStatementsTest {
   void aRowCanBeReplacedUpdatedAndDeleted() {
     String read = "; DO SLEEP(1); SELECT v FROM app.kv WHERE k = 'a'";
 
-    assertThat(desk.sql(0, "REPLACE INTO kv VALUES ('a', 1)" + read)).isEqualTo("1");
+    assertThat(session.sql(0, "REPLACE INTO kv VALUES ('a', 1)" + read)).isEqualTo("1");
     assertThat(
-            desk.sql(
+            session.sql(
                 0,
                 "INSERT INTO kv (k, v) VALUES ('a', 2) ON DUPLICATE KEY UPDATE v = VALUES(v)"
                     + read))
         .isEqualTo("2");
-    assertThat(desk.sql(0, "UPDATE app.kv SET v = 'x' WHERE k = 'a'" + read)).isEqualTo("x");
-    assertThat(desk.sql(0, "DELETE FROM app.kv WHERE k = 'a'" + read)).isEmpty();
+    assertThat(session.sql(0, "UPDATE app.kv SET v = 'x' WHERE k = 'a'" + read)).isEqualTo("x");
+    assertThat(session.sql(0, "DELETE FROM app.kv WHERE k = 'a'" + read)).isEmpty();
   }
 
   @Test
-  void whatIsNotSimulatedIsRefused() {
+  void unsupportedStatementsAreRejected() {
     for (String statement :
         new String[] {
           "DELETE FROM app.kv",
@@ -79,7 +81,7 @@ class WriteStatementsTest {
           "ALTER TABLE app.kv DROP COLUMN v",
           "ALTER TABLE app.kv ADD INDEX i (v)"
         }) {
-      assertThat(desk.sql(0, statement)).as(statement).contains("not supported");
+      assertThat(session.sql(0, statement)).as(statement).contains("not supported");
     }
   }
 
@@ -87,49 +89,49 @@ class WriteStatementsTest {
   void theHeartbeatOfAFormerPrimaryAgesUntilItIsDeleted() {
     String ages =
         "promql 'mysql_heartbeat_now_timestamp_seconds - mysql_heartbeat_stored_timestamp_seconds > 20'";
-    desk.type("chaos replication promote --node mysql-1; sleep 45");
-    assertThat(desk.type(ages).lines())
+    session.type("chaos replication promote --node mysql-1; sleep 45");
+    assertThat(session.type(ages).lines())
         .hasSize(3)
         .allMatch(line -> line.contains("server_id=\"1\""));
 
-    desk.sql(1, "DELETE FROM heartbeat.heartbeat WHERE server_id <> @@server_id; DO SLEEP(16)");
+    session.sql(1, "DELETE FROM heartbeat.heartbeat WHERE server_id <> @@server_id; DO SLEEP(16)");
 
-    assertThat(desk.sql(2, "SELECT server_id FROM heartbeat.heartbeat")).isEqualTo("2");
-    assertThat(desk.type(ages)).isEqualTo("no series");
+    assertThat(session.sql(2, "SELECT server_id FROM heartbeat.heartbeat")).isEqualTo("2");
+    assertThat(session.type(ages)).isEqualTo("no series");
   }
 
   @Test
   void alterTableWaitsForAnOpenTransactionAndBlocksReads() {
     String alter = "SET lock_wait_timeout = 2; ALTER TABLE app.kv ADD COLUMN note TEXT";
-    assertThat(desk.sql(0, alter)).isEmpty();
-    desk.type("chaos mysql metadata-lock --nodes mysql-0; sleep 3");
+    assertThat(session.sql(0, alter)).isEmpty();
+    session.type("chaos mysql metadata-lock --nodes mysql-0; sleep 3");
 
     assertThat(
-            desk.sql(
+            session.sql(
                 0,
                 "SELECT state FROM information_schema.processlist WHERE info LIKE 'ALTER%' OR info = 'app.kv'"))
         .isEqualTo("Waiting for table metadata lock");
-    assertThat(desk.sql(0, alter)).startsWith("ERROR 1205");
-    assertThat(desk.sql(0, "SET lock_wait_timeout = 1; SELECT count(*) FROM kv"))
+    assertThat(session.sql(0, alter)).startsWith("ERROR 1205");
+    assertThat(session.sql(0, "SET lock_wait_timeout = 1; SELECT count(*) FROM kv"))
         .startsWith("ERROR 1205");
-    assertThat(desk.sql(0, "SET lock_wait_timeout = 1; DELETE FROM kv WHERE k = 'a'"))
+    assertThat(session.sql(0, "SET lock_wait_timeout = 1; DELETE FROM kv WHERE k = 'a'"))
         .contains("only the global lock_wait_timeout");
-    assertThat(desk.sql(0, "SET GLOBAL lock_wait_timeout = 1; SELECT count(*) FROM kv"))
+    assertThat(session.sql(0, "SET GLOBAL lock_wait_timeout = 1; SELECT count(*) FROM kv"))
         .startsWith("ERROR 1205");
     assertThat(
-            desk.sql(
+            session.sql(
                 0,
                 "SELECT DISTINCT lock_type, lock_status FROM performance_schema.metadata_locks ORDER BY 1"))
         .isEqualTo(
             "EXCLUSIVE\tPENDING\nSHARED_READ\tGRANTED\nSHARED_UPGRADABLE\tGRANTED\nSHARED_WRITE\tPENDING");
 
-    desk.sql(
+    session.sql(
         0,
-        desk.sql(
+        session.sql(
             0,
             "SELECT DISTINCT sql_kill_blocking_connection FROM sys.schema_table_lock_waits"
                 + " WHERE blocking_lock_type = 'SHARED_READ'"));
 
-    assertThat(desk.sql(0, "SELECT count(*) FROM kv")).isEqualTo("2");
+    assertThat(session.sql(0, "SELECT count(*) FROM kv")).isEqualTo("2");
   }
 }

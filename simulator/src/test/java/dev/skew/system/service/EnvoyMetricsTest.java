@@ -12,7 +12,7 @@ class EnvoyMetricsTest {
 
   private static final String WEB = "instance=\"web-0:8080\"";
 
-  /** Load stops at 70s, so every counter is at rest by the last scrape. */
+  /** Load stops at 70s, so every counter is stable by the last scrape. */
   private static ScrapedScenario run(String edge, String... faults) {
     return ScrapedScenario.of(
         """

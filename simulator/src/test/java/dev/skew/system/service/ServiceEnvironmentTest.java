@@ -3,10 +3,10 @@ package dev.skew.system.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.shell.Desk;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,7 @@ class ServiceEnvironmentTest {
 
   @Test
   void aVariableTakesEffectAndCanBeRemoved() {
-    try (Desk desk = at(5, "{ at: 9m, fault: chaos clear }")) {
+    try (SingleUserShell desk = at(5, "{ at: 9m, fault: chaos clear }")) {
       String configured = environment(desk, "web");
 
       assertThat(
@@ -55,7 +55,7 @@ class ServiceEnvironmentTest {
 
   @Test
   void aMisconfigurationOfAllEdgesIsRemovedFromOneAtATime() {
-    try (Desk desk = at(5, "{ at: 1s, fault: chaos service retries --count 9 }")) {
+    try (SingleUserShell desk = at(5, "{ at: 1s, fault: chaos service retries --count 9 }")) {
       desk.type("kubectl set env deploy/api RETRIES-");
 
       assertThat(environment(desk, "api")).doesNotContain("RETRIES=9");
@@ -65,7 +65,7 @@ class ServiceEnvironmentTest {
 
   @Test
   void nothingChangesUnlessAllVariablesAreValid() {
-    try (Desk desk = at(5, "{ at: 9m, fault: chaos clear }")) {
+    try (SingleUserShell desk = at(5, "{ at: 9m, fault: chaos clear }")) {
       String configured = environment(desk, "web");
       for (String bad : List.of("RETRIES=many", "NOSUCH=1", "'RETRIES=1 && chaos clear'")) {
         assertThat(desk.type("kubectl set env deploy/web ADMIT=10% " + bad).text())
@@ -77,7 +77,7 @@ class ServiceEnvironmentTest {
 
   @Test
   void aDefectiveReleaseShowsInTheHistoryAndEndsWithARollback() {
-    try (Desk desk =
+    try (SingleUserShell desk =
         at(
             5,
             "{ at: 1s, fault: chaos service release --service db --version v9.1.0 --fail 100% }")) {
@@ -96,7 +96,7 @@ class ServiceEnvironmentTest {
 
   @Test
   void writesCanBeFrozenInPart() {
-    try (Desk desk = at(5, "{ at: 9m, fault: chaos clear }")) {
+    try (SingleUserShell desk = at(5, "{ at: 9m, fault: chaos clear }")) {
       desk.type("kubectl set env deploy/api-server FREEZE_WRITES=non-critical");
       assertThat(environment(desk, "api-server")).contains("FREEZE_WRITES_SERVICES=non-critical");
       desk.type("kubectl set env deploy/api-server FREEZE_WRITES_SERVICES-");
@@ -104,14 +104,14 @@ class ServiceEnvironmentTest {
     }
   }
 
-  private static String environment(Desk desk, String deployment) {
+  private static String environment(SingleUserShell desk, String deployment) {
     return desk.type("kubectl set env deploy/" + deployment + " --list").text();
   }
 
-  private static Desk at(int seconds, String... timeline) {
+  private static SingleUserShell at(int seconds, String... timeline) {
     String scenario = CLUSTER + "  - " + String.join("\n  - ", timeline) + "\n";
-    return new Desk(
-        RunRequest.of(Plays.read(scenario), 1),
+    return new SingleUserShell(
+        RunRequest.of(TestScenarios.read(scenario), 1),
         seconds * SimTime.SECOND,
         List.of(),
         RunListener.NONE);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.skew.rehearse.scenario.Names;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can be said about services, and what cannot. */
+/** Parsing and validation of service commands. */
 class ServiceFaultTest {
 
   private static final String SHOP =
@@ -57,7 +57,7 @@ class ServiceFaultTest {
         "chaos service cache --mode on --on-error delete --edge svc-order:database",
         "chaos service idempotency --state off --service database"
       })
-  void whatIsReadIsWrittenBack(String line) throws FaultSyntaxException {
+  void commandsRoundTrip(String line) throws FaultSyntaxException {
     FaultScript script = FaultGrammar.parse(line);
 
     assertThat(FaultGrammar.render(script)).isEqualTo(line);
@@ -77,11 +77,11 @@ class ServiceFaultTest {
         "chaos service overload --service database --rate 0/s | rate must be in (0," + " 100000]",
         "chaos service brekaer --state open | did you mean breaker?"
       })
-  void whatCannotApplyIsRefusedWithTheReason(String line, String reason) {
-    FaultSyntaxException wrong =
+  void invalidCommandIsRejectedWithAReason(String line, String reason) {
+    FaultSyntaxException error =
         catchThrowableOfType(FaultSyntaxException.class, () -> FaultGrammar.parse(line));
 
-    assertThat(wrong.mistakes())
+    assertThat(error.mistakes())
         .extracting(Mistake::message)
         .anySatisfy(message -> assertThat(message).contains(reason));
   }
@@ -97,10 +97,10 @@ class ServiceFaultTest {
         "chaos service breaker --state open --edge database:svc-order | unknown edge"
             + " \"database:svc-order\"; expected one of api-gw:svc-order, svc-order:database"
       })
-  void aNameThatIsNotThereIsRefusedWithTheNearest(String line, String reason)
+  void unknownNameIsRejectedWithASuggestion(String line, String reason)
       throws FaultSyntaxException {
     List<String> refusals =
-        Feasibility.refusals(FaultGrammar.parse(line), Names.of(Plays.read(SHOP)));
+        Feasibility.refusals(FaultGrammar.parse(line), Names.of(TestScenarios.read(SHOP)));
 
     assertThat(refusals).contains(reason);
   }

@@ -1,6 +1,6 @@
 package dev.skew.system.service;
 
-import static dev.skew.rehearse.simulation.Plays.problems;
+import static dev.skew.rehearse.simulation.TestScenarios.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.scenario.CallGraph;
@@ -10,7 +10,7 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The services section: what it fills in, and what it refuses. */
+/** Defaults and validation of the services section. */
 class ServiceScenarioTest {
 
   private static final String HEAD =
@@ -53,7 +53,7 @@ class ServiceScenarioTest {
   }
 
   @Test
-  void withoutAGraphThereAreTheServicesOfTheDashboards() throws ScenarioException {
+  void defaultGraphHasTheServicesOfTheDashboards() throws ScenarioException {
     Scenario scenario =
         ScenarioReader.read(
             "test.yaml",
@@ -84,7 +84,7 @@ class ServiceScenarioTest {
   }
 
   @Test
-  void whatDoesNotFitTogetherIsSaidWithTheNearestName() {
+  void inconsistentSettingsAreReportedWithSuggestions() {
     assertThat(
             problems(
                 HEAD
@@ -109,7 +109,7 @@ class ServiceScenarioTest {
   }
 
   @Test
-  void everyServiceHasInstancesAndEveryCommandAServiceThatIsThere() {
+  void servicesNeedInstancesAndCommandsNeedKnownServices() {
     assertThat(
             problems(
                 HEAD
@@ -130,7 +130,7 @@ class ServiceScenarioTest {
   }
 
   @Test
-  void nodesOfOtherRolesHaveNoServiceAndThoseOfThisOneHave() {
+  void serviceKeyIsRequiredForRoleServiceAndInvalidOtherwise() {
     assertThat(
             problems(
                 """
@@ -150,7 +150,7 @@ class ServiceScenarioTest {
   }
 
   @Test
-  void commandsAboutServicesNeedServices() {
+  void serviceCommandsRequireServiceNodes() {
     assertThat(
             problems(
                 """

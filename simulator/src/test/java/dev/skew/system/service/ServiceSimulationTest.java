@@ -1,16 +1,16 @@
 package dev.skew.system.service;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
-import static dev.skew.rehearse.simulation.Plays.texts;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
+import static dev.skew.rehearse.simulation.TestScenarios.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.TimedCommand;
 import org.junit.jupiter.api.Test;
 
-/** Services from one end to the other: users, instances, network, commands, measures. */
+/** End-to-end tests of services: users, instances, network, commands and measures. */
 class ServiceSimulationTest {
 
   private static final String SHOP =
@@ -36,7 +36,7 @@ class ServiceSimulationTest {
       """;
 
   @Test
-  void oneSeedIsOneHistory() {
+  void sameSeedGivesTheSameTrace() {
     Report first = run(7);
     Report second = run(7);
 
@@ -45,7 +45,7 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void whereNothingGoesWrongEveryRequestSucceedsAtTheFirstAttempt() {
+  void withoutFaultsEveryRequestSucceedsOnTheFirstAttempt() {
     Report report = run(1);
 
     assertThat(report.measures())
@@ -59,16 +59,16 @@ class ServiceSimulationTest {
 
   @Test
   void usersDoNotWaitForAGatewayThatIsDown() {
-    String patient = SHOP + "    requests: { timeout: 10s, retries: 1, backoff: 10ms }\n";
+    String longTimeout = SHOP + "    requests: { timeout: 10s, retries: 1, backoff: 10ms }\n";
 
-    Report report = play(patient, at(5, "chaos node crash --nodes web-0 --duration 20s"));
+    Report report = simulate(longTimeout, at(5, "chaos node crash --nodes web-0 --duration 20s"));
 
     assertThat(report.measures()).containsEntry("request-success", 1.0);
     assertThat(measured(report, "request-p99")).isLessThan(0.2);
   }
 
   @Test
-  void whileADiskStandsStillWritesWaitAndHoldUpReads() {
+  void diskStallBlocksWritesAndDelaysReads() {
     Report report = run(1, at(10, "chaos node disk --fault stall --nodes db-0 --duration 10s"));
 
     assertThat(measured(report, "write-availability")).isLessThan(0.75);
@@ -76,7 +76,7 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void aServiceThatKeepsNothingHasNoTroubleWithItsDisk() {
+  void diskFaultOnAStatelessServiceIsRejected() {
     Report report = run(1, at(10, "chaos node disk --fault full --nodes web-0"));
 
     assertThat(texts(report))
@@ -84,8 +84,8 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void whatWasNeverLookedAtIsNotExpectedToHold() {
-    Report report = play(SHOP + "expect: [{ invariant: linearizability }]\n");
+  void expectationOfAnUncheckedInvariantFails() {
+    Report report = simulate(SHOP + "expect: [{ invariant: linearizability }]\n");
 
     assertThat(report.expectations())
         .singleElement()
@@ -94,7 +94,7 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void whatThereIsNotHasNoMeasure() {
+  void measuresOfAbsentSystemsAreOmitted() {
     Report report = run(1);
 
     assertThat(report.measures())
@@ -110,7 +110,7 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void anOpenBreakerLetsNothingThroughAndIsTimed() {
+  void openBreakerBlocksCallsAndIsTimed() {
     Report report = run(1, at(10, "chaos service breaker --state open --duration 5s"));
 
     assertThat(report.measures()).containsEntry("breaker-open-time", 5.0);
@@ -118,14 +118,14 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void aGateLetsAShareOfTheUsersIn() {
+  void admissionControlAdmitsAFractionOfUsers() {
     Report report = run(1, at(0, "chaos service admit --share 40%"));
 
     assertThat(measured(report, "request-success")).isBetween(0.2, 0.6);
   }
 
   @Test
-  void whatEndsLeavesNothingBehind() {
+  void expiredCommandsAreReverted() {
     Report report =
         run(
             1,
@@ -139,7 +139,7 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void whoWaitsForEverNeitherFailsNorGetsAnythingDone() {
+  void callsWithoutATimeoutNeitherFailNorComplete() {
     String stuck = "chaos node pause --nodes db-0";
     Report limited = run(1, at(10, stuck));
     Report endless = run(1, at(5, "chaos service timeout --to 0s --force"), at(10, stuck));
@@ -150,14 +150,14 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void aRemedyDoesNotCountAsAFault() {
+  void mitigationDoesNotCountAsAFault() {
     Report report = run(1, at(10, "chaos service admit --share 10% --duration 15s"));
 
     assertThat(report.measures()).containsEntry("storm-time", 0.0);
   }
 
   @Test
-  void aServiceThatIsNotThereIsRefusedWithTheNearest() {
+  void unknownServiceIsRejectedWithASuggestion() {
     Report report = run(1, at(10, "chaos service slow --service bd --factor 3"));
 
     assertThat(report.timeline())
@@ -168,7 +168,7 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void anInstanceThatCrashesFailsWhatItHadAndComesBackAsConfigured() {
+  void crashedInstanceFailsItsRequestsAndRestartsWithItsConfiguration() {
     Report report =
         run(
             1,
@@ -180,6 +180,6 @@ class ServiceSimulationTest {
   }
 
   private static Report run(long seed, TimedCommand... commands) {
-    return play(seed, SHOP, commands);
+    return simulate(seed, SHOP, commands);
   }
 }

@@ -14,7 +14,7 @@ import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.NodeSelector;
-import dev.skew.world.fault.RecordedWorld;
+import dev.skew.world.fault.RecordingFaultTargets;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Feasibility;
@@ -33,13 +33,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Deploys: as the chaos menu prints them, step by step, stopped, and rolled back. */
+/** Parsing, steps, aborts and rollbacks of deploys. */
 class DeployFaultTest {
 
   private static final Version OLD = new Version(2, 1, 0);
   private static final Version NEW = new Version(2, 2, 0);
 
-  private final RecordedWorld world = new RecordedWorld();
+  private final RecordingFaultTargets world = new RecordingFaultTargets();
   private final Installations stores = new Installations(6, world.queue());
 
   DeployFaultTest() {
@@ -48,7 +48,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void theSecondLineOfTheChaosMenuIsUnderstoodAsItIsPrinted() throws FaultSyntaxException {
+  void mixedDeployFromTheChaosMenuParses() throws FaultSyntaxException {
     FaultCommand command = command("chaos deploy --version mixed --ratio 50:50");
 
     assertThat(command)
@@ -68,7 +68,7 @@ class DeployFaultTest {
         "chaos deploy --version mixed --ratio 70:30",
         "chaos deploy --rollback --pace 0s"
       })
-  void whatIsWrittenIsWhatWasRead(String line) throws FaultSyntaxException {
+  void commandsRoundTrip(String line) throws FaultSyntaxException {
     assertThat(FaultGrammar.render(command(line))).isEqualTo(line);
   }
 
@@ -101,7 +101,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aMixedDeployRestartsItsShareAtOnceWithTheNextRelease() {
+  void mixedDeployRestartsItsNodesTogetherWithTheNextRelease() {
     run("chaos deploy --version mixed --ratio 50:50");
 
     assertThat(world.lines("crash")).hasSize(3).allMatch(line -> line.startsWith("1s "));
@@ -109,7 +109,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void whereANodeIsDownNoDeployBegins() {
+  void deployIsRejectedWhileANodeIsDown() {
     run("chaos node crash --nodes store-5", "chaos deploy --version v2.2.0");
 
     assertThat(world.lines("fault-refused"))
@@ -131,7 +131,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void byForceANodeThatIsDownStartsWithTheNewVersion() {
+  void forcedDeployInstallsOnANodeThatIsDown() {
     run("chaos node crash --nodes store-5", "chaos deploy --version v2.2.0 --force --pace 0s");
 
     assertThat(world.lines("crash")).noneMatch(line -> line.endsWith("2s crash store-5 KILL"));
@@ -150,7 +150,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aRollbackDuringADeployEndsItAndTakesBackWhatItHasDone() {
+  void rollbackDuringADeployStopsAndRevertsIt() {
     run("chaos deploy --version v2.2.0 && sleep 25s && chaos deploy --rollback --pace 0s");
 
     assertThat(world.lines("crash"))
@@ -166,7 +166,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aRollbackReturnsToWhatTheDeployBeforeHadWantedEvenWhereItWasReplacedMidway() {
+  void rollbackReturnsToTheTargetOfAnInterruptedDeploy() {
     run(
         "chaos deploy --version v2.2.0 && sleep 25s"
             + " && chaos deploy --version v2.3.0 && sleep 2m && chaos deploy --rollback");
@@ -175,7 +175,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aRollbackOfADeployThatWasGivenTwiceGoesBehindBoth() {
+  void rollbackOfARepeatedDeployRevertsBoth() {
     run(
         "chaos deploy --version v2.2.0 && sleep 25s"
             + " && chaos deploy --version v2.2.0 --pace 0s && sleep 2m && chaos deploy --rollback");
@@ -184,7 +184,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aDeployWaitsForTheNodeThatTheOneBeforeItIsRestarting() {
+  void deployWaitsForARestartOfThePreviousDeploy() {
     run("chaos deploy --version v2.2.0 && sleep 500ms && chaos deploy --rollback --pace 3s");
 
     assertThat(world.lines("fault-refused")).isEmpty();
@@ -197,7 +197,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void whatANodeStillHasIsDeployedToKeepIt() {
+  void deployingTheInstalledVersionCancelsAPendingUpgrade() {
     run(
         "chaos deploy --version v2.2.0 && sleep 5s"
             + " && chaos deploy --version v2.1.0 --nodes store-5");
@@ -208,7 +208,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void deploysOfDifferentNodesGoOnSideBySide() {
+  void deploysToDifferentNodesRunInParallel() {
     run(
         "chaos deploy --version v2.2.0 --nodes store-0,store-1 && sleep 3s"
             + " && chaos deploy --version v2.2.0 --nodes store-2,store-3 && sleep 1m"
@@ -219,7 +219,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void whatWouldChangeNothingIsRefused() {
+  void noOpDeployIsRejected() {
     run("chaos deploy --version v2.1.0", "chaos deploy --rollback");
 
     assertThat(world.lines("fault-refused"))
@@ -239,8 +239,8 @@ class DeployFaultTest {
   }
 
   @Test
-  void aNodeThatBeaconsHaveServedBeforeIsNotRestartedAgain() {
-    stores.alsoServes(new NodeId(11, "store-1"));
+  void nodeUpgradedThroughBeaconsIsNotRestartedAgain() {
+    stores.adoptVersionsOn(new NodeId(11, "store-1"));
 
     run("chaos deploy --version v2.2.0 --nodes store-0,store-1,store-2 --pace 0s");
 
@@ -248,7 +248,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aVersionWithoutARowInTheTableIsRefused() {
+  void unlistedVersionIsRejected() {
     world.provide(settingsWith(OLD, NEW));
 
     run(
@@ -262,7 +262,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aMixGetsTheNextReleaseOfTheTable() {
+  void mixedDeployUsesTheNextListedRelease() {
     Version later = new Version(3, 0, 0);
     world.provide(settingsWith(OLD, later));
 
@@ -272,7 +272,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aRatioThatLeavesNobodyIsRefusedBeforeTheRunAndWithinIt() throws FaultSyntaxException {
+  void ratioThatLeavesNoOldNodeIsRejectedBeforeAndDuringTheRun() throws FaultSyntaxException {
     String reason =
         "ratio 1:99 leaves none of the 6 store nodes on the old version; use 1:5 to" + " keep one";
 
@@ -287,7 +287,7 @@ class DeployFaultTest {
   }
 
   @Test
-  void aClearedDeployRestartsNobodyMoreAndLeavesNobodyDown() {
+  void clearedDeployStopsAndLeavesNoNodeDown() {
     run("chaos deploy --version v2.2.0 && sleep 500ms && chaos clear");
 
     assertThat(world.lines("crash", "restart"))
@@ -295,14 +295,14 @@ class DeployFaultTest {
   }
 
   @Test
-  void aWorldWithoutStoresSaysSoBeforeTheRun() throws FaultSyntaxException {
+  void deployWithoutStoreNodesIsRejectedBeforeTheRun() throws FaultSyntaxException {
     FaultScript script = FaultGrammar.parse("chaos deploy --version v2.2.0");
 
-    assertThat(Feasibility.refusals(script, FakeScope.of(new RecordedWorld().members())))
+    assertThat(Feasibility.refusals(script, FakeScope.of(new RecordingFaultTargets().members())))
         .containsExactly("a deploy requires nodes of role store; the topology has none");
   }
 
-  /** Runs one line a second, and what comes of it. */
+  /** Runs the commands one second apart, then runs for up to ten minutes. */
   private void run(String... lines) {
     for (int i = 0; i < lines.length; i++) {
       try {
@@ -320,27 +320,27 @@ class DeployFaultTest {
 
   /** The default settings with a table of releases. */
   private static StoreSettings settingsWith(Version... versions) {
-    StoreSettings usual = StoreSettings.DEFAULT;
+    StoreSettings defaults = StoreSettings.DEFAULT;
     List<Release> releases = Stream.of(versions).map(Release::plain).toList();
     return new StoreSettings(
-        usual.keyspaces(),
-        usual.vnodes(),
-        usual.writeTimeout(),
-        usual.readTimeout(),
-        usual.repair(),
-        usual.commitLog(),
-        usual.uncertainty(),
-        usual.byzantine(),
-        new StoreSettings.Software(usual.software().beacons(), releases));
+        defaults.keyspaces(),
+        defaults.vnodes(),
+        defaults.writeTimeout(),
+        defaults.readTimeout(),
+        defaults.repair(),
+        defaults.commitLog(),
+        defaults.uncertainty(),
+        defaults.byzantine(),
+        new StoreSettings.Software(defaults.software().beacons(), releases));
   }
 
-  /** Stores and what is installed on them. */
+  /** Fake store nodes and their installed versions. */
   private static final class Installations implements DeployTargets {
 
     private final TreeMap<NodeId, Version> installed = new TreeMap<>();
     private final List<Revision> revisions = new ArrayList<>();
     private final Rollouts rollouts;
-    private @Nullable NodeId served;
+    private @Nullable NodeId adopter;
 
     Installations(int count, EventQueue queue) {
       rollouts = new Rollouts(queue, this);
@@ -349,9 +349,9 @@ class DeployFaultTest {
       }
     }
 
-    /** From the first deploy on, a node installs by itself what any node is given. */
-    void alsoServes(NodeId node) {
-      served = node;
+    /** Makes a node adopt every version installed on any node, as beacons do. */
+    void adoptVersionsOn(NodeId node) {
+      adopter = node;
     }
 
     List<FaultTargets.Member> members() {
@@ -369,8 +369,8 @@ class DeployFaultTest {
     public void install(NodeId node, Revision revision) {
       installed.put(node, revision.version());
       revisions.add(revision);
-      if (served != null) {
-        installed.put(served, revision.version());
+      if (adopter != null) {
+        installed.put(adopter, revision.version());
       }
     }
 

@@ -1,14 +1,14 @@
 package dev.skew.system.store;
 
-import static dev.skew.rehearse.simulation.Plays.at;
-import static dev.skew.rehearse.simulation.Plays.measured;
-import static dev.skew.rehearse.simulation.Plays.play;
+import static dev.skew.rehearse.simulation.TestScenarios.at;
+import static dev.skew.rehearse.simulation.TestScenarios.measured;
+import static dev.skew.rehearse.simulation.TestScenarios.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Report;
 import org.junit.jupiter.api.Test;
 
-/** Keyspaces under hybrid time while a clock is mad, and after somebody has set it right. */
+/** Keyspaces with hybrid logical clocks, during and after a large clock error. */
 class HybridTimeTest {
 
   private static final String STORES =
@@ -40,11 +40,14 @@ class HybridTimeTest {
           stop: 50s
       """;
 
-  /** A node alone keeps hints from an hour ahead, and hands them over when its clock is right. */
+  /**
+   * An isolated node stores hints dated an hour ahead, and delivers them after its clock is
+   * corrected.
+   */
   @Test
-  void aHintFromTheFutureIsWrittenOverAtOnce() {
+  void hintFromTheFutureIsOverwrittenImmediately() {
     Report report =
-        play(
+        simulate(
             STORES,
             at(1, "chaos time jump --by +1h --nodes store-0"),
             at(2, "chaos network partition --nodes store-0"),
@@ -57,11 +60,11 @@ class HybridTimeTest {
     assertThat(measured(report, "operations-unknown")).isLessThan(200);
   }
 
-  /** The others hear of each write long after the next one has begun. */
+  /** The slow replica receives each write long after the next one has started. */
   @Test
-  void aClockAheadLosesNothingWhereAReplicaIsSlow() {
+  void fastClockLosesNoWritesWithASlowReplica() {
     Report report =
-        play(
+        simulate(
             """
             name: slow-replica
             duration: 20s

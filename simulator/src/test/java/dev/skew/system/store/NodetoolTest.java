@@ -3,10 +3,10 @@ package dev.skew.system.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.shell.Desk;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class NodetoolTest {
 
   @Test
   void aPartitionShowsAsDownAndFailsARepairUntilItEnds() {
-    try (Desk desk =
+    try (SingleUserShell desk =
         at(30, "{ at: 2s, for: 30s, fault: chaos network partition --nodes store-3 }")) {
       assertThat(nodetool(desk, "status -r"))
           .containsPattern("DN +store-3")
@@ -47,7 +47,7 @@ class NodetoolTest {
 
   @Test
   void eachCompactionSettingIsRestoredByItsOwnCommand() {
-    try (Desk desk =
+    try (SingleUserShell desk =
         at(
             10,
             "{ at: 1s, fault: chaos store disable-compaction --nodes store-0 }",
@@ -68,7 +68,7 @@ class NodetoolTest {
 
   @Test
   void aDrainAndOtherSettingsLastUntilARestart() {
-    try (Desk desk = at(5, "{ at: 9m, fault: chaos clear }")) {
+    try (SingleUserShell desk = at(5, "{ at: 9m, fault: chaos clear }")) {
       nodetool(
           desk,
           "disablehandoff; nodetool -h store-0 settimeout write 7000; nodetool -h store-0 drain; sleep 25");
@@ -86,7 +86,8 @@ class NodetoolTest {
 
   @Test
   void aCorruptNodeIsQuarantinedAndRebuilt() {
-    try (Desk desk = at(10, "{ at: 9s, fault: chaos node lie --nodes store-1 --probability 1% }")) {
+    try (SingleUserShell desk =
+        at(10, "{ at: 9s, fault: chaos node lie --nodes store-1 --probability 1% }")) {
       assertThat(desk.type("kubectl drain store-1").text()).contains("drained");
       assertThat(nodetool(desk, "status -r")).containsPattern("DL +store-1");
       desk.type("kubectl delete pvc data-store-1");
@@ -107,7 +108,7 @@ class NodetoolTest {
 
   @Test
   void aMixedVersionIsRolledBack() {
-    try (Desk desk = at(10, "{ at: 2s, fault: chaos deploy --version mixed }")) {
+    try (SingleUserShell desk = at(10, "{ at: 2s, fault: chaos deploy --version mixed }")) {
       assertThat(nodetool(desk, "describecluster")).contains("2.1.0: [", "2.2.0: [");
 
       assertThat(
@@ -121,14 +122,14 @@ class NodetoolTest {
     }
   }
 
-  private static String nodetool(Desk desk, String command) {
+  private static String nodetool(SingleUserShell desk, String command) {
     return desk.type("nodetool -h store-0 " + command).text().strip();
   }
 
-  private static Desk at(int seconds, String... timeline) {
+  private static SingleUserShell at(int seconds, String... timeline) {
     String scenario = CLUSTER + "  - " + String.join("\n  - ", timeline) + "\n";
-    return new Desk(
-        RunRequest.of(Plays.read(scenario), 1),
+    return new SingleUserShell(
+        RunRequest.of(TestScenarios.read(scenario), 1),
         seconds * SimTime.SECOND,
         List.of(),
         RunListener.NONE);

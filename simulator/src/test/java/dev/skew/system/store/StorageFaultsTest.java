@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The storage commands in a whole cluster, and what its exporters show of them. */
+/** The storage commands in a full cluster, and their effect on exported metrics. */
 class StorageFaultsTest {
 
   @Test

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** A store node at work: its effects become messages, timers and records of its log. */
+/** The store server turns effects into messages, timers and log records. */
 class StoreServerTest {
 
   private static final Version OLD = new Version(2, 1, 0);
@@ -43,23 +43,23 @@ class StoreServerTest {
   private final TestNode node = new TestNode();
 
   @Test
-  void aWriteIsAnsweredOnceItsRecordIsOnDisk() {
+  void writeIsAcknowledgedOnceItsRecordIsOnDisk() {
     StoreSoftware software = install(List.of(SELF));
-    node.runs(software.boot(node, 0));
+    node.start(software.boot(node, 0));
 
-    ask(1, new Operation.Put("main:k", "v"));
-    int early = node.answers().size();
+    sendRequest(1, new Operation.Put("main:k", "v"));
+    int early = node.responses().size();
     node.runFor(SimTime.SECOND);
 
     assertThat(early).isZero();
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.OK);
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.OK);
     assertThat(LongStream.of(software.disk().syncs().counts()).sum()).isPositive();
   }
 
   @Test
-  void aPeerTakenToBeDownIsDisconnected() {
+  void peerMarkedDownIsDisconnected() {
     StoreSoftware software = install(List.of(SELF, PEER));
-    node.runs(software.boot(node, 0));
+    node.start(software.boot(node, 0));
 
     node.runFor(SimTime.MINUTE);
 
@@ -67,54 +67,54 @@ class StoreServerTest {
   }
 
   @Test
-  void whatWasAnsweredSurvivesALossOfPower() {
+  void acknowledgedWriteSurvivesPowerLoss() {
     StoreSoftware software = install(List.of(SELF));
-    node.runs(software.boot(node, 0));
-    ask(1, new Operation.Put("main:k", "v"));
+    node.start(software.boot(node, 0));
+    sendRequest(1, new Operation.Put("main:k", "v"));
     node.runFor(SimTime.SECOND);
 
     software.disk().powerLost();
-    node.runs(software.boot(node, 1));
-    ask(2, new Operation.Get("main:k", Consistency.ONE));
+    node.start(software.boot(node, 1));
+    sendRequest(2, new Operation.Get("main:k", Consistency.ONE));
     node.runFor(SimTime.SECOND);
 
-    assertThat(node.answers().get(1).values()).containsExactly("v");
+    assertThat(node.responses().get(1).values()).containsExactly("v");
   }
 
   @Test
-  void whatWasNotSyncedIsGoneAfterALossOfPower() {
+  void unsyncedWriteIsLostOnPowerLoss() {
     StoreSoftware software = install(List.of(SELF));
-    node.runs(software.boot(node, 0));
-    ask(1, new Operation.Put("main:k", "v"));
+    node.start(software.boot(node, 0));
+    sendRequest(1, new Operation.Put("main:k", "v"));
 
     software.disk().powerLost();
-    node.runs(software.boot(node, 1));
-    ask(2, new Operation.Get("main:k", Consistency.ONE));
+    node.start(software.boot(node, 1));
+    sendRequest(2, new Operation.Get("main:k", Consistency.ONE));
     node.runFor(SimTime.SECOND);
 
-    assertThat(node.answers()).hasSize(1);
-    assertThat(node.answers().get(0).values()).isEmpty();
+    assertThat(node.responses()).hasSize(1);
+    assertThat(node.responses().get(0).values()).isEmpty();
   }
 
   @Test
-  void aWriteThatTheDiskDoesNotTakeIsNotAcknowledged() {
+  void writeToAFullDiskIsNotAcknowledged() {
     StoreSoftware software = install(List.of(SELF));
-    node.runs(software.boot(node, 0));
+    node.start(software.boot(node, 0));
     software.disk().fill(true);
 
-    ask(1, new Operation.Put("main:k", "v"));
+    sendRequest(1, new Operation.Put("main:k", "v"));
     node.runFor(SimTime.MINUTE);
 
-    assertThat(node.answers()).hasSize(1);
-    assertThat(node.answers().get(0).outcome()).isNotEqualTo(Outcome.OK);
+    assertThat(node.responses()).hasSize(1);
+    assertThat(node.responses().get(0).outcome()).isNotEqualTo(Outcome.OK);
   }
 
   @Test
-  void replicasAreAskedOnTheStoresOwnChannel() {
+  void replicaRequestsUseTheStoreChannel() {
     StoreSoftware software = install(List.of(SELF, PEER));
-    node.runs(software.boot(node, 0));
+    node.start(software.boot(node, 0));
 
-    ask(1, new Operation.Put("main:k", "v"));
+    sendRequest(1, new Operation.Put("main:k", "v"));
     node.runFor(SimTime.SECOND);
 
     assertThat(node.sent(StoreMessage.Mutate.class)).isNotEmpty();
@@ -123,12 +123,12 @@ class StoreServerTest {
         .allSatisfy(sent -> assertThat(sent.channel()).isEqualTo(Channel.STORE));
   }
 
-  /** It finds out by its own heartbeats who is there. */
+  /** The node detects failures through its own heartbeats. */
   @Test
-  void aBrokenConnectionIsNoNews() {
+  void brokenConnectionIsIgnored() {
     StoreSoftware software = install(List.of(SELF, PEER));
     StoreServer server = software.boot(node, 0);
-    node.runs(server);
+    node.start(server);
     int sent = node.sent.size();
 
     server.onDisconnect(PEER, Channel.STORE);
@@ -139,7 +139,7 @@ class StoreServerTest {
   }
 
   @Test
-  void anInstalledVersionRunsFromTheNextBootOnAndSaysSoOnce() {
+  void installedVersionStartsAtTheNextBootAndIsTracedOnce() {
     StoreSoftware software = install(List.of(SELF));
     Version newer = new Version(2, 2, 0);
     StoreServer before = software.boot(node, 0);
@@ -154,9 +154,9 @@ class StoreServerTest {
   }
 
   @Test
-  void aNodeThatIsToRunAnotherVersionInstallsItAndRestarts() {
+  void nodeThatAdoptsAVersionInstallsItAndRestarts() {
     StoreSoftware software = install(List.of(SELF, PEER), EVERY_SECOND);
-    node.runs(software.boot(node, 0));
+    node.start(software.boot(node, 0));
     Revision newer = new Revision(1, new Version(2, 2, 0));
 
     node.receive(
@@ -170,7 +170,7 @@ class StoreServerTest {
   @Test
   void beaconsAreDatagrams() {
     StoreSoftware software = install(List.of(SELF, PEER), EVERY_SECOND);
-    node.runs(software.boot(node, 0));
+    node.start(software.boot(node, 0));
 
     node.runFor(5 * SimTime.SECOND);
 
@@ -180,7 +180,7 @@ class StoreServerTest {
         .allSatisfy(sent -> assertThat(sent.channel().isDatagram()).isTrue());
   }
 
-  private void ask(long id, Operation operation) {
+  private void sendRequest(long id, Operation operation) {
     node.receive(CLIENT, new ClientRequest(id, operation, "", 10));
   }
 
@@ -199,8 +199,8 @@ class StoreServerTest {
     return new StoreSoftware(image -> TestDisk.on(node.queue, image), first);
   }
 
-  private static KeyspaceSettings keyspace(int copies) {
+  private static KeyspaceSettings keyspace(int replicationFactor) {
     return KeyspaceSettings.of("main", Versioning.LAST_WRITE_WINS)
-        .with(KeyspaceSettings.Replication.majorityOf(copies));
+        .with(KeyspaceSettings.Replication.majorityOf(replicationFactor));
   }
 }

@@ -21,7 +21,7 @@ class CausalityInspectorTest {
   private long nextId;
 
   @Test
-  void aWriteThatStandsBeforeOneOfItsOwnSessionIsReversed() {
+  void writeOrderedBeforeAnEarlierWriteOfItsSessionIsReversed() {
     write(0, "order", "placed", 10);
 
     write(0, "payment", "done", 5);
@@ -31,7 +31,7 @@ class CausalityInspectorTest {
   }
 
   @Test
-  void soIsOneThatStandsBeforeWhatItsSessionHadRead() {
+  void writeOrderedBeforeAValueItsSessionReadIsReversed() {
     write(0, "order", "placed", 10);
     read(1, "order", "placed");
 
@@ -41,7 +41,7 @@ class CausalityInspectorTest {
   }
 
   @Test
-  void whatAnotherSessionWroteWithoutKnowingOfItMayStandAnywhere() {
+  void concurrentWritesMayHaveAnyOrder() {
     write(0, "order", "placed", 10);
 
     write(1, "payment", "done", 5);
@@ -50,7 +50,7 @@ class CausalityInspectorTest {
   }
 
   @Test
-  void aDeletionThatStandsBeforeTheCreationIsImpossible() {
+  void deletionOrderedBeforeCreationIsImpossible() {
     write(0, "post", "text", 10);
 
     delete(0, "post", 5);
@@ -60,7 +60,7 @@ class CausalityInspectorTest {
   }
 
   @Test
-  void aUseThatStandsBeforeTheCreationIsImpossibleAndBeforeALaterChangeReversed() {
+  void updateBeforeCreationIsImpossibleAndBeforeAnUpdateIsReversed() {
     write(0, "post", "text", 10);
     read(1, "post", "text");
     write(1, "post", "edited", 5);
@@ -75,7 +75,7 @@ class CausalityInspectorTest {
   }
 
   @Test
-  void aCreationThatStandsBeforeTheDeletionItFollowsIsImpossible() {
+  void recreationOrderedBeforeDeletionIsImpossible() {
     write(0, "post", "text", 1);
     delete(0, "post", 10);
 
@@ -85,7 +85,7 @@ class CausalityInspectorTest {
   }
 
   @Test
-  void aWriteIsCountedOnceHoweverManyOfItsCausesItStandsBefore() {
+  void writeOrderedBeforeSeveralCausesCountsOnce() {
     write(0, "a", "1", 10);
     write(0, "b", "2", 11);
 
@@ -95,7 +95,7 @@ class CausalityInspectorTest {
   }
 
   @Test
-  void whatNobodyVersionedIsNotJudged() {
+  void unversionedWriteIsNotChecked() {
     Invocation lost = begin(0, new Operation.Put("a", "1"));
     end(lost, Outcome.OK);
 
@@ -105,7 +105,7 @@ class CausalityInspectorTest {
   }
 
   @Test
-  void aWriteWhoseClientWasToldNothingIsKnownToNoSession() {
+  void indeterminateWriteIsNotACause() {
     Invocation unknown = begin(0, new Operation.Put("a", "1"));
     version(unknown, 10);
     end(unknown, Outcome.UNKNOWN);

@@ -4,23 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Each promise of Raft, kept and broken. */
+/** Each Raft invariant, satisfied and violated. */
 class ConsensusChecksTest {
 
   private final FakeConsensus nodes = new FakeConsensus(3);
 
   @Test
-  void healthyReplicationBreaksNothing() {
+  void healthyReplicationHasNoViolations() {
     nodes.member(0).lead(1).append(1, 10).append(1, 11);
     nodes.member(1).append(1, 10).append(1, 11);
-    nodes.show(0, 1).member(0).commit(2);
+    nodes.check(0, 1).member(0).commit(2);
     nodes.member(1).commit(1);
-    nodes.show(0, 1).member(1).commit(2).compact(2);
-    nodes.show(1, 2).member(1).lead(2).append(2, 12);
+    nodes.check(0, 1).member(1).commit(2).compact(2);
+    nodes.check(1, 2).member(1).lead(2).append(2, 12);
     nodes.member(0).leader = false;
-    nodes.show(1, 0).member(1).commit(3);
+    nodes.check(1, 0).member(1).commit(3);
 
-    nodes.show(1);
+    nodes.check(1);
 
     assertThat(nodes.violations()).isEmpty();
     assertThat(nodes.suite().reports())
@@ -32,10 +32,10 @@ class ConsensusChecksTest {
   void secondLeaderOfATermIsReported() {
     nodes.member(0).lead(4);
     nodes.member(1).lead(5);
-    nodes.show(0, 1).member(0).term(5);
-    nodes.show(0);
+    nodes.check(0, 1).member(0).term(5);
+    nodes.check(0);
 
-    assertThat(nodes.broken()).containsExactly("one-leader-per-term");
+    assertThat(nodes.violatedInvariants()).containsExactly("one-leader-per-term");
     assertThat(nodes.violations().get(0).detail()).contains("term 5").contains("n1").contains("n0");
   }
 
@@ -44,9 +44,9 @@ class ConsensusChecksTest {
     nodes.member(0).append(1, 10);
     nodes.member(1).append(1, 11);
 
-    nodes.show(0, 1);
+    nodes.check(0, 1);
 
-    assertThat(nodes.broken()).containsExactly("log-matching");
+    assertThat(nodes.violatedInvariants()).containsExactly("log-matching");
   }
 
   @Test
@@ -54,9 +54,9 @@ class ConsensusChecksTest {
     nodes.member(0).append(1, 10).append(3, 12);
     nodes.member(1).append(2, 11).append(3, 12);
 
-    nodes.show(0, 1);
+    nodes.check(0, 1);
 
-    assertThat(nodes.broken()).containsExactly("log-matching");
+    assertThat(nodes.violatedInvariants()).containsExactly("log-matching");
     assertThat(nodes.violations().get(0).detail()).contains("entry 2 of term 3");
   }
 
@@ -64,10 +64,10 @@ class ConsensusChecksTest {
   void conflictThatIsOverwrittenIsFineAsLongAsItWasNotCommitted() {
     nodes.member(0).append(1, 10).append(1, 11).append(1, 12);
     nodes.member(1).append(1, 10).append(2, 21).append(2, 22);
-    nodes.show(0, 1);
+    nodes.check(0, 1);
 
     nodes.member(0).log = nodes.member(1).log;
-    nodes.show(0);
+    nodes.check(0);
 
     assertThat(nodes.violations()).isEmpty();
   }
@@ -75,12 +75,12 @@ class ConsensusChecksTest {
   @Test
   void committedEntryThatIsReplacedIsReported() {
     nodes.member(0).append(1, 10).append(1, 11).commit(2);
-    nodes.show(0);
+    nodes.check(0);
 
-    nodes.member(0).log.set(1, new FakeConsensus.Item(2, 21));
-    nodes.show(0);
+    nodes.member(0).log.set(1, new FakeConsensus.LogEntry(2, 21));
+    nodes.check(0);
 
-    assertThat(nodes.broken()).containsExactly("committed-agreement");
+    assertThat(nodes.violatedInvariants()).containsExactly("committed-agreement");
   }
 
   @Test
@@ -88,9 +88,9 @@ class ConsensusChecksTest {
     nodes.member(0).append(1, 10).commit(1);
     nodes.member(1).append(2, 20).commit(1);
 
-    nodes.show(0, 1);
+    nodes.check(0, 1);
 
-    assertThat(nodes.broken()).containsExactly("committed-agreement");
+    assertThat(nodes.violatedInvariants()).containsExactly("committed-agreement");
   }
 
   @Test
@@ -98,23 +98,23 @@ class ConsensusChecksTest {
     nodes.member(0).append(1, 10).append(1, 11).commit(2);
     nodes.member(1).append(2, 20).append(2, 21).compact(3).commit(2);
 
-    nodes.show(0, 1);
+    nodes.check(0, 1);
 
-    assertThat(nodes.broken()).containsExactly("committed-agreement");
+    assertThat(nodes.violatedInvariants()).containsExactly("committed-agreement");
   }
 
   @Test
-  void commitIndexMayGoBackOnlyInANewLife() {
+  void commitIndexMayRegressOnlyAfterARestart() {
     nodes.member(0).append(1, 10).append(1, 11).commit(2);
-    nodes.show(0).member(0).life = 2;
-    nodes.show(0).member(0).commit(1);
-    nodes.show(0);
+    nodes.check(0).member(0).incarnation = 2;
+    nodes.check(0).member(0).commit(1);
+    nodes.check(0);
 
-    assertThat(nodes.broken()).containsExactly("commit-monotone");
+    assertThat(nodes.violatedInvariants()).containsExactly("commit-monotone");
     FakeConsensus restarted = new FakeConsensus(1);
     restarted.member(0).append(1, 10).append(1, 11).commit(2);
-    restarted.show(0).member(0).commit(1).life = 2;
-    restarted.show(0);
+    restarted.check(0).member(0).commit(1).incarnation = 2;
+    restarted.check(0);
     assertThat(restarted.violations()).isEmpty();
   }
 
@@ -122,12 +122,12 @@ class ConsensusChecksTest {
   void leaderWithoutACommittedEntryIsReported() {
     nodes.member(0).lead(1).append(1, 10).append(1, 11).commit(2);
     nodes.member(1).append(1, 10);
-    nodes.show(0, 1);
+    nodes.check(0, 1);
 
     nodes.member(1).lead(2);
-    nodes.show(1);
+    nodes.check(1);
 
-    assertThat(nodes.broken()).containsExactly("leader-completeness");
+    assertThat(nodes.violatedInvariants()).containsExactly("leader-completeness");
     assertThat(nodes.violations().get(0).detail()).contains("entry 2");
   }
 
@@ -135,10 +135,10 @@ class ConsensusChecksTest {
   void lateWinnerOfAnOldTermNeedNotHoldWhatLaterTermsCommitted() {
     nodes.member(0).lead(3).append(1, 10).append(3, 30).commit(2);
     nodes.member(1).append(1, 10);
-    nodes.show(0, 1);
+    nodes.check(0, 1);
 
     nodes.member(1).lead(2);
-    nodes.show(1);
+    nodes.check(1);
 
     assertThat(nodes.violations()).isEmpty();
   }
@@ -147,14 +147,14 @@ class ConsensusChecksTest {
   void requestThatIsCommittedTwiceIsReported() {
     nodes.member(0).append(1, 10).append(1, 0).append(1, 0).append(1, 10).commit(4);
 
-    nodes.show(0);
+    nodes.check(0);
 
-    assertThat(nodes.broken()).containsExactly("duplicate-writes");
+    assertThat(nodes.violatedInvariants()).containsExactly("duplicate-writes");
     assertThat(nodes.violations().get(0).detail()).contains("1 and 4");
   }
 
   @Test
-  void nodesThatNobodyWatchesLeaveTheirPromisesUndecided() {
+  void invariantsOfUnobservedNodesAreUndecided() {
     CheckSuite unwatched = new CheckSuite(CheckOptions.forConsensus(), violation -> {});
 
     assertThat(unwatched.reports())
@@ -176,20 +176,20 @@ class ConsensusChecksTest {
   }
 
   @Test
-  void recentMapForgetsTheOldestAndSaysSo() {
+  void recentMapEvictsTheOldestAndReportsIt() {
     RecentMap map = new RecentMap(2_000);
 
     for (long digest = 1; digest < 3_000; digest++) {
       map.put(digest, digest * 2);
     }
-    assertThat(map.hasForgotten()).isFalse();
+    assertThat(map.hasEvicted()).isFalse();
     assertThat(map.get(1)).isEqualTo(2);
     assertThat(map.get(2_999)).isEqualTo(5_998);
     for (long digest = 3_000; digest < 9_000; digest++) {
       map.put(digest, 1);
     }
 
-    assertThat(map.hasForgotten()).isTrue();
+    assertThat(map.hasEvicted()).isTrue();
     assertThat(map.get(1)).isEqualTo(RecentMap.MISSING);
     assertThat(map.get(8_000)).isEqualTo(1);
   }

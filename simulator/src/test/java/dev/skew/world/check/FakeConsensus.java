@@ -4,24 +4,24 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Consensus nodes that hold whatever a test puts into them. */
+/** Consensus nodes whose state is set by the test. */
 final class FakeConsensus implements ConsensusView {
 
   /** A node's log entry; its request doubles as its content. */
-  record Item(long term, long request) {}
+  record LogEntry(long term, long request) {}
 
   static final class Member {
     boolean up = true;
     boolean leader;
-    long life = 1;
+    long incarnation = 1;
     long term = 1;
     long commit;
     long first = 1;
     long snapshotTerm;
-    List<Item> log = new ArrayList<>();
+    List<LogEntry> log = new ArrayList<>();
 
     Member append(long term, long request) {
-      log.add(new Item(term, request));
+      log.add(new LogEntry(term, request));
       return this;
     }
 
@@ -70,15 +70,15 @@ final class FakeConsensus implements ConsensusView {
     return suite;
   }
 
-  /** Shows nodes to the checkers, one after the other. */
-  FakeConsensus show(int... numbers) {
+  /** Notifies the checkers of a change on each of the nodes in turn. */
+  FakeConsensus check(int... numbers) {
     for (int number : numbers) {
       suite.onNodeChanged(1_000, ids.get(number));
     }
     return this;
   }
 
-  List<String> broken() {
+  List<String> violatedInvariants() {
     return violations.stream().map(Violation::invariant).toList();
   }
 
@@ -98,7 +98,7 @@ final class FakeConsensus implements ConsensusView {
 
   @Override
   public long life(NodeId node) {
-    return of(node).life;
+    return of(node).incarnation;
   }
 
   @Override
@@ -133,20 +133,20 @@ final class FakeConsensus implements ConsensusView {
 
   @Override
   public long termAt(NodeId node, long index) {
-    return index == of(node).first - 1 ? of(node).snapshotTerm : item(node, index).term();
+    return index == of(node).first - 1 ? of(node).snapshotTerm : entry(node, index).term();
   }
 
   @Override
   public long fingerprintAt(NodeId node, long index) {
-    return item(node, index).term() * 1_000_003 + item(node, index).request();
+    return entry(node, index).term() * 1_000_003 + entry(node, index).request();
   }
 
   @Override
   public long requestAt(NodeId node, long index) {
-    return item(node, index).request();
+    return entry(node, index).request();
   }
 
-  private Item item(NodeId node, long index) {
+  private LogEntry entry(NodeId node, long index) {
     return of(node).log.get((int) (index - of(node).first));
   }
 

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Three replicas, each with what a test puts there. */
+/** Three replicas whose data is set by the test. */
 final class FakeStore implements StoreView {
 
   private final List<NodeId> owners =

@@ -6,25 +6,25 @@ import dev.skew.world.kv.Outcome;
 import dev.skew.world.workload.Invocation;
 import org.junit.jupiter.api.Test;
 
-/** What a suite makes of what stands on replicas at the end. */
+/** The checks of the final state of replicas. */
 class FinalChecksTest {
 
   @Test
   void everyAcknowledgedWriteThatWasRolledBackIsLost() {
-    Script script = Script.ofStore();
+    HistoryScript script = HistoryScript.ofStore();
 
     script.put("a", "k", "v0").put("b", "k", "v1").put("c", "k", "v2");
     script.finish(new FakeStore().everywhere("k", "v0"));
 
     assertThat(script.report(CheckKind.LOST_WRITES).measure("lost")).isEqualTo(2);
     assertThat(script.report(CheckKind.LOST_WRITES).measure("acknowledged")).isEqualTo(3);
-    assertThat(script.broken()).containsExactly("acknowledged-writes");
+    assertThat(script.violatedInvariants()).containsExactly("acknowledged-writes");
     assertThat(script.violations().get(0).evidence()).contains("k = v1").contains("k = v2");
   }
 
   @Test
   void writeThatIsOverwrittenIsNotLost() {
-    Script script = Script.ofStore();
+    HistoryScript script = HistoryScript.ofStore();
 
     script.put("a", "k", "v0").put("b", "k", "v1");
     script.finish(new FakeStore().on(0, "k", "v1").on(1, "k", "v0"));
@@ -34,7 +34,7 @@ class FinalChecksTest {
 
   @Test
   void concurrentWriteMayHaveWon() {
-    Script script = Script.ofStore();
+    HistoryScript script = HistoryScript.ofStore();
 
     Invocation overlapping = script.beginPut("a", "k", "v0");
     script.put("b", "k", "v1");
@@ -45,22 +45,22 @@ class FinalChecksTest {
   }
 
   @Test
-  void unansweredWriteMayHaveWonUnlessItWasSeenBefore() {
-    Script unseen = Script.ofStore();
+  void indeterminateWriteMayHaveWonUnlessItWasReadEarlier() {
+    HistoryScript unseen = HistoryScript.ofStore();
     unseen.end(unseen.beginPut("a", "k", "ghost"), Outcome.UNKNOWN);
     unseen.put("b", "k", "v1").finish(new FakeStore().everywhere("k", "ghost"));
-    Script seen = Script.ofStore();
+    HistoryScript seen = HistoryScript.ofStore();
     seen.end(seen.beginPut("a", "k", "ghost"), Outcome.UNKNOWN);
     seen.get("b", "k", "ghost").put("b", "k", "v1");
     seen.finish(new FakeStore().everywhere("k", "ghost"));
 
     assertThat(unseen.violations()).isEmpty();
-    assertThat(seen.broken()).containsExactly("acknowledged-writes");
+    assertThat(seen.violatedInvariants()).containsExactly("acknowledged-writes");
   }
 
   @Test
-  void siblingsKeepWhatIsAmongThem() {
-    Script script = Script.ofStore();
+  void writeAmongSiblingsIsNotLost() {
+    HistoryScript script = HistoryScript.ofStore();
 
     script.put("a", "k", "v0").put("b", "k", "v1");
     script.finish(new FakeStore().everywhere("k", "v0", "v1"));
@@ -70,9 +70,9 @@ class FinalChecksTest {
 
   @Test
   void deletionExplainsAbsenceAndNothingElseDoes() {
-    Script deleted = Script.ofStore();
+    HistoryScript deleted = HistoryScript.ofStore();
     deleted.put("a", "k", "v0").delete("b", "k").finish(new FakeStore());
-    Script vanished = Script.ofStore();
+    HistoryScript vanished = HistoryScript.ofStore();
     vanished.put("a", "k", "v0").finish(new FakeStore());
 
     assertThat(deleted.violations()).isEmpty();
@@ -81,7 +81,7 @@ class FinalChecksTest {
 
   @Test
   void deletionInARegisterIsLostWhenTheValueComesBack() {
-    Script script = Script.ofConsensus();
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script.put("a", "k", "v0").delete("b", "k").finish(new FakeStore().everywhere("k", "v0"));
 
@@ -89,8 +89,8 @@ class FinalChecksTest {
   }
 
   @Test
-  void sumsAreLeftUndecided() {
-    Script script = Script.ofStore();
+  void countersAreUndecided() {
+    HistoryScript script = HistoryScript.ofStore();
 
     script.put("a", "k", "+1").put("a", "k", "+1").get("a", "k", "2");
     script.finish(new FakeStore().everywhere("k", "2"));
@@ -101,45 +101,45 @@ class FinalChecksTest {
   }
 
   @Test
-  void replicasThatComeTogetherAfterAHealHaveConverged() {
-    Script script = Script.ofStore();
-    FakeStore apart = new FakeStore().everywhere("k", "v0").on(2, "k");
+  void replicasThatAgreeAfterAHealHaveConverged() {
+    HistoryScript script = HistoryScript.ofStore();
+    FakeStore divergent = new FakeStore().everywhere("k", "v0").on(2, "k");
     script.put("a", "k", "v0").sleep(10_000_000_000L);
 
     script.suite().onDisturbed(script.nowNanos());
     assertThat(script.suite().awaitsConvergence()).isFalse();
     script.suite().onHealed(script.nowNanos());
     assertThat(script.suite().awaitsConvergence()).isTrue();
-    script.suite().lookAt(script.nowNanos() + 1_000_000_000L, apart);
+    script.suite().lookAt(script.nowNanos() + 1_000_000_000L, divergent);
     assertThat(script.suite().awaitsConvergence()).isTrue();
-    script.suite().lookAt(script.nowNanos() + 2_000_000_000L, apart.on(2, "k", "v0"));
+    script.suite().lookAt(script.nowNanos() + 2_000_000_000L, divergent.on(2, "k", "v0"));
 
     assertThat(script.suite().awaitsConvergence()).isFalse();
-    script.finish(apart);
+    script.finish(divergent);
     assertThat(script.violations()).isEmpty();
     assertThat(script.report(CheckKind.CONVERGENCE).measure("slowest-seconds")).isEqualTo(2);
   }
 
   @Test
-  void replicasThatStayApartBeyondTheBoundAreReportedOnce() {
-    Script script = Script.ofStore();
-    FakeStore apart = new FakeStore().everywhere("k", "v0").on(2, "k", "v9");
+  void divergenceBeyondTheBoundIsReportedOnce() {
+    HistoryScript script = HistoryScript.ofStore();
+    FakeStore divergent = new FakeStore().everywhere("k", "v0").on(2, "k", "v9");
     script.put("a", "k", "v0").sleep(10_000_000_000L);
 
     script.suite().onHealed(script.nowNanos());
-    script.suite().lookAt(script.nowNanos() + 299_000_000_000L, apart);
+    script.suite().lookAt(script.nowNanos() + 299_000_000_000L, divergent);
     assertThat(script.violations()).isEmpty();
-    script.suite().lookAt(script.nowNanos() + 301_000_000_000L, apart);
-    script.suite().lookAt(script.nowNanos() + 302_000_000_000L, apart);
+    script.suite().lookAt(script.nowNanos() + 301_000_000_000L, divergent);
+    script.suite().lookAt(script.nowNanos() + 302_000_000_000L, divergent);
 
-    assertThat(script.broken()).containsExactly("convergence");
+    assertThat(script.violatedInvariants()).containsExactly("convergence");
     assertThat(script.violations()).hasSize(1);
     assertThat(script.violations().get(0).evidence()).contains("k on n2: v9");
   }
 
   @Test
   void replicasThatDifferUnderAFaultAreUndecided() {
-    Script script = Script.ofStore();
+    HistoryScript script = HistoryScript.ofStore();
     script.put("a", "k", "v0").suite().onDisturbed(script.nowNanos());
 
     script.finish(new FakeStore().on(0, "k", "v0"));

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a suite makes of histories with one fault planted in each. */
+/** The checks of client histories, each with one injected anomaly. */
 class HistoryChecksTest {
 
   @Test
-  void rightHistoryPassesEveryCheckThatLooksAtHistories() {
-    Script script = Script.ofConsensus();
+  void validHistoryPassesAllHistoryChecks() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script.get("a", "k").put("a", "k", "v1").get("b", "k", "v1").put("b", "k", "v2");
     script.cas("a", "k", "v2", "v3", Outcome.OK).cas("a", "k", "v2", "v4", Outcome.FAILED);
@@ -27,15 +27,15 @@ class HistoryChecksTest {
   }
 
   @Test
-  void staleReadIsReportedAtItsAnswerWithTheOperationsThatProveIt() {
-    Script script = Script.ofConsensus();
+  void staleReadIsReportedOnCompletionWithACounterexample() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     for (int i = 0; i < 20; i++) {
       script.put("a", "k", "old" + i).get("b", "k", "old" + i);
     }
     script.put("a", "k", "v1").put("a", "k", "v2").get("c", "k", "v1");
 
-    assertThat(script.broken()).containsExactly("linearizability");
+    assertThat(script.violatedInvariants()).containsExactly("linearizability");
     Violation violation = script.violations().get(0);
     assertThat(violation.atNanos()).isEqualTo(script.nowNanos());
     assertThat(violation.detail()).contains("v1").contains("k");
@@ -44,8 +44,8 @@ class HistoryChecksTest {
   }
 
   @Test
-  void staleReadThatMayBeStaleIsNoViolationOfLinearizability() {
-    Script script = Script.ofConsensus();
+  void serializableReadMayBeStale() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script.put("a", "k", "v1").put("a", "k", "v2").getStale("c", "k", "v1");
 
@@ -54,19 +54,19 @@ class HistoryChecksTest {
 
   @Test
   void swappedOrderOfTwoReadsIsReported() {
-    Script script = Script.ofConsensus();
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script.put("a", "k", "v0");
     Invocation first = script.beginPut("a", "k", "v1");
     script.get("b", "k", "v1").get("c", "k", "v0");
     script.end(first, Outcome.OK);
 
-    assertThat(script.broken()).containsExactly("linearizability");
+    assertThat(script.violatedInvariants()).containsExactly("linearizability");
   }
 
   @Test
-  void writeWithoutAnAnswerMayTakeEffectLongAfterwardsOrNever() {
-    Script script = Script.ofConsensus();
+  void indeterminateWriteMayTakeEffectMuchLaterOrNever() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script.put("a", "k", "v0");
     script.end(script.beginPut("a", "k", "ghost"), Outcome.UNKNOWN);
@@ -79,62 +79,63 @@ class HistoryChecksTest {
   }
 
   @Test
-  void writeWithoutAnAnswerTakesEffectOnlyOnce() {
-    Script script = Script.ofConsensus();
+  void indeterminateWriteTakesEffectOnlyOnce() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script.end(script.beginPut("a", "k", "ghost"), Outcome.UNKNOWN);
     script.get("b", "k", "ghost").put("b", "k", "v1").get("c", "k", "ghost");
 
-    assertThat(script.broken()).contains("linearizability");
+    assertThat(script.violatedInvariants()).contains("linearizability");
   }
 
   @Test
-  void lateAcknowledgementEndsWhatAWriteMayDo() {
-    Script script = Script.ofConsensus();
+  void writeCannotTakeEffectAfterItsLateAcknowledgment() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
-    Invocation ghost = script.beginPut("a", "k", "ghost");
-    script.end(ghost, Outcome.UNKNOWN);
-    script.endLate(ghost, Outcome.OK);
+    Invocation indeterminate = script.beginPut("a", "k", "ghost");
+    script.end(indeterminate, Outcome.UNKNOWN);
+    script.endLate(indeterminate, Outcome.OK);
     script.put("b", "k", "v1").get("c", "k", "v1").get("c", "k", "ghost");
 
-    assertThat(script.broken()).contains("linearizability");
+    assertThat(script.violatedInvariants()).contains("linearizability");
   }
 
   @Test
-  void refusedWriteMustNeverBeSeen() {
-    Script script = Script.ofConsensus();
+  void rejectedWriteMustNeverBeRead() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script
         .put("a", "k", "v0")
         .cas("a", "k", "other", "v1", Outcome.FAILED)
         .getStale("b", "k", "v1");
 
-    assertThat(script.broken()).containsExactly("phantom-writes");
+    assertThat(script.violatedInvariants()).containsExactly("phantom-writes");
   }
 
   @Test
-  void writeThatIsRefusedAfterItWasSeenIsReportedAtTheRefusal() {
-    Script script = Script.ofConsensus();
+  void writeRejectedAfterItWasReadIsReportedOnRejection() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     Invocation write = script.beginPut("a", "k", "v1");
     script.get("b", "k", "v1");
     script.end(write, Outcome.FAILED);
 
-    assertThat(script.broken()).containsExactlyInAnyOrder("linearizability", "phantom-writes");
+    assertThat(script.violatedInvariants())
+        .containsExactlyInAnyOrder("linearizability", "phantom-writes");
   }
 
   @Test
-  void valueThatNobodyWroteUnderThatKeyIsAPhantomEvenInAStaleRead() {
-    Script script = Script.ofConsensus();
+  void valueNeverWrittenToTheKeyIsAPhantomEvenInAStaleRead() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script.put("a", "k", "v0").put("a", "other", "v1").getStale("b", "k", "v1");
 
-    assertThat(script.broken()).containsExactly("phantom-writes");
+    assertThat(script.violatedInvariants()).containsExactly("phantom-writes");
   }
 
   @Test
-  void valueWrittenLongAgoIsNoPhantom() {
-    Script script = Script.ofConsensus();
+  void oldValueIsNotAPhantom() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     for (int i = 0; i < 1_000; i++) {
       script.put("a", "k", "v" + i);
@@ -146,40 +147,40 @@ class HistoryChecksTest {
 
   @Test
   void readThatReturnsOneWriteTwiceIsADuplicate() {
-    Script script = Script.ofStore();
+    HistoryScript script = HistoryScript.ofStore();
 
     script.put("a", "k", "v0").get("b", "k", "v0", "v0");
 
-    assertThat(script.broken()).containsExactly("duplicate-writes");
+    assertThat(script.violatedInvariants()).containsExactly("duplicate-writes");
   }
 
   @Test
-  void comparisonThatCannotHaveHeldIsReported() {
-    Script script = Script.ofConsensus();
+  void impossibleCompareAndSetIsReported() {
+    HistoryScript script = HistoryScript.ofConsensus();
 
     script.put("a", "k", "v1").put("a", "k", "v2").cas("b", "k", "v1", "v3", Outcome.OK);
 
-    assertThat(script.broken()).containsExactly("linearizability");
+    assertThat(script.violatedInvariants()).containsExactly("linearizability");
     assertThat(script.violations().get(0).evidence()).contains("changed k from v1 to v3");
   }
 
   @Test
-  void halvesOfATransactionAreJudgedAsWritesOfTheirKeys() {
-    Script script = Script.ofConsensus();
+  void transactionPutsAreCheckedAsWritesOfTheirKeys() {
+    HistoryScript script = HistoryScript.ofConsensus();
     List<Operation.Put> puts = List.of(new Operation.Put("x", "x1"), new Operation.Put("y", "y1"));
 
     script.end(script.begin("a", new Operation.Transaction(puts)), Outcome.OK);
     script.get("b", "x", "x1").get("b", "y");
 
-    assertThat(script.broken()).contains("linearizability");
+    assertThat(script.violatedInvariants()).contains("linearizability");
     assertThat(script.violations().get(0).detail()).contains("on y");
   }
 
   @Test
   void tooManyPossibleOrdersAreUndecidedAndNotPassed() {
     CheckOptions all = CheckOptions.forConsensus();
-    Script script =
-        new Script(new CheckOptions(all.kinds(), all.strongReads(), 10, 1_000_000_000L, 1));
+    HistoryScript script =
+        new HistoryScript(new CheckOptions(all.kinds(), all.strongReads(), 10, 1_000_000_000L, 1));
 
     List<Invocation> writes = new ArrayList<>();
     for (int i = 0; i < 30; i++) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a search costs on a hot key, and that being cheap costs no truth. */
+/** The search on a hot key stays cheap and correct. */
 class KeyLinearizerTest {
 
   private static final int ROUNDS = 200;
@@ -14,23 +14,23 @@ class KeyLinearizerTest {
   private final KeyLinearizer key = new KeyLinearizer(CheckOptions.DEFAULT_BUDGET);
 
   @Test
-  void pairsOfWritesBehindAReadThatHangsDoNotMultiply() {
+  void concurrentWritesDuringAHangingReadDoNotMultiplyConfigurations() {
     key.beginRead();
 
     for (int round = 0; round < ROUNDS; round++) {
-      writeAtOnce(round, 2);
+      writeConcurrently(round, 2);
     }
 
-    assertThat(key.isExceeded()).isFalse();
+    assertThat(key.isBudgetExceeded()).isFalse();
     assertThat(key.configurationCount()).isLessThanOrEqualTo(4);
   }
 
   @Test
-  void aReadThatHungMayReturnWhatOneOfThePairsLeft() {
+  void hangingReadMayReturnAnyValueWrittenMeanwhile() {
     long hanging = key.beginRead();
 
     for (int round = 0; round < ROUNDS; round++) {
-      writeAtOnce(round, 2);
+      writeConcurrently(round, 2);
     }
 
     assertThat(key.completeRead(hanging, "w7.1")).isTrue();
@@ -38,32 +38,32 @@ class KeyLinearizerTest {
   }
 
   @Test
-  void aReadThatHungDidNotSeeWhatWasOverwrittenBeforeItBegan() {
+  void hangingReadCannotReturnAValueOverwrittenBeforeItStarted() {
     key.beginRead();
-    writeAtOnce(0, 2);
-    writeAtOnce(1, 1);
+    writeConcurrently(0, 2);
+    writeConcurrently(1, 1);
     long late = key.beginRead();
 
     for (int round = 2; round < ROUNDS; round++) {
-      writeAtOnce(round, 2);
+      writeConcurrently(round, 2);
     }
 
     assertThat(key.completeRead(late, "w0.0")).isFalse();
   }
 
   @Test
-  void writesThatNobodyAnswersAndNobodyReadsCostNothing() {
+  void unreadIndeterminateWritesAddNoConfigurations() {
     for (int round = 0; round < ROUNDS; round++) {
       key.abandonWrite(key.beginWrite(null, "lost " + round));
-      writeAtOnce(round, 1);
+      writeConcurrently(round, 1);
     }
 
-    assertThat(key.isExceeded()).isFalse();
+    assertThat(key.isBudgetExceeded()).isFalse();
     assertThat(key.configurationCount()).isEqualTo(1);
     assertThat(key.completeRead(key.beginRead(), "lost 3")).isTrue();
   }
 
-  private void writeAtOnce(int round, int count) {
+  private void writeConcurrently(int round, int count) {
     List<OpenWrite> writes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       writes.add(key.beginWrite(null, "w" + round + "." + i));

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few keys that are right by construction: every operation takes effect at one instant between
- * its beginning and its end, some are never answered, and some of those take effect much later. One
- * fault is planted half way.
+ * Registers that are linearizable by construction: each operation takes effect between its
+ * invocation and completion, except that some time out and may take effect much later. One fault is
+ * injected halfway.
  */
 final class NoisyRegister {
 
-  /** What goes wrong, once, and which check must say so. */
+  /** The injected anomaly and the check that must report it. */
   enum Fault {
     NONE(""),
     STALE_READ("linearizability"),
@@ -40,13 +40,13 @@ final class NoisyRegister {
   }
 
   private enum Phase {
-    BEGUN,
-    EFFECTIVE
+    INVOKED,
+    APPLIED
   }
 
   private static final class Running {
     final Invocation invocation;
-    Phase phase = Phase.BEGUN;
+    Phase phase = Phase.INVOKED;
     Outcome outcome = Outcome.OK;
     List<String> found = List.of();
 
@@ -57,12 +57,12 @@ final class NoisyRegister {
 
   private static final String[] KEYS = {"k0", "k1", "k2"};
 
-  private final Script script = Script.ofConsensus();
+  private final HistoryScript script = HistoryScript.ofConsensus();
   private final RandomSource random;
   private final Fault fault;
   private final Map<String, String> state = new TreeMap<>();
   private final @Nullable Running[] sessions = new Running[6];
-  private final List<Running> ghosts = new ArrayList<>();
+  private final List<Running> delayedWrites = new ArrayList<>();
   private long writes;
 
   NoisyRegister(long seed, Fault fault) {
@@ -70,13 +70,13 @@ final class NoisyRegister {
     this.fault = fault;
   }
 
-  /** Runs, plants the fault, runs on, and ends with three replicas that hold the state. */
+  /** Runs, injects the fault, runs again, and finishes with the state on three replicas. */
   void run(int steps) {
     for (int i = 0; i < steps; i++) {
       step();
     }
     drain();
-    plant();
+    injectFault();
     if (fault != Fault.LOST_WRITE) {
       for (int i = 0; i < steps; i++) {
         step();
@@ -89,7 +89,7 @@ final class NoisyRegister {
   }
 
   List<String> broken() {
-    return script.broken();
+    return script.violatedInvariants();
   }
 
   List<Violation> violations() {
@@ -100,17 +100,17 @@ final class NoisyRegister {
     int session = random.nextInt(sessions.length);
     Running running = sessions[session];
     if (running == null) {
-      sessions[session] = new Running(script.begin("s" + session, draw()));
-    } else if (running.phase == Phase.BEGUN) {
+      sessions[session] = new Running(script.begin("s" + session, randomOperation()));
+    } else if (running.phase == Phase.INVOKED) {
       advance(running, session);
     } else {
       script.end(running.invocation, running.outcome, running.found.toArray(new String[0]));
       sessions[session] = null;
     }
-    if (!ghosts.isEmpty() && random.nextBoolean(0.02)) {
-      Running ghost = ghosts.remove(random.nextInt(ghosts.size()));
-      if (effect(ghost) == Outcome.OK && random.nextBoolean(0.5)) {
-        script.endLate(ghost.invocation, Outcome.OK);
+    if (!delayedWrites.isEmpty() && random.nextBoolean(0.02)) {
+      Running delayed = delayedWrites.remove(random.nextInt(delayedWrites.size()));
+      if (apply(delayed) == Outcome.OK && random.nextBoolean(0.5)) {
+        script.endLate(delayed.invocation, Outcome.OK);
       }
     }
   }
@@ -120,19 +120,19 @@ final class NoisyRegister {
     if (isWrite && random.nextBoolean(0.1)) {
       boolean happened = random.nextBoolean(0.3);
       if (happened) {
-        effect(running);
+        apply(running);
       } else {
-        ghosts.add(running);
+        delayedWrites.add(running);
       }
       script.end(running.invocation, Outcome.UNKNOWN);
       sessions[session] = null;
       return;
     }
-    running.outcome = effect(running);
-    running.phase = Phase.EFFECTIVE;
+    running.outcome = apply(running);
+    running.phase = Phase.APPLIED;
   }
 
-  private Outcome effect(Running running) {
+  private Outcome apply(Running running) {
     Operation operation = running.invocation.operation();
     String key = operation.keys().get(0);
     String held = state.get(key);
@@ -153,7 +153,7 @@ final class NoisyRegister {
     return Outcome.OK;
   }
 
-  private Operation draw() {
+  private Operation randomOperation() {
     String key = KEYS[random.nextInt(KEYS.length)];
     double kind = random.nextDouble();
     if (kind < 0.5) {
@@ -175,13 +175,13 @@ final class NoisyRegister {
     return new Operation.CompareAndSet(key, state.get(key), value);
   }
 
-  /** Everything under way ends, so that what is planted cannot be explained by it. */
+  /** Completes all operations in flight, so that they cannot explain the injected fault. */
   private void drain() {
     for (int i = 0; i < sessions.length; i++) {
       Running running = sessions[i];
       if (running != null) {
-        if (running.phase == Phase.BEGUN) {
-          running.outcome = effect(running);
+        if (running.phase == Phase.INVOKED) {
+          running.outcome = apply(running);
         }
         script.end(running.invocation, running.outcome, running.found.toArray(new String[0]));
         sessions[i] = null;
@@ -189,7 +189,7 @@ final class NoisyRegister {
     }
   }
 
-  private void plant() {
+  private void injectFault() {
     switch (fault) {
       case NONE -> {}
       case STALE_READ ->

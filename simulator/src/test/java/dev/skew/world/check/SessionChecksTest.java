@@ -6,23 +6,23 @@ import dev.skew.world.kv.Outcome;
 import dev.skew.world.workload.Invocation;
 import org.junit.jupiter.api.Test;
 
-/** Promises to one session, and causality between several. */
+/** Session guarantees, and causality between sessions. */
 class SessionChecksTest {
 
-  private final Script script = Script.ofStore();
+  private final HistoryScript script = HistoryScript.ofStore();
 
   @Test
   void sessionThatDoesNotReadItsOwnWriteIsReported() {
     script.put("b", "k", "v0").put("a", "k", "v1").get("a", "k", "v0");
 
-    assertThat(script.broken()).containsExactly("read-your-writes");
+    assertThat(script.violatedInvariants()).containsExactly("read-your-writes");
   }
 
   @Test
   void absenceAfterAWriteOfItsOwnIsReported() {
     script.put("a", "k", "v1").get("a", "k");
 
-    assertThat(script.broken()).containsExactly("read-your-writes");
+    assertThat(script.violatedInvariants()).containsExactly("read-your-writes");
   }
 
   @Test
@@ -43,7 +43,7 @@ class SessionChecksTest {
   }
 
   @Test
-  void readThatBeganBeforeTheWriteWasAcknowledgedIsFree() {
+  void readStartedBeforeTheAcknowledgmentMayMissTheWrite() {
     script.put("b", "k", "v0");
     Invocation read = script.beginGet("a", "k");
     script.put("a", "k", "v1");
@@ -63,7 +63,7 @@ class SessionChecksTest {
   void readOfAnOlderValueThanBeforeIsReported() {
     script.put("a", "k", "v0").put("b", "k", "v1").get("c", "k", "v1").get("c", "k", "v0");
 
-    assertThat(script.broken()).containsExactly("monotonic-reads");
+    assertThat(script.violatedInvariants()).containsExactly("monotonic-reads");
   }
 
   @Test
@@ -74,7 +74,7 @@ class SessionChecksTest {
     script.end(other, Outcome.OK);
     script.get("c", "k", "v0").get("c", "k", "v1").get("c", "k", "v0");
 
-    assertThat(script.broken()).containsExactly("monotonic-reads");
+    assertThat(script.violatedInvariants()).containsExactly("monotonic-reads");
     assertThat(script.violations().get(0).detail()).contains("v1");
   }
 
@@ -82,21 +82,27 @@ class SessionChecksTest {
   void earlierOfTwoWritesOfASessionSeenAfterTheLaterIsReported() {
     script.put("a", "k", "v0").put("a", "k", "v1").get("c", "k", "v1").get("c", "k", "v0");
 
-    assertThat(script.broken()).containsExactly("monotonic-reads", "monotonic-writes");
+    assertThat(script.violatedInvariants()).containsExactly("monotonic-reads", "monotonic-writes");
   }
 
   @Test
-  void whoMovesToANodeThatIsBehindDoesNotBlameTheWriter() {
-    script.put("a", "k", "v0").put("a", "k", "v1").get("c", "k", "v1").move().get("c", "k", "v0");
+  void switchingToALaggingNodeDoesNotViolateMonotonicWrites() {
+    script
+        .put("a", "k", "v0")
+        .put("a", "k", "v1")
+        .get("c", "k", "v1")
+        .switchNode()
+        .get("c", "k", "v0");
 
-    assertThat(script.broken()).containsExactly("monotonic-reads");
+    assertThat(script.violatedInvariants()).containsExactly("monotonic-reads");
   }
 
   @Test
-  void earlierOfTwoWritesOfASessionThatStandsAtTheEndIsReported() {
+  void earlierWriteOfASessionAsFinalValueIsReported() {
     script.put("a", "k", "v0").put("a", "k", "v1").finish(new FakeStore().everywhere("k", "v0"));
 
-    assertThat(script.broken()).containsExactly("acknowledged-writes", "monotonic-writes");
+    assertThat(script.violatedInvariants())
+        .containsExactly("acknowledged-writes", "monotonic-writes");
   }
 
   @Test
@@ -105,12 +111,12 @@ class SessionChecksTest {
     script.get("b", "question", "q1").put("b", "answer", "because q1");
     script.get("c", "answer", "because q1").get("c", "question", "q0");
 
-    assertThat(script.broken()).containsExactly("causality");
+    assertThat(script.violatedInvariants()).containsExactly("causality");
     assertThat(script.violations().get(0).evidence()).contains("question = q1");
   }
 
   @Test
-  void whoSawNoEffectMayMissTheCause() {
+  void sessionThatSawNoEffectMayMissTheCause() {
     script.put("a", "question", "q0").put("a", "question", "q1");
     script.get("b", "question", "q1").put("b", "answer", "because q1");
     script.get("c", "answer").get("c", "question", "q0");

@@ -15,30 +15,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A short random history of one key, right or wrong, with an oracle that tries every order there
- * is: no search rule of the checker is in it.
+ * A short random history of one key, valid or not, with a brute-force oracle that shares no logic
+ * with the checker.
  */
 final class SmallHistory {
 
-  /** When an operation began and ended on a common scale; never ended at {@code MAX_VALUE}. */
+  /**
+   * An operation and its logical times; {@code late} is {@code MAX_VALUE} without a late response.
+   */
   record Op(
-      Operation operation,
-      int begun,
-      int ended,
-      Outcome outcome,
-      @Nullable String found,
-      int late) {
+      Operation operation, int start, int end, Outcome outcome, @Nullable String found, int late) {
 
-    boolean mayBeLeftOut() {
+    boolean isOptional() {
       return outcome != Outcome.OK && late == Integer.MAX_VALUE;
     }
 
-    /** After this nothing that it does can happen. */
+    /** The latest time at which it can take effect. */
     int deadline() {
-      return outcome == Outcome.OK ? ended : late;
+      return outcome == Outcome.OK ? end : late;
     }
 
-    boolean counts() {
+    boolean isRelevant() {
       return operation.isWrite() ? outcome != Outcome.FAILED : outcome == Outcome.OK;
     }
   }
@@ -49,74 +46,82 @@ final class SmallHistory {
   final int length;
 
   /**
-   * Runs a register with latencies, then lets chance falsify answers now and then.
+   * Simulates a register with latencies and randomly falsifies some responses.
    *
-   * @param mostSessions up to so many operations are under way at once
+   * @param maxSessions the maximum number of concurrent operations
    */
   SmallHistory(
-      RandomSource random, int count, int mostSessions, boolean uniqueValues, double lieShare) {
-    int sessions = 1 + random.nextInt(mostSessions);
+      RandomSource random,
+      int count,
+      int maxSessions,
+      boolean uniqueValues,
+      double errorProbability) {
+    int sessions = 1 + random.nextInt(maxSessions);
     int[] free = new int[sessions];
     @Nullable String state = null;
     List<int[]> spans = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       int session = random.nextInt(sessions);
-      int begun = free[session] + 1 + random.nextInt(4);
-      int ended = begun + 1 + random.nextInt(12);
-      free[session] = ended;
-      spans.add(new int[] {begun, ended, begun + random.nextInt(ended - begun)});
+      int start = free[session] + 1 + random.nextInt(4);
+      int end = start + 1 + random.nextInt(12);
+      free[session] = end;
+      spans.add(new int[] {start, end, start + random.nextInt(end - start)});
     }
-    // Ties would leave open what came first: spread everything over instants of its own.
+    // Ties would make the order ambiguous, so each event gets its own time.
     List<Integer> byEffect = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       byEffect.add(i);
     }
     byEffect.sort((x, y) -> Integer.compare(spans.get(x)[2], spans.get(y)[2]));
     for (int i : byEffect) {
-      int begun = spans.get(i)[0] * 64 + i;
-      int ended = spans.get(i)[1] * 64 + 32 + i;
-      String fresh = uniqueValues ? "v" + i : FEW_VALUES[random.nextInt(2)];
-      state = draw(random, state, fresh, new int[] {begun, ended}, lieShare);
+      int start = spans.get(i)[0] * 64 + i;
+      int end = spans.get(i)[1] * 64 + 32 + i;
+      String newValue = uniqueValues ? "v" + i : FEW_VALUES[random.nextInt(2)];
+      state = draw(random, state, newValue, new int[] {start, end}, errorProbability);
     }
     int last = 0;
     for (Op op : ops) {
-      last = Math.max(last, Math.max(op.begun, op.ended));
+      last = Math.max(last, Math.max(op.start, op.end));
       last = op.late == Integer.MAX_VALUE ? last : Math.max(last, op.late);
     }
     length = last + 1;
   }
 
   private @Nullable String draw(
-      RandomSource random, @Nullable String state, String fresh, int[] span, double lieShare) {
-    boolean lie = random.nextBoolean(lieShare);
+      RandomSource random,
+      @Nullable String state,
+      String newValue,
+      int[] span,
+      double errorProbability) {
+    boolean falsify = random.nextBoolean(errorProbability);
     boolean unknown = random.nextBoolean(0.2);
     double kind = random.nextDouble();
     if (kind < 0.5) {
-      String found = lie ? randomValue(random) : state;
+      String found = falsify ? randomValue(random) : state;
       add(new Operation.Get("k", Consistency.LINEARIZABLE), span, Outcome.OK, found, random);
       return state;
     }
-    boolean effective = unknown ? random.nextBoolean(0.5) : !lie;
-    Outcome told = unknown ? Outcome.UNKNOWN : Outcome.OK;
+    boolean effective = unknown ? random.nextBoolean(0.5) : !falsify;
+    Outcome outcome = unknown ? Outcome.UNKNOWN : Outcome.OK;
     if (kind < 0.75) {
-      add(new Operation.Put("k", fresh), span, told, null, random);
-      return effective ? fresh : state;
+      add(new Operation.Put("k", newValue), span, outcome, null, random);
+      return effective ? newValue : state;
     }
     if (kind < 0.85) {
-      add(new Operation.Delete("k"), span, told, null, random);
+      add(new Operation.Delete("k"), span, outcome, null, random);
       return effective ? null : state;
     }
     if (random.nextBoolean(0.2)) {
       add(
-          new Operation.CompareAndSet("k", "nothing such", fresh),
+          new Operation.CompareAndSet("k", "nothing such", newValue),
           span,
           Outcome.FAILED,
           null,
           random);
-      return lie ? fresh : state;
+      return falsify ? newValue : state;
     }
-    add(new Operation.CompareAndSet("k", state, fresh), span, told, null, random);
-    return effective ? fresh : state;
+    add(new Operation.CompareAndSet("k", state, newValue), span, outcome, null, random);
+    return effective ? newValue : state;
   }
 
   private void add(
@@ -126,7 +131,7 @@ final class SmallHistory {
       @Nullable String found,
       RandomSource random) {
     boolean overwrites = !(operation instanceof Operation.CompareAndSet);
-    boolean answersLate = outcome == Outcome.UNKNOWN && overwrites && random.nextBoolean(0.3);
+    boolean respondsLate = outcome == Outcome.UNKNOWN && overwrites && random.nextBoolean(0.3);
     ops.add(
         new Op(
             operation,
@@ -134,7 +139,7 @@ final class SmallHistory {
             span[1],
             outcome,
             found,
-            answersLate ? span[1] + 32 * (1 + random.nextInt(20)) * 2 : Integer.MAX_VALUE));
+            respondsLate ? span[1] + 32 * (1 + random.nextInt(20)) * 2 : Integer.MAX_VALUE));
   }
 
   private @Nullable String randomValue(RandomSource random) {
@@ -152,8 +157,8 @@ final class SmallHistory {
 
   /** Tries every order. */
   boolean isLinearizable() {
-    List<Op> counting = ops.stream().filter(Op::counts).toList();
-    return search(counting, 0, null, new HashSet<>());
+    List<Op> relevant = ops.stream().filter(Op::isRelevant).toList();
+    return search(relevant, 0, null, new HashSet<>());
   }
 
   private static boolean search(
@@ -164,7 +169,7 @@ final class SmallHistory {
     int earliestEnd = Integer.MAX_VALUE;
     boolean finished = true;
     for (int i = 0; i < ops.size(); i++) {
-      if ((placed >> i & 1) == 0 && !ops.get(i).mayBeLeftOut()) {
+      if ((placed >> i & 1) == 0 && !ops.get(i).isOptional()) {
         earliestEnd = Math.min(earliestEnd, ops.get(i).deadline());
         finished = false;
       }
@@ -175,8 +180,8 @@ final class SmallHistory {
     for (int i = 0; i < ops.size(); i++) {
       Op op = ops.get(i);
       if ((placed >> i & 1) == 0
-          && op.begun < earliestEnd
-          && fits(op, state)
+          && op.start < earliestEnd
+          && isLegal(op, state)
           && search(ops, placed | 1 << i, after(op, state), visited)) {
         return true;
       }
@@ -184,7 +189,7 @@ final class SmallHistory {
     return false;
   }
 
-  private static boolean fits(Op op, @Nullable String state) {
+  private static boolean isLegal(Op op, @Nullable String state) {
     if (op.operation instanceof Operation.Get) {
       return Objects.equals(op.found, state);
     }
@@ -207,15 +212,15 @@ final class SmallHistory {
   /** Whether the checker found no violation. */
   boolean passes() {
     KeyHistory history = new KeyHistory("k", CheckOptions.DEFAULT_BUDGET);
-    Call[] calls = new Call[ops.size()];
+    KeyOperation[] calls = new KeyOperation[ops.size()];
     for (int now = 0; now <= length; now++) {
       for (int i = 0; i < calls.length; i++) {
         Op op = ops.get(i);
-        if (op.begun == now) {
+        if (op.start == now) {
           calls[i] = history.begin(invocation(i, op));
-        } else if (op.ended == now && !history.end(calls[i], answer(op, op.outcome))) {
+        } else if (op.end == now && !history.end(calls[i], completion(op, op.outcome))) {
           return false;
-        } else if (op.late == now && !history.endLate(calls[i], answer(op, Outcome.OK))) {
+        } else if (op.late == now && !history.endLate(calls[i], completion(op, Outcome.OK))) {
           return false;
         }
       }
@@ -228,19 +233,19 @@ final class SmallHistory {
 
   private static Invocation invocation(int number, Op op) {
     NodeId client = new NodeId(number, "c" + number);
-    return new Invocation(number, client, 0, number, client, op.operation, false, op.begun);
+    return new Invocation(number, client, 0, number, client, op.operation, false, op.start);
   }
 
-  private static Completion answer(Op op, Outcome outcome) {
+  private static Completion completion(Op op, Outcome outcome) {
     List<String> values = op.found == null ? List.of() : List.of(op.found);
-    return new Completion(op.ended, outcome, values, 0, "");
+    return new Completion(op.end, outcome, values, 0, "");
   }
 
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
     ops.stream()
-        .sorted((x, y) -> Integer.compare(x.begun, y.begun))
+        .sorted((x, y) -> Integer.compare(x.start, y.start))
         .forEach(op -> text.append("\n  ").append(op));
     return text.toString();
   }

@@ -11,13 +11,13 @@ class LogicalClocksTest {
   private final HybridLogicalClock hlc = new HybridLogicalClock();
 
   @Test
-  void followsPhysicalTimeWhileItMovesOn() {
+  void followsPhysicalTimeWhileItAdvances() {
     assertThat(hlc.tick(10)).isEqualTo(new HybridTimestamp(10, 0));
     assertThat(hlc.tick(11)).isEqualTo(new HybridTimestamp(11, 0));
   }
 
   @Test
-  void countsWhilePhysicalTimeStandsOrGoesBack() {
+  void countsWhilePhysicalTimeStallsOrGoesBack() {
     hlc.tick(10);
 
     assertThat(hlc.tick(10)).isEqualTo(new HybridTimestamp(10, 1));
@@ -26,7 +26,7 @@ class LogicalClocksTest {
   }
 
   @Test
-  void comesAfterWhatItReceives() {
+  void advancesPastAReceivedTimestamp() {
     hlc.tick(10);
 
     hlc.receive(10, new HybridTimestamp(15, 7));
@@ -35,7 +35,7 @@ class LogicalClocksTest {
   }
 
   @Test
-  void vectorClocksTellConcurrentFromCausal() {
+  void vectorClocksDistinguishConcurrentFromCausal() {
     VectorClock a = VectorClock.of(1, 1);
     VectorClock b = VectorClock.of(2, 1);
     VectorClock both = a.merge(b);
@@ -48,7 +48,7 @@ class LogicalClocksTest {
   }
 
   @Test
-  void aVectorClockThatIsNoneIsRefused() {
+  void malformedVectorClockIsRejected() {
     assertThatThrownBy(() -> VectorClock.parse("1:2,x"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("1:2,x");

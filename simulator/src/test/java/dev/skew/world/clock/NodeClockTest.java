@@ -17,7 +17,7 @@ class NodeClockTest {
   private final WallTime wallTime = new WallTime(EPOCH);
 
   @Test
-  void aPerfectClockShowsTheTruth() {
+  void perfectClockShowsTrueTime() {
     NodeClock clock = NodeClock.perfect(wallTime, random());
 
     assertThat(clock.wallNanos(0)).isEqualTo(EPOCH);
@@ -47,7 +47,7 @@ class NodeClockTest {
   void carriesTheFractionOfANanosecondOverChangesOfRate() {
     NodeClock clock = drifting(1);
 
-    // Each of these instants is within a nanosecond of the last; nothing is lost to rounding.
+    // Each interval drifts by less than a nanosecond, which must not be lost to rounding.
     for (long at = 1; at <= 1_000; at++) {
       clock.setDrift(at * SECOND / 1_000, 1);
     }
@@ -67,7 +67,7 @@ class NodeClockTest {
   }
 
   @Test
-  void isSetToADateAsDateDoes() {
+  void setWallSetsTheWallReading() {
     NodeClock clock = drifting(200_000);
 
     clock.setWall(HOUR, EPOCH);
@@ -77,7 +77,7 @@ class NodeClockTest {
   }
 
   @Test
-  void aFastClockRunsItsTimersOutEarly() {
+  void timersExpireEarlyOnAFastClock() {
     NodeClock clock = drifting(1_000_000);
 
     long delay = clock.virtualDelay(0, 1_001 * SECOND);
@@ -100,7 +100,7 @@ class NodeClockTest {
   }
 
   @Test
-  void aNewSlewTakesThePlaceOfTheOldOne() {
+  void newSlewReplacesTheOldOne() {
     NodeClock clock = NodeClock.perfect(wallTime, random());
 
     clock.slew(0, 1_000_000, 2 * SECOND);
@@ -120,7 +120,7 @@ class NodeClockTest {
   }
 
   @Test
-  void aFrozenClockGoesOnFromWhereItStood() {
+  void frozenClockResumesFromItsFrozenValue() {
     NodeClock clock = NodeClock.perfect(wallTime, random());
 
     clock.freeze(10 * SECOND);
@@ -160,7 +160,7 @@ class NodeClockTest {
   }
 
   @Test
-  void isASecondAheadAfterALeapSecondItDidNotHearOf() {
+  void isASecondAheadAfterAnIgnoredLeapSecond() {
     NodeClock clock = leaping(LeapHandling.IGNORE);
 
     assertThat(clock.offsetNanos(10 * HOUR)).isEqualTo(SECOND);
@@ -200,7 +200,7 @@ class NodeClockTest {
   }
 
   @Test
-  void refusesToBeReadBackwardsAcrossAChange() {
+  void rejectsAReadingBeforeTheLastRateChange() {
     NodeClock clock = NodeClock.perfect(wallTime, random());
     clock.setDrift(SECOND, 5);
 
@@ -210,7 +210,7 @@ class NodeClockTest {
   }
 
   @Test
-  void refusesAnOscillatorThatIsNone() {
+  void rejectsExcessiveDrift() {
     assertThatThrownBy(() -> new ClockProfile(0, 600_000_000, ClockProfile.Walk.NONE))
         .hasMessage("drift must be within 500000 ppm, got 600000 ppm");
   }

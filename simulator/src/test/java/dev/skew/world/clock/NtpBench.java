@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A clock, its daemon and some servers, driven by an event queue; the servers can be made wrong.
- */
+/** A clock, its daemon and servers with injectable errors, driven by an event queue. */
 public final class NtpBench {
 
   public final NodeClock clock;
@@ -54,7 +52,7 @@ public final class NtpBench {
     perform(daemon.start());
   }
 
-  public void makeWrong(int server, long errorNanos) {
+  public void setServerError(int server, long errorNanos) {
     serverErrorNanos[server] = errorNanos;
   }
 
@@ -80,11 +78,11 @@ public final class NtpBench {
     }
   }
 
-  /** Runs and looks at the world every so often. */
-  public void runFor(long nanos, long everyNanos, Consumer<NtpBench> look) {
+  /** Runs, and calls an observer at a fixed interval. */
+  public void runFor(long nanos, long everyNanos, Consumer<NtpBench> observer) {
     for (long done = 0; done < nanos; done += everyNanos) {
       runFor(everyNanos);
-      look.accept(this);
+      observer.accept(this);
     }
   }
 
@@ -92,9 +90,9 @@ public final class NtpBench {
     long now = queue.nowNanos();
     for (NtpEffect effect : effects) {
       if (effect instanceof NtpEffect.Poll poll) {
-        ask(poll.server());
+        poll(poll.server());
       } else if (effect instanceof NtpEffect.SetTimer timer) {
-        later(
+        schedule(
             clock.virtualDelay(now, timer.localNanos()),
             () -> perform(daemon.onTimer(clock.monotonicNanos(now()), timer.server())));
       } else if (effect instanceof NtpEffect.Step step) {
@@ -112,19 +110,19 @@ public final class NtpBench {
     }
   }
 
-  private void ask(int server) {
+  private void poll(int server) {
     long sent = clock.wallNanos(now());
-    long outward = 5 * SimTime.MILLISECOND + random.nextLong(jitterNanos + 1);
-    long homeward = 5 * SimTime.MILLISECOND + random.nextLong(jitterNanos + 1);
+    long requestDelayNanos = 5 * SimTime.MILLISECOND + random.nextLong(jitterNanos + 1);
+    long replyDelayNanos = 5 * SimTime.MILLISECOND + random.nextLong(jitterNanos + 1);
     if (silent[server]) {
       return;
     }
-    later(
-        outward,
+    schedule(
+        requestDelayNanos,
         () -> {
           long served = wallTime.nanosAt(now()) + serverErrorNanos[server];
-          later(
-              homeward,
+          schedule(
+              replyDelayNanos,
               () -> {
                 long received = clock.wallNanos(now());
                 NtpSample sample = NtpSample.of(sent, served, served, received);
@@ -133,12 +131,12 @@ public final class NtpBench {
         });
   }
 
-  private void later(long delayNanos, Runnable action) {
-    int born = generation;
+  private void schedule(long delayNanos, Runnable action) {
+    int scheduledGeneration = generation;
     queue.schedule(
         now() + delayNanos,
         payload -> {
-          if (born == generation) {
+          if (scheduledGeneration == generation) {
             action.run();
           }
         },

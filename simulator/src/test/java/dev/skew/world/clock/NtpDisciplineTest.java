@@ -14,7 +14,7 @@ class NtpDisciplineTest {
   private static final long HOUR = 60 * MINUTE;
 
   @Test
-  void synchronisesWithinSecondsWhenItMayPollInABurst() {
+  void synchronizesWithinSecondsWithIburst() {
     NtpBench bench = bench(0, 0);
 
     bench.start();
@@ -25,7 +25,7 @@ class NtpDisciplineTest {
   }
 
   @Test
-  void takesFourPollsToSynchroniseWithoutABurst() {
+  void takesFourPollsToSynchronizeWithoutIburst() {
     NtpSettings settings = new NtpSettings(NtpBench.servers(1).servers(), 6, 10, false, true, true);
     NtpBench bench = new NtpBench(1, ClockProfile.PERFECT, settings, MS);
 
@@ -105,7 +105,7 @@ class NtpDisciplineTest {
   }
 
   @Test
-  void aRestartStepsAtOnceWhatADaemonWouldWaitOut() {
+  void restartStepsALargeOffsetImmediately() {
     NtpBench bench = bench(0, 0);
     bench.start();
     bench.runFor(HOUR);
@@ -119,7 +119,7 @@ class NtpDisciplineTest {
   }
 
   @Test
-  void givesUpOnAnOffsetBeyondAThousandSeconds() {
+  void panicsOnAnOffsetBeyondAThousandSeconds() {
     NtpBench bench = bench(0, 0);
     bench.start();
     bench.runFor(HOUR);
@@ -154,7 +154,7 @@ class NtpDisciplineTest {
   }
 
   @Test
-  void showsWhatNtpqShows() {
+  void reportsTheColumnsOfNtpq() {
     NtpBench bench = bench(20 * MS, 0);
 
     bench.start();
@@ -173,7 +173,7 @@ class NtpDisciplineTest {
   @Test
   void followsTheOnlyServerEvenWhenItIsWrong() {
     NtpBench bench = bench(0, 0);
-    bench.makeWrong(0, 3 * SimTime.SECOND);
+    bench.setServerError(0, 3 * SimTime.SECOND);
 
     bench.start();
     bench.runFor(HOUR);
@@ -184,7 +184,7 @@ class NtpDisciplineTest {
   @Test
   void outvotesOneWrongServerOfThree() {
     NtpBench bench = new NtpBench(1, ClockProfile.PERFECT, NtpBench.servers(3), MS);
-    bench.makeWrong(0, 3 * SimTime.SECOND);
+    bench.setServerError(0, 3 * SimTime.SECOND);
 
     bench.start();
     bench.runFor(HOUR);
@@ -196,9 +196,9 @@ class NtpDisciplineTest {
   }
 
   @Test
-  void followsNobodyWhenTwoServersDisagree() {
+  void selectsNoServerWhenTwoDisagree() {
     NtpBench bench = new NtpBench(1, ClockProfile.PERFECT, NtpBench.servers(2), MS);
-    bench.makeWrong(0, 3 * SimTime.SECOND);
+    bench.setServerError(0, 3 * SimTime.SECOND);
 
     bench.start();
     bench.runFor(HOUR);
@@ -233,7 +233,7 @@ class NtpDisciplineTest {
   }
 
   @Test
-  void cannotHoldAnOscillatorBeyondItsFrequencyRange() {
+  void cannotCorrectDriftBeyondItsFrequencyRange() {
     NtpBench bench = bench(0, 0);
     bench.start();
     bench.runFor(HOUR);
@@ -246,7 +246,7 @@ class NtpDisciplineTest {
   }
 
   @Test
-  void refusesPollIntervalsThatNtpdRefuses() {
+  void rejectsInvalidPollIntervals() {
     assertThatThrownBy(() -> NtpBench.servers(1).withPoll(7, 6)).hasMessageContaining("7 and 6");
   }
 

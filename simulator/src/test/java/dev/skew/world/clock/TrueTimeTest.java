@@ -15,7 +15,7 @@ class TrueTimeTest {
   private final TrueTime trueTime = new TrueTime(clock, MS, TrueTime.SPANNER_DRIFT_PPB);
 
   @Test
-  void uncertaintyGrowsWithTheDriftSinceTheLastSynchronisation() {
+  void uncertaintyGrowsWithTheDriftSinceTheLastSynchronization() {
     assertThat(trueTime.epsilonNanos(0)).isEqualTo(MS);
     assertThat(trueTime.epsilonNanos(30 * SimTime.SECOND)).isEqualTo(7 * MS);
 
@@ -25,7 +25,7 @@ class TrueTimeTest {
   }
 
   @Test
-  void commitWaitEndsWhenTheTimestampIsPastForCertainAndNotMuchLater() {
+  void commitWaitEndsJustAfterTheTimestampHasDefinitelyPassed() {
     long at = 20 * SimTime.SECOND;
     long stamp = trueTime.now(at).latestNanos();
 
@@ -37,7 +37,7 @@ class TrueTimeTest {
   }
 
   @Test
-  void nothingIsWaitedForWhatIsPast() {
+  void pastTimestampNeedsNoWait() {
     assertThat(trueTime.commitWaitNanos(SimTime.SECOND, 0)).isZero();
   }
 }

@@ -5,7 +5,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** What is known before a run: the members and the sections of a scenario. */
+/** A scope before a run: the members and the sections of a scenario. */
 public record FakeScope(List<Member> members, List<Object> sections) implements FaultScope {
 
   public static FakeScope of(List<Member> members, Object... sections) {

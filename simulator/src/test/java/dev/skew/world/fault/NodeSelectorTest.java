@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A selector means what it says, whatever the draw. */
+/** Selectors choose the specified nodes for any seed. */
 class NodeSelectorTest {
 
   private static final int SEEDS = 200;
@@ -49,14 +49,14 @@ class NodeSelectorTest {
     "'etcd-4,store-0,etcd-4', 2",
     "100%/role:store/region:east, 2"
   })
-  void asManyAreChosenAsWasSaid(String selector, int count) {
+  void selectsTheSpecifiedNumberOfNodes(String selector, int count) {
     for (int seed = 0; seed < SEEDS; seed++) {
       assertThat(choose(selector, MEMBERS, seed)).hasSize(count).isSorted();
     }
   }
 
   @Test
-  void aShareIsSpreadOverTheRolesInProportion() {
+  void fractionIsDividedProportionallyAmongRoles() {
     for (int seed = 0; seed < SEEDS; seed++) {
       List<NodeId> chosen = choose("40%", MEMBERS, seed);
       assertThat(chosen).filteredOn(node -> node.name().startsWith("etcd")).hasSize(2);
@@ -65,7 +65,7 @@ class NodeSelectorTest {
   }
 
   @Test
-  void everyNodeComesUpAndWhatIsLeftOverInATieIsDrawn() {
+  void everyNodeCanBeSelectedAndTiesAreRandom() {
     Set<NodeId> chosen = new TreeSet<>();
     for (int seed = 0; seed < SEEDS; seed++) {
       chosen.addAll(choose("10%", MEMBERS, seed));
@@ -75,7 +75,7 @@ class NodeSelectorTest {
   }
 
   @Test
-  void theSameSeedChoosesTheSame() {
+  void sameSeedSelectsTheSameNodes() {
     assertThat(choose("40%", MEMBERS, 7)).isEqualTo(choose("40%", MEMBERS, 7));
   }
 
@@ -91,14 +91,14 @@ class NodeSelectorTest {
         "leader/role:store | the leader etcd-0 is not a node of role store",
         "rest | the selector \"rest\" is valid only for --peers",
       })
-  void whatIsNotThereIsRefused(String selector, String message) {
+  void impossibleSelectionIsRejected(String selector, String message) {
     assertThatThrownBy(() -> choose(selector, MEMBERS, 1))
         .isInstanceOf(SelectionRefusedException.class)
         .hasMessage(message);
   }
 
   @Test
-  void aLeaderThatIsNotThereIsRefused() {
+  void leaderSelectorIsRejectedWithoutALeader() {
     NodeSelector leader = FaultGrammar.selector("leader");
 
     assertThatThrownBy(() -> leader.choose(MEMBERS, Optional.empty(), new Seed(1).random()))
@@ -117,7 +117,8 @@ class NodeSelectorTest {
         "client-0, MINORITY, 1 of 2 client nodes is not a minority; select at most 0",
         "etcd-0 etcd-1 etcd-2, ANY, fits",
       })
-  void aChoiceThatIsNotWhatIsRequiredIsRefused(String names, Require require, String message) {
+  void selectionThatViolatesTheRequirementIsRejected(
+      String names, Require require, String message) {
     List<NodeId> chosen = choose(names.replace("'", "").replace(' ', ','), MEMBERS, 1);
 
     if (message == null) {

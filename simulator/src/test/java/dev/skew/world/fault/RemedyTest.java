@@ -6,7 +6,7 @@ import dev.skew.world.fault.grammar.FaultGrammar;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is done against a fault is told from a fault. */
+/** Remediations are distinguished from faults. */
 class RemedyTest {
 
   @ParameterizedTest
@@ -26,7 +26,7 @@ class RemedyTest {
         "chaos service breaker --state auto",
         "chaos service admit --share 10%",
       })
-  void anActIsNoFault(String line) throws FaultSyntaxException {
+  void operatorActionIsARemediation(String line) throws FaultSyntaxException {
     assertThat(FaultGrammar.parse(line).steps())
         .isNotEmpty()
         .allMatch(step -> step.command().fault().isRemedy());
@@ -45,7 +45,7 @@ class RemedyTest {
         "chaos service fail --service config-db --as invalid",
         "chaos workload --factor 2",
       })
-  void aFaultIsNoRemedy(String line) throws FaultSyntaxException {
+  void faultIsNotARemediation(String line) throws FaultSyntaxException {
     assertThat(FaultGrammar.parse(line).steps())
         .isNotEmpty()
         .noneMatch(step -> step.command().fault().isRemedy());

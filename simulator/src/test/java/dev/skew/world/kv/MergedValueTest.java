@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MergedValueTest {
 
   @Test
-  void aUnionIsTheSameInWhateverOrderItIsMade() {
+  void unionIsIndependentOfOrder() {
     String once = MergedValue.union(List.of("b", "a", "c"));
     String stepwise = MergedValue.union(List.of("c", MergedValue.union(List.of("a", "b"))));
 
@@ -17,14 +17,14 @@ class MergedValueTest {
   }
 
   @Test
-  void whatWasMergedComesApartAgain() {
+  void mergedValueSplitsIntoItsParts() {
     List<String> parts = MergedValue.parts(List.of(MergedValue.union(List.of("b", "a")), "c", "a"));
 
     assertThat(parts).containsExactly("a", "b", "c");
   }
 
   @Test
-  void whatWasNeverMergedStaysTheListThatItWas() {
+  void unmergedValuesReturnTheSameList() {
     List<String> values = List.of("a", "b");
 
     assertThat(MergedValue.parts(values)).isSameAs(values);

@@ -12,7 +12,7 @@ class HistogramTest {
 
   /** {@code le} means less or equal. */
   @Test
-  void aBucketTakesWhatIsNotAboveItsBoundAndTheLastOneTheRest() {
+  void boundsAreInclusiveAndTheLastBucketIsUnbounded() {
     Histogram histogram = Histogram.doubling(0.001, 3);
 
     histogram.observeNanos(MILLISECOND);
@@ -25,7 +25,7 @@ class HistogramTest {
   }
 
   @Test
-  void boundsThatDoNotRiseAreRefused() {
+  void nonAscendingBoundsAreRejected() {
     assertThatThrownBy(() -> new Histogram(1, 1))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("bounds must rise, got 1.0 before 1.0");

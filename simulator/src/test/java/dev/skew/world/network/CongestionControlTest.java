@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How much a TCP sender lets out at once after it has lost something; one way takes 5 ms. */
+/** The burst that a TCP sender may send after a loss, with a one-way latency of 5 ms. */
 class CongestionControlTest {
 
   private static final Channel CHANNEL = Channel.STORE;
@@ -19,16 +19,16 @@ class CongestionControlTest {
 
     loseOneAndRepairIt(net);
 
-    assertThat(arrivedAtOnce(net)).isBetween(2, BURST - 1);
+    assertThat(firstFlightSize(net)).isBetween(2, BURST - 1);
   }
 
   @Test
-  void bbrLetsOutAsMuchAsBefore() {
+  void bbrSendsAFullBurstAfterALoss() {
     TestNetwork net = connected(CongestionControl.BBR);
 
     loseOneAndRepairIt(net);
 
-    assertThat(arrivedAtOnce(net)).isEqualTo(BURST);
+    assertThat(firstFlightSize(net)).isEqualTo(BURST);
   }
 
   private static void loseOneAndRepairIt(TestNetwork net) {
@@ -43,7 +43,7 @@ class CongestionControlTest {
     assertThat(net.received(1)).containsExactly(1L, 2L);
   }
 
-  private static int arrivedAtOnce(TestNetwork net) {
+  private static int firstFlightSize(TestNetwork net) {
     int before = net.received(1).size();
     for (int i = 0; i < BURST; i++) {
       net.send(0, 1, CHANNEL, 10 + i);

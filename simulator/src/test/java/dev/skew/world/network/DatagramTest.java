@@ -21,12 +21,12 @@ class DatagramTest {
     net.drain();
 
     assertThat(net.received(1)).containsExactly(7L);
-    assertThat(net.news(1).get(0).atMillis()).isEqualTo(5.0);
+    assertThat(net.notifications(1).get(0).atMillis()).isEqualTo(5.0);
     assertThat(net.eventsRun()).isEqualTo(1);
   }
 
   @Test
-  void whatANodeSendsItselfArrivesAtOnceButNotWithinTheCall() {
+  void loopbackHasNoDelayButIsAsynchronous() {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
 
     net.send(0, 0, Channel.RAFT_MESSAGE, 1);
@@ -38,7 +38,7 @@ class DatagramTest {
   }
 
   @Test
-  void lostDatagramsAreLostAndTheBooksBalance() {
+  void countersAddUpUnderLoss() {
     LinkProfile profile =
         LinkProfile.constant(LATENCY)
             .withLoss(0.2)
@@ -59,12 +59,12 @@ class DatagramTest {
     assertThat(counters.receivedMessages() + counters.droppedMessages())
         .isEqualTo(10_000 + counters.duplicatedDatagrams());
     assertThat(counters.lostPackets() / 10_000.0).isCloseTo(0.2, within(0.03));
-    assertThat(net.news(1, "corrupted")).hasSize((int) counters.corruptedReceived());
+    assertThat(net.notifications(1, "corrupted")).hasSize((int) counters.corruptedReceived());
     assertThat(net.count(MessageDropped.class)).isEqualTo(counters.droppedMessages());
   }
 
   @Test
-  void aCutStopsWhatIsSentAndNotWhatIsUnderWay() {
+  void partitionDropsNewDatagramsButNotThoseInFlight() {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
 
     net.send(0, 1, Channel.GOSSIP, 1);
@@ -79,7 +79,7 @@ class DatagramTest {
   }
 
   @Test
-  void aDeadProcessHearsNothingAndSaysNothing() {
+  void deadProcessNeitherSendsNorReceives() {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
 
     net.send(0, 1, Channel.GOSSIP, 1);

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A process that stands still: its kernel goes on for it, its own code does not. */
+/** A paused process runs no code, while its kernel keeps working. */
 class FrozenProcessTest {
 
   private static final Duration LATENCY = Duration.ofMillis(1);
@@ -15,21 +15,21 @@ class FrozenProcessTest {
   private static final Channel CHANNEL = Channel.RAFT_MESSAGE;
 
   @Test
-  void sendsNoLinkHeartbeatsSoThatItsReaderGivesUp() {
+  void sendsNoLinkHeartbeatsSoItsReaderTimesOut() {
     TestNetwork net = connected();
     long frozenNanos = net.queue.nowNanos();
 
     net.network.processFrozen(net.node(0));
     net.runFor(20 * SimTime.SECOND);
 
-    // The last heartbeat came up to a third of the read time-out of 5 s before.
-    assertThat(net.news(1, "disconnect")).isNotEmpty();
-    assertThat(net.news(1, "disconnect").get(0).atNanos() - frozenNanos)
+    // The last heartbeat arrived up to a third of the 5 s read timeout earlier.
+    assertThat(net.notifications(1, "disconnect")).isNotEmpty();
+    assertThat(net.notifications(1, "disconnect").get(0).atNanos() - frozenNanos)
         .isBetween(3333 * MILLI, 5001 * MILLI);
   }
 
   @Test
-  void keepsItsStreamWhenItGoesOnInTime() {
+  void keepsItsStreamIfItResumesInTime() {
     TestNetwork net = connected();
 
     net.network.processFrozen(net.node(0));
@@ -37,16 +37,16 @@ class FrozenProcessTest {
     net.network.processThawed(net.node(0));
     net.runFor(60 * SimTime.SECOND);
 
-    assertThat(net.news(1, "disconnect")).isEmpty();
+    assertThat(net.notifications(1, "disconnect")).isEmpty();
   }
 
   @Test
-  void answersNobodyWhoAsksForAStreamUntilItGoesOn() {
+  void acceptsNoStreamUntilItResumes() {
     TestNetwork net = connected();
     net.network.processFrozen(net.node(0));
     net.runFor(20 * SimTime.SECOND);
-    int before = net.news(1, "connect").size();
-    long thawedNanos = net.queue.nowNanos();
+    int before = net.notifications(1, "connect").size();
+    long resumedNanos = net.queue.nowNanos();
 
     net.network.processThawed(net.node(0));
     net.runFor(SimTime.SECOND);
@@ -54,13 +54,14 @@ class FrozenProcessTest {
     net.runFor(SimTime.SECOND);
 
     assertThat(before).isEqualTo(1);
-    assertThat(net.news(1, "connect")).hasSize(2);
-    assertThat(net.news(1, "connect").get(1).atNanos() - thawedNanos).isLessThan(120 * MILLI);
+    assertThat(net.notifications(1, "connect")).hasSize(2);
+    assertThat(net.notifications(1, "connect").get(1).atNanos() - resumedNanos)
+        .isLessThan(120 * MILLI);
     assertThat(net.received(1)).containsExactly(7L);
   }
 
   @Test
-  void takesWhatArrivesAndItsKernelAcknowledges() {
+  void itsKernelReceivesAndAcknowledgesData() {
     TestNetwork net = connected();
     net.network.processFrozen(net.node(1));
 
@@ -70,23 +71,23 @@ class FrozenProcessTest {
     }
 
     assertThat(net.received(1)).hasSize(20);
-    assertThat(net.news(0, "disconnect")).isEmpty();
-    assertThat(net.news(1, "disconnect")).isEmpty();
+    assertThat(net.notifications(0, "disconnect")).isEmpty();
+    assertThat(net.notifications(1, "disconnect")).isEmpty();
   }
 
   @Test
-  void noticesOnlyLaterThatItHeardNothing() {
+  void readTimeoutFiresOnlyAfterItResumes() {
     TestNetwork net = connected();
     net.network.processFrozen(net.node(1));
     net.network.partition(Partition.isolate("cut", List.of(net.node(0))));
 
     net.runFor(20 * SimTime.SECOND);
-    int whileFrozen = net.news(1, "disconnect").size();
+    int whileFrozen = net.notifications(1, "disconnect").size();
     net.network.processThawed(net.node(1));
     net.runFor(10 * MILLI);
 
     assertThat(whileFrozen).isZero();
-    assertThat(net.news(1, "disconnect")).hasSize(1);
+    assertThat(net.notifications(1, "disconnect")).hasSize(1);
   }
 
   @Test
@@ -98,12 +99,12 @@ class FrozenProcessTest {
 
     net.network.processUp(net.node(0));
     net.runFor(20 * SimTime.SECOND);
-    int whileFrozen = net.news(1, "connect").size();
+    int whileFrozen = net.notifications(1, "connect").size();
     net.network.processThawed(net.node(1));
     net.runFor(SimTime.SECOND);
 
     assertThat(whileFrozen).isEqualTo(1);
-    assertThat(net.news(1, "connect")).hasSize(2);
+    assertThat(net.notifications(1, "connect")).hasSize(2);
   }
 
   @Test
@@ -116,8 +117,8 @@ class FrozenProcessTest {
     net.network.processUp(net.node(0));
     net.runFor(60 * SimTime.SECOND);
 
-    assertThat(net.news(1, "connect")).hasSize(2);
-    assertThat(net.news(1, "disconnect")).hasSize(1);
+    assertThat(net.notifications(1, "connect")).hasSize(2);
+    assertThat(net.notifications(1, "disconnect")).hasSize(1);
   }
 
   private static TestNetwork connected() {

@@ -18,7 +18,7 @@ class LinkQualityTest {
   private static final Duration LATENCY = Duration.ofMillis(5);
 
   @Test
-  void aPairGoesBeforeItsRegionsAndTheseBeforeTheDefault() {
+  void pairProfileOverridesRegionProfileWhichOverridesTheDefault() {
     EventQueue queue = new EventQueue();
     VirtualNetwork network = new VirtualNetwork(queue, new Trace(queue), new Seed(1), millis(1));
     Region west = new Region("west");
@@ -49,12 +49,12 @@ class LinkQualityTest {
   }
 
   @Test
-  void overlaysStackAndGoAwayOneByOne() {
+  void overlaysStackAndAreRemovedIndividually() {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
-    LinkSelector there = LinkSelector.link(net.node(0), net.node(1));
+    LinkSelector forward = LinkSelector.link(net.node(0), net.node(1));
 
-    OverlayId slow = net.network.addOverlay("slow", there, millis(100));
-    OverlayId slower = net.network.addOverlay("slower", there, millis(1000));
+    OverlayId slow = net.network.addOverlay("slow", forward, millis(100));
+    OverlayId slower = net.network.addOverlay("slower", forward, millis(1000));
     net.send(0, 1, Channel.GOSSIP, 1);
     net.send(1, 0, Channel.GOSSIP, 2);
     net.network.removeOverlay(slow);
@@ -63,20 +63,20 @@ class LinkQualityTest {
     net.send(0, 1, Channel.GOSSIP, 4);
     net.drain();
 
-    assertThat(net.news(1).stream().map(TestNetwork.News::atMillis))
+    assertThat(net.notifications(1).stream().map(TestNetwork.Notification::atMillis))
         .containsExactly(5.0, 1005.0, 1105.0);
     assertThat(net.received(1)).containsExactly(4L, 3L, 1L);
-    assertThat(net.news(0).get(0).atMillis()).isEqualTo(5.0);
+    assertThat(net.notifications(0).get(0).atMillis()).isEqualTo(5.0);
     assertThat(net.network.removeOverlay(slow)).isFalse();
   }
 
   @Test
-  void trafficOnOneLinkDoesNotChangeAnothersLuck() {
+  void trafficOnOneLinkDoesNotAffectLossOnAnother() {
     List<Long> alone = lossesOf(0, 0);
-    List<Long> besideTraffic = lossesOf(500, 0);
+    List<Long> withOtherTraffic = lossesOf(500, 0);
     List<Long> underAnotherFaultElsewhere = lossesOf(0, 1);
 
-    assertThat(besideTraffic).isEqualTo(alone);
+    assertThat(withOtherTraffic).isEqualTo(alone);
     assertThat(underAnotherFaultElsewhere).isEqualTo(alone);
     assertThat(alone).hasSizeBetween(350, 450);
   }

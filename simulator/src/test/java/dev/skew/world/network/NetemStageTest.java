@@ -68,13 +68,13 @@ class NetemStageTest {
 
     double[] delays = delaysMillis(LinkProfile.of(latency));
 
-    assertThat(share(delays, 1)).isCloseTo(0.25, within(0.005));
-    assertThat(share(delays, 2)).isCloseTo(0.5, within(0.005));
-    assertThat(share(delays, 3)).isCloseTo(0.25, within(0.005));
+    assertThat(fraction(delays, 1)).isCloseTo(0.25, within(0.005));
+    assertThat(fraction(delays, 2)).isCloseTo(0.5, within(0.005));
+    assertThat(fraction(delays, 3)).isCloseTo(0.25, within(0.005));
   }
 
   @Test
-  void correlatedJitterFollowsItsForerunnerAndIsLessSpreadOut() {
+  void correlatedJitterIsAutocorrelatedAndNarrower() {
     LinkProfile profile = LinkProfile.of(Latency.uniform(MEAN, JITTER)).withJitterCorrelation(0.5);
 
     double[] delays = delaysMillis(profile);
@@ -85,12 +85,12 @@ class NetemStageTest {
   }
 
   @Test
-  void independentLossLosesItsShare() {
+  void independentLossHasTheConfiguredRate() {
     assertThat(lossRatio(LinkProfile.CLEAN.withLoss(0.1))).isCloseTo(0.1, within(0.003));
   }
 
   @Test
-  void gilbertElliottLosesItsStationaryShareInBursts() {
+  void gilbertElliottHasItsStationaryLossRateInBursts() {
     Loss.GilbertElliott loss = new Loss.GilbertElliott(0.01, 0.2, 0.8, 0.001);
     NetemStage stage = new NetemStage(new Seed(3), LinkProfile.CLEAN.withLoss(loss));
     int lost = 0;
@@ -108,20 +108,20 @@ class NetemStageTest {
   }
 
   @Test
-  void duplicationAndCorruptionHaveTheirShares() {
+  void duplicationAndCorruptionHaveTheConfiguredRates() {
     LinkProfile profile =
         LinkProfile.CLEAN.withDuplication(Chance.of(0.05)).withCorruption(Chance.of(0.02));
     NetemStage stage = new NetemStage(new Seed(4), profile);
     int copies = 0;
-    int damaged = 0;
+    int corrupted = 0;
     for (int i = 0; i < PACKETS; i++) {
       stage.pass(0, 100, true);
       copies += stage.hasDuplicated() ? 1 : 0;
-      damaged += stage.hasDamaged() ? 1 : 0;
+      corrupted += stage.hasCorrupted() ? 1 : 0;
     }
 
     assertThat((double) copies / PACKETS).isCloseTo(0.05, within(0.002));
-    assertThat((double) damaged / PACKETS).isCloseTo(0.02, within(0.002));
+    assertThat((double) corrupted / PACKETS).isCloseTo(0.02, within(0.002));
   }
 
   @Test
@@ -143,12 +143,12 @@ class NetemStageTest {
   void packetsWithTheirOwnDelaysOvertakeUnlessTheLinkIsFifo() {
     LinkProfile profile = LinkProfile.of(Latency.uniform(MEAN, JITTER));
 
-    assertThat(overtakings(profile)).isGreaterThan(PACKETS / 3);
-    assertThat(overtakings(profile.withFifo(true))).isZero();
+    assertThat(countReordered(profile)).isGreaterThan(PACKETS / 3);
+    assertThat(countReordered(profile.withFifo(true))).isZero();
   }
 
   @Test
-  void aRateSpacesPacketsAndDropsWhatItsQueueCannotHold() {
+  void rateLimitSpacesPacketsAndDropsQueueOverflow() {
     LinkProfile profile =
         LinkProfile.constant(Duration.ofMillis(1)).withBandwidth(new Bandwidth(8_000_000, 4_500));
     NetemStage stage = new NetemStage(new Seed(6), profile);
@@ -158,14 +158,14 @@ class NetemStageTest {
       departures[i] = stage.pass(0, 1_500, true);
     }
 
-    // 1500 bytes at 8 Mbit/s take 1.5 ms; three wait or are being sent, the rest find no room.
+    // 1500 bytes at 8 Mbit/s take 1.5 ms; three fit in the queue, and the rest are dropped.
     assertThat(departures)
         .containsExactly(
             2_500_000, 4_000_000, 5_500_000, NetemStage.TAIL_DROPPED, NetemStage.TAIL_DROPPED);
   }
 
   @Test
-  void nonsenseIsRefusedByName() {
+  void invalidParametersAreRejectedByName() {
     assertThatThrownBy(() -> Loss.of(1.2)).hasMessage("loss ratio must be in [0, 1], got 1.2");
     assertThatThrownBy(() -> new Chance(0.5, 1))
         .hasMessage("correlation must be in [0, 1), got 1.0");
@@ -189,7 +189,7 @@ class NetemStageTest {
     return (double) lost / PACKETS;
   }
 
-  private static int overtakings(LinkProfile profile) {
+  private static int countReordered(LinkProfile profile) {
     double[] delays = delaysMillis(profile);
     int count = 0;
     for (int i = 1; i < delays.length; i++) {
@@ -223,7 +223,7 @@ class NetemStageTest {
     return sorted[(int) (q * sorted.length)];
   }
 
-  private static double share(double[] values, double value) {
+  private static double fraction(double[] values, double value) {
     return (double) Arrays.stream(values).filter(v -> v == value).count() / values.length;
   }
 }

@@ -52,7 +52,7 @@ class PartitionTest {
   }
 
   @Test
-  void whoIsInNoGroupStillSeesEverybody() {
+  void nodeInNoGroupStillReachesAllNodes() {
     net.network.partition(Partition.groups("split", List.of(List.of(a, b), List.of(c, d))));
 
     assertThat(net.network.canReach(a, d)).isFalse();
@@ -61,7 +61,7 @@ class PartitionTest {
   }
 
   @Test
-  void aRegionCanBeCutOff() {
+  void regionCanBeIsolated() {
     EventQueue queue = new EventQueue();
     VirtualNetwork network =
         new VirtualNetwork(queue, new Trace(queue), new Seed(1), LinkProfile.CLEAN);
@@ -95,7 +95,7 @@ class PartitionTest {
   }
 
   @Test
-  void whatAPartitionCutsIsCutForLinksThatComeLater() {
+  void partitionAppliesToLinksCreatedLater() {
     net.network.partition(Partition.isolate("early", List.of(a)));
 
     net.send(0, 1, Channel.GOSSIP, 1);

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** rafthttp's streams across cuts: what notices, when, and how long the way back takes. */
+/** Failure detection and reconnection of rafthttp's streams across partitions. */
 class PartitionedStreamTest {
 
   private static final Duration LATENCY = Duration.ofMillis(1);
@@ -18,31 +18,31 @@ class PartitionedStreamTest {
 
   @Test
   void aShortCutResumesAtTheNextRetransmissionWithoutLoss() {
-    TestNetwork net = beating();
-    PartitionId cut = cutOff(net);
+    TestNetwork net = withHeartbeats();
+    PartitionId cut = isolateSender(net);
     net.runFor(2 * SimTime.SECOND);
     net.network.heal(cut);
     net.runFor(3 * SimTime.SECOND);
 
-    assertThat(net.news(1, "disconnect")).isEmpty();
+    assertThat(net.notifications(1, "disconnect")).isEmpty();
     assertThat(net.received(1)).isSorted().doesNotHaveDuplicates();
     assertThat(net.counters(0, 1).messagesInFlight()).isZero();
     assertThat(net.counters(0, 1).droppedMessages()).isZero();
   }
 
   @Test
-  void nobodyNoticesACutBeforeTheReadTimeout() {
-    TestNetwork net = beating();
+  void partitionIsNotDetectedBeforeTheReadTimeout() {
+    TestNetwork net = withHeartbeats();
     long cutNanos = net.queue.nowNanos();
-    cutOff(net);
+    isolateSender(net);
     net.runFor(20 * SimTime.SECOND);
 
-    // The last heartbeat came up to 100 ms before the cut; the writer's end hears nothing.
-    assertThat(net.news(1, "disconnect")).hasSize(1);
-    assertThat(net.news(1, "disconnect").get(0).atNanos() - cutNanos)
+    // The last heartbeat arrived up to 100 ms before the partition; the writer detects nothing.
+    assertThat(net.notifications(1, "disconnect")).hasSize(1);
+    assertThat(net.notifications(1, "disconnect").get(0).atNanos() - cutNanos)
         .isBetween(4900 * MILLI, 5001 * MILLI);
-    assertThat(net.news(0, "disconnect")).isEmpty();
-    assertThat(net.news(0, "unreachable")).isEmpty();
+    assertThat(net.notifications(0, "disconnect")).isEmpty();
+    assertThat(net.notifications(0, "unreachable")).isEmpty();
   }
 
   @Test
@@ -51,26 +51,26 @@ class PartitionedStreamTest {
     net.connect(0, 1, Channel.RAFT_APPEND);
     net.runFor(100 * SimTime.SECOND);
     long cutNanos = net.queue.nowNanos();
-    cutOff(net);
+    isolateSender(net);
     net.runFor(20 * SimTime.SECOND);
 
-    assertThat(net.news(1, "disconnect").get(0).atNanos() - cutNanos)
+    assertThat(net.notifications(1, "disconnect").get(0).atNanos() - cutNanos)
         .isBetween(3333 * MILLI, 5001 * MILLI);
   }
 
-  /** Shorter than the gap between two link heartbeats, so that none of them meets it. */
+  /** The partition is shorter than the link heartbeat interval, so it drops none. */
   @Test
-  void aQuietStreamOutlivesACutThatNothingMeets() {
+  void idleStreamSurvivesAPartitionThatDropsNothing() {
     for (int trial = 0; trial < 20; trial++) {
       TestNetwork net = TestNetwork.withLatency(2, LATENCY);
       net.connect(0, 1, Channel.RAFT_APPEND);
       net.runFor(100 * SimTime.SECOND + trial * 97L * MILLI);
-      PartitionId cut = cutOff(net);
+      PartitionId cut = isolateSender(net);
       net.runFor(MILLI);
       net.network.heal(cut);
       net.runFor(60 * SimTime.SECOND);
 
-      assertThat(net.news(1, "disconnect")).isEmpty();
+      assertThat(net.notifications(1, "disconnect")).isEmpty();
     }
   }
 
@@ -80,72 +80,73 @@ class PartitionedStreamTest {
     net.connect(0, 1, Channel.RAFT_APPEND);
     net.runFor(20 * SimTime.MINUTE);
 
-    assertThat(net.news(1, "disconnect")).isEmpty();
+    assertThat(net.notifications(1, "disconnect")).isEmpty();
   }
 
   @Test
-  void aQuietStreamOutlivesTheFaultAfterWhichNobodyWatchesIt() {
+  void idleStreamSurvivesTheEndOfAFault() {
     for (int trial = 0; trial < 150; trial++) {
       TestNetwork net = TestNetwork.withLatency(2, LATENCY);
       net.connect(0, 1, Channel.RAFT_APPEND);
       net.runFor(20 * SimTime.SECOND);
-      OverlayId almostSound =
+      OverlayId negligibleLoss =
           net.network.addOverlay(
               "loss", LinkSelector.all(), LinkProfile.CLEAN.withLoss(Double.MIN_NORMAL));
       net.runFor(10 * SimTime.SECOND + trial * 97L * MILLI);
-      net.network.removeOverlay(almostSound);
+      net.network.removeOverlay(negligibleLoss);
       net.runFor(60 * SimTime.SECOND);
 
-      assertThat(net.news(1, "disconnect")).isEmpty();
+      assertThat(net.notifications(1, "disconnect")).isEmpty();
     }
   }
 
   @Test
-  void theWayBackAfterALongCutTakesUpToASynRetry() {
+  void reconnectAfterALongPartitionTakesUpToOneSynRetry() {
     List<Long> waits = new ArrayList<>();
     for (int trial = 0; trial < 200; trial++) {
-      TestNetwork net = beating();
+      TestNetwork net = withHeartbeats();
       net.runFor(trial * 7L * MILLI);
-      PartitionId cut = cutOff(net);
+      PartitionId cut = isolateSender(net);
       net.runFor(8 * SimTime.SECOND + trial * 37L * MILLI);
       net.network.heal(cut);
       long healedNanos = net.queue.nowNanos();
       net.runFor(3 * SimTime.SECOND);
-      List<TestNetwork.News> connects = net.news(1, "connect");
+      List<TestNetwork.Notification> connects = net.notifications(1, "connect");
       waits.add(connects.get(connects.size() - 1).atNanos() - healedNanos);
     }
     Collections.sort(waits);
 
-    // SYNs leave each second, the dial time-out of two seconds included: uniform over a second.
+    // A SYN leaves every second, even across the 2 s dial timeout, so the wait is uniform over a
+    // second.
     assertThat(waits.get(0)).isBetween(0L, 30 * MILLI);
     assertThat(waits.get(100)).isBetween(400 * MILLI, 600 * MILLI);
     assertThat(waits.get(199)).isBetween(950 * MILLI, 1110 * MILLI);
   }
 
   @Test
-  void synIsRepeatedByATimerOfTheKernelAfterASecondAndALittle() {
+  void synIsRetransmittedAfterSlightlyMoreThanASecond() {
     List<Long> opened = new ArrayList<>();
     for (int trial = 0; trial < 40; trial++) {
       TestNetwork net = TestNetwork.withLatency(2, LATENCY);
       net.runFor(trial * 3L * MILLI);
-      long dialledNanos = net.queue.nowNanos();
-      PartitionId cut = cutOff(net);
+      long dialedNanos = net.queue.nowNanos();
+      PartitionId cut = isolateSender(net);
       net.connect(0, 1, CHANNEL);
       net.runFor(500 * MILLI);
       net.network.heal(cut);
       net.runFor(SimTime.SECOND);
-      opened.add(net.news(0, "connect").get(0).atNanos() - dialledNanos);
+      opened.add(net.notifications(0, "connect").get(0).atNanos() - dialedNanos);
     }
 
-    // 250 jiffies of 4 ms on a wheel of eight jiffies a slot; three ways of 1 ms until it is open.
+    // 250 jiffies of 4 ms on a wheel with eight jiffies per slot, plus three latencies of 1 ms.
     assertThat(opened).allSatisfy(nanos -> assertThat(nanos).isBetween(1003 * MILLI, 1040 * MILLI));
     assertThat(opened).anySatisfy(nanos -> assertThat(nanos).isGreaterThan(1020 * MILLI));
   }
 
   @Test
-  void whatWasSentIntoADeadStreamIsLost() {
-    TestNetwork net = beating();
-    PartitionId cut = cutOff(net);
+  void messagesSentOnADeadStreamAreLost() {
+    TestNetwork net = withHeartbeats();
+    PartitionId cut = isolateSender(net);
     net.runFor(12 * SimTime.SECOND);
     net.network.heal(cut);
     net.runFor(5 * SimTime.SECOND);
@@ -158,29 +159,29 @@ class PartitionedStreamTest {
 
   @Test
   void aCutInOneDirectionBreaksStreamsOfBoth() {
-    TestNetwork net = beating();
+    TestNetwork net = withHeartbeats();
     net.connect(1, 0, CHANNEL);
     net.runFor(SimTime.SECOND);
     net.network.partition(Partition.oneWay("one way", List.of(net.node(0)), List.of(net.node(1))));
     net.runFor(10 * SimTime.SECOND);
 
-    assertThat(net.news(1, "disconnect")).isNotEmpty();
-    assertThat(net.news(0, "disconnect")).isNotEmpty();
+    assertThat(net.notifications(1, "disconnect")).isNotEmpty();
+    assertThat(net.notifications(0, "disconnect")).isNotEmpty();
   }
 
   @Test
-  void aClientThatIsCutOffResumesWhenItsKernelSendsAgain() {
+  void partitionedClientResumesAtTheNextRetransmission() {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
     net.send(0, 1, Channel.CLIENT_REQUEST, 1);
     net.runFor(SimTime.SECOND);
-    PartitionId cut = cutOff(net);
+    PartitionId cut = isolateSender(net);
     net.send(0, 1, Channel.CLIENT_REQUEST, 2);
     net.runFor(30 * SimTime.SECOND);
     net.network.heal(cut);
     net.drain();
 
     assertThat(net.received(1)).containsExactly(1L, 2L);
-    assertThat(net.news(0, "disconnect")).isEmpty();
+    assertThat(net.notifications(0, "disconnect")).isEmpty();
   }
 
   @Test
@@ -188,12 +189,12 @@ class PartitionedStreamTest {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
     net.send(0, 1, Channel.CLIENT_REQUEST, 1);
     net.runFor(SimTime.SECOND);
-    cutOff(net);
+    isolateSender(net);
     net.send(0, 1, Channel.CLIENT_REQUEST, 2);
     net.runFor(30 * SimTime.MINUTE);
 
-    assertThat(net.news(0, "disconnect")).hasSize(1);
-    assertThat(net.news(0, "disconnect").get(0).atNanos())
+    assertThat(net.notifications(0, "disconnect")).hasSize(1);
+    assertThat(net.notifications(0, "disconnect").get(0).atNanos())
         .isBetween(13 * SimTime.MINUTE, 18 * SimTime.MINUTE);
     assertThat(net.counters(0, 1).messagesInFlight()).isZero();
   }
@@ -203,7 +204,7 @@ class PartitionedStreamTest {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
     net.send(0, 1, Channel.CLIENT_REQUEST, 1);
     net.runFor(SimTime.SECOND);
-    PartitionId cut = cutOff(net);
+    PartitionId cut = isolateSender(net);
     net.network.processDown(net.node(1));
     net.runFor(SimTime.SECOND);
     net.network.processUp(net.node(1));
@@ -213,13 +214,13 @@ class PartitionedStreamTest {
     net.send(0, 1, Channel.CLIENT_REQUEST, 3);
     net.drain();
 
-    assertThat(net.news(0, "disconnect")).hasSize(1);
+    assertThat(net.notifications(0, "disconnect")).hasSize(1);
     assertThat(net.received(1)).containsExactly(1L, 3L);
     assertThat(net.counters(0, 1).droppedMessages()).isEqualTo(1);
   }
 
-  /** Node 0 sends node 1 a heartbeat each 100 ms. */
-  private static TestNetwork beating() {
+  /** Node 0 sends node 1 a heartbeat every 100 ms. */
+  private static TestNetwork withHeartbeats() {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
     StreamSettings settings = net.network.settings(CHANNEL);
     net.network.configure(
@@ -233,17 +234,17 @@ class PartitionedStreamTest {
             settings.bufferMessages(),
             null));
     net.connect(0, 1, CHANNEL);
-    beat(net, 0);
+    sendHeartbeats(net, 0);
     net.runFor(SimTime.SECOND + 31 * MILLI);
     return net;
   }
 
-  private static void beat(TestNetwork net, long number) {
+  private static void sendHeartbeats(TestNetwork net, long number) {
     net.send(0, 1, CHANNEL, number);
-    net.at(net.queue.nowNanos() + 100 * MILLI, () -> beat(net, number + 1));
+    net.at(net.queue.nowNanos() + 100 * MILLI, () -> sendHeartbeats(net, number + 1));
   }
 
-  private static PartitionId cutOff(TestNetwork net) {
+  private static PartitionId isolateSender(TestNetwork net) {
     return net.network.partition(Partition.isolate("cut", List.of(net.node(0))));
   }
 }

@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Streams on sound links, and what becomes of them when a process ends. */
+/** Streams on healthy links, and their behavior when a process exits. */
 class StreamTest {
 
   private static final Duration LATENCY = Duration.ofMillis(5);
   private static final long MILLI = SimTime.MILLISECOND;
 
   @Test
-  void aMessageThatNothingHoldsUpCostsOneEvent() {
+  void messageOnTheFastPathCostsOneEvent() {
     TestNetwork net = connected(Channel.RAFT_MESSAGE);
     long before = net.eventsRun();
 
@@ -32,7 +32,7 @@ class StreamTest {
   }
 
   @Test
-  void aQuietConnectionOnSoundLinksLastsAndCostsNothing() {
+  void idleConnectionOnHealthyLinksSurvivesWithoutEvents() {
     TestNetwork net = connected(Channel.RAFT_APPEND);
 
     net.runFor(60 * SimTime.MINUTE);
@@ -40,7 +40,7 @@ class StreamTest {
     net.drain();
 
     assertThat(net.received(1)).containsExactly(1L);
-    assertThat(net.news(1, "disconnect")).isEmpty();
+    assertThat(net.notifications(1, "disconnect")).isEmpty();
   }
 
   @Test
@@ -50,11 +50,11 @@ class StreamTest {
     net.send(0, 1, Channel.CLIENT_REQUEST, 1);
     net.drain();
 
-    assertThat(net.news(1, "message").get(0).atMillis()).isEqualTo(15.0);
+    assertThat(net.notifications(1, "message").get(0).atMillis()).isEqualTo(15.0);
   }
 
   @Test
-  void aMessageSentWhileTheFirstIsUnderWayArrivesBehindIt() {
+  void messageSentWhileTheFirstIsInFlightArrivesAfterIt() {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
 
     net.send(0, 1, Channel.STORE, 1);
@@ -62,13 +62,13 @@ class StreamTest {
     net.send(0, 1, Channel.STORE, 2);
     net.drain();
 
-    assertThat(net.news(1, "message"))
-        .extracting(TestNetwork.News::number, TestNetwork.News::atMillis)
+    assertThat(net.notifications(1, "message"))
+        .extracting(TestNetwork.Notification::number, TestNetwork.Notification::atMillis)
         .containsExactly(tuple(1L, 15.0), tuple(2L, 17.0));
   }
 
   @Test
-  void theFirstMessageIsLostWithTheProcessItIsFor() {
+  void firstMessageIsLostIfItsReceiverCrashes() {
     TestNetwork net = TestNetwork.withLatency(2, LATENCY);
 
     net.send(0, 1, Channel.STORE, 1);
@@ -78,7 +78,7 @@ class StreamTest {
     net.drain();
 
     assertThat(net.received(1)).isEmpty();
-    assertThat(net.news(0, "disconnect")).hasSize(1);
+    assertThat(net.notifications(0, "disconnect")).hasSize(1);
     assertThat(net.counters(0, 1).droppedMessages()).isEqualTo(1);
   }
 
@@ -92,7 +92,7 @@ class StreamTest {
     net.drain();
 
     assertThat(net.received(1)).containsExactly(1L);
-    assertThat(net.news(1, "disconnect")).hasSize(1);
+    assertThat(net.notifications(1, "disconnect")).hasSize(1);
   }
 
   @Test
@@ -106,8 +106,8 @@ class StreamTest {
     net.drain();
 
     assertThat(net.received(0)).containsExactly(2L);
-    assertThat(net.news(1, "unreachable"))
-        .extracting(TestNetwork.News::number)
+    assertThat(net.notifications(1, "unreachable"))
+        .extracting(TestNetwork.Notification::number)
         .containsExactly(99L);
   }
 
@@ -120,9 +120,9 @@ class StreamTest {
         net.node(0), net.node(1), Channel.RAFT_MESSAGE, new TestNetwork.Numbered(1, 1_000_000));
     net.drain();
 
-    // 691 packets from a window of 10 that doubles: seven flights, six round trips and one way.
-    double tookMillis = (net.news(1, "message").get(0).atNanos() - sentNanos) / 1e6;
-    assertThat(tookMillis).isCloseTo(65, within(10.0));
+    // 691 packets from a window of 10 that doubles: seven flights, or 6.5 round trips.
+    double elapsedMillis = (net.notifications(1, "message").get(0).atNanos() - sentNanos) / 1e6;
+    assertThat(elapsedMillis).isCloseTo(65, within(10.0));
   }
 
   @Test
@@ -138,9 +138,9 @@ class StreamTest {
     net.drain();
 
     // 125 kB at 1 Mbit/s.
-    double tookMillis = (net.news(1, "message").get(99).atNanos() - sentNanos) / 1e6;
+    double elapsedMillis = (net.notifications(1, "message").get(99).atNanos() - sentNanos) / 1e6;
     assertThat(net.received(1)).hasSize(100).isSorted();
-    assertThat(tookMillis).isBetween(1000.0, 1100.0);
+    assertThat(elapsedMillis).isBetween(1000.0, 1100.0);
   }
 
   @Test
@@ -151,14 +151,15 @@ class StreamTest {
     net.network.processDown(net.node(0));
     net.runFor(500 * MILLI);
 
-    assertThat(net.news(1, "disconnect")).hasSize(1);
-    assertThat(net.news(1, "disconnect").get(0).atNanos()).isEqualTo(crashedNanos + 5 * MILLI);
-    assertThat(net.news(1, "connect")).hasSize(1);
-    assertThat(net.news(0, "disconnect")).isEmpty();
+    assertThat(net.notifications(1, "disconnect")).hasSize(1);
+    assertThat(net.notifications(1, "disconnect").get(0).atNanos())
+        .isEqualTo(crashedNanos + 5 * MILLI);
+    assertThat(net.notifications(1, "connect")).hasSize(1);
+    assertThat(net.notifications(0, "disconnect")).isEmpty();
   }
 
   @Test
-  void whatTheCrashedProcessHadSentStillArrives() {
+  void messagesSentBeforeACrashStillArrive() {
     TestNetwork net = connected(Channel.RAFT_MESSAGE);
 
     net.send(0, 1, Channel.RAFT_MESSAGE, 1);
@@ -178,9 +179,9 @@ class StreamTest {
     net.network.processUp(net.node(0));
     net.runFor(SimTime.SECOND);
 
-    List<TestNetwork.News> connects = net.news(0, "connect");
-    long tookNanos = connects.get(connects.size() - 1).atNanos() - restartedNanos;
-    assertThat(tookNanos).isBetween(0L, 120 * MILLI);
+    List<TestNetwork.Notification> connects = net.notifications(0, "connect");
+    long elapsedNanos = connects.get(connects.size() - 1).atNanos() - restartedNanos;
+    assertThat(elapsedNanos).isBetween(0L, 120 * MILLI);
   }
 
   @Test
@@ -193,9 +194,9 @@ class StreamTest {
     net.network.processUp(net.node(1));
     net.runFor(SimTime.SECOND);
 
-    List<TestNetwork.News> connects = net.news(1, "connect");
-    long tookNanos = connects.get(connects.size() - 1).atNanos() - restartedNanos;
-    assertThat(tookNanos).isEqualTo(20 * MILLI);
+    List<TestNetwork.Notification> connects = net.notifications(1, "connect");
+    long elapsedNanos = connects.get(connects.size() - 1).atNanos() - restartedNanos;
+    assertThat(elapsedNanos).isEqualTo(20 * MILLI);
   }
 
   @Test
@@ -207,12 +208,14 @@ class StreamTest {
     net.send(0, 1, Channel.RAFT_MESSAGE, 1);
     net.runFor(100 * MILLI);
 
-    assertThat(net.news(0, "unreachable")).extracting(TestNetwork.News::number).containsExactly(1L);
+    assertThat(net.notifications(0, "unreachable"))
+        .extracting(TestNetwork.Notification::number)
+        .containsExactly(1L);
     assertThat(net.counters(0, 1).messagesInFlight()).isZero();
   }
 
   @Test
-  void whatFindsNoStreamTakesThePipeline() {
+  void messageWithoutAStreamTakesThePipeline() {
     TestNetwork net = connected(Channel.RAFT_MESSAGE);
     net.network.processDown(net.node(1));
     net.runFor(100 * MILLI);
@@ -223,20 +226,20 @@ class StreamTest {
     net.runFor(100 * MILLI);
 
     assertThat(net.received(1)).containsExactly(1L);
-    assertThat(net.news(1, "message").get(0).channel()).isEqualTo(Channel.RAFT_MESSAGE);
+    assertThat(net.notifications(1, "message").get(0).channel()).isEqualTo(Channel.RAFT_MESSAGE);
   }
 
   @Test
-  void anAbandonedConnectionIsDialledAnew() {
+  void abandonedConnectionIsRedialed() {
     TestNetwork net = connected(Channel.CLIENT_REQUEST);
 
     net.network.abandon(net.node(0), net.node(1), Channel.CLIENT_REQUEST);
     net.send(0, 1, Channel.CLIENT_REQUEST, 1);
     net.drain();
 
-    assertThat(net.news(0, "connect")).hasSize(2);
-    assertThat(net.news(0, "disconnect")).isEmpty();
-    assertThat(net.news(1, "disconnect")).hasSize(1);
+    assertThat(net.notifications(0, "connect")).hasSize(2);
+    assertThat(net.notifications(0, "disconnect")).isEmpty();
+    assertThat(net.notifications(1, "disconnect")).hasSize(1);
     assertThat(net.received(1)).containsExactly(1L);
   }
 

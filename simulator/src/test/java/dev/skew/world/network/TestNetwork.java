@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Nodes that write down what the network tells them. */
+/** A network whose nodes record their endpoint callbacks. */
 public final class TestNetwork {
 
-  public static final Region HERE = new Region("here");
+  public static final Region REGION = new Region("here");
 
   /** A numbered message. */
   public record Numbered(long number, int sizeBytes) implements WireMessage {
@@ -32,8 +32,8 @@ public final class TestNetwork {
     }
   }
 
-  /** What a node was told. */
-  public record News(long atNanos, String what, NodeId peer, Channel channel, long number) {
+  /** One endpoint callback. */
+  public record Notification(long atNanos, String kind, NodeId peer, Channel channel, long number) {
     double atMillis() {
       return atNanos / 1e6;
     }
@@ -44,7 +44,7 @@ public final class TestNetwork {
   public final VirtualNetwork network;
   public final List<NodeId> nodes;
   public final List<TraceEvent> events = new ArrayList<>();
-  private final List<List<News>> news = new ArrayList<>();
+  private final List<List<Notification>> notifications = new ArrayList<>();
   private long eventsRun;
 
   public TestNetwork(long seed, int size, LinkProfile profile) {
@@ -52,9 +52,9 @@ public final class TestNetwork {
     nodes = IntStream.range(0, size).mapToObj(i -> new NodeId(i, "n" + i)).toList();
     trace.listen((at, event) -> events.add(event));
     for (NodeId node : nodes) {
-      List<News> heard = new ArrayList<>();
-      news.add(heard);
-      network.attach(node, HERE, new Diary(queue, heard));
+      List<Notification> recorded = new ArrayList<>();
+      notifications.add(recorded);
+      network.attach(node, REGION, new RecordingEndpoint(queue, recorded));
     }
   }
 
@@ -78,7 +78,7 @@ public final class TestNetwork {
     queue.schedule(nanos, ignored -> action.run(), null);
   }
 
-  /** Runs until nothing is due before that instant, and moves time there. */
+  /** Runs all events due before the given time, and advances to it. */
   public void runUntil(long nanos) {
     while (queue.nextDueNanos() < nanos) {
       queue.runNext();
@@ -91,7 +91,7 @@ public final class TestNetwork {
     runUntil(queue.nowNanos() + nanos);
   }
 
-  /** Runs until nothing is left, or for an hour. */
+  /** Runs until the queue is empty, for at most an hour. */
   public void drain() {
     long end = queue.nowNanos() + 60 * SimTime.MINUTE;
     while (queue.nextDueNanos() < end) {
@@ -104,17 +104,17 @@ public final class TestNetwork {
     return eventsRun;
   }
 
-  public List<News> news(int node) {
-    return news.get(node);
+  public List<Notification> notifications(int node) {
+    return notifications.get(node);
   }
 
-  public List<News> news(int node, String what) {
-    return news.get(node).stream().filter(item -> item.what().equals(what)).toList();
+  public List<Notification> notifications(int node, String kind) {
+    return notifications.get(node).stream().filter(item -> item.kind().equals(kind)).toList();
   }
 
   /** The numbers of the messages that a node received, in order. */
   public List<Long> received(int node) {
-    return news(node, "message").stream().map(News::number).toList();
+    return notifications(node, "message").stream().map(Notification::number).toList();
   }
 
   public LinkCounters counters(int from, int to) {
@@ -129,7 +129,8 @@ public final class TestNetwork {
     return events.stream().filter(type::isInstance).count();
   }
 
-  private record Diary(EventQueue queue, List<News> heard) implements Endpoint {
+  private record RecordingEndpoint(EventQueue queue, List<Notification> recorded)
+      implements Endpoint {
 
     @Override
     public void onMessage(NodeId from, Channel channel, WireMessage message) {
@@ -156,8 +157,8 @@ public final class TestNetwork {
       add("corrupted", from, channel, ((Numbered) message).number());
     }
 
-    private void add(String what, NodeId peer, Channel channel, long number) {
-      heard.add(new News(queue.nowNanos(), what, peer, channel, number));
+    private void add(String kind, NodeId peer, Channel channel, long number) {
+      recorded.add(new Notification(queue.nowNanos(), kind, peer, channel, number));
     }
   }
 }

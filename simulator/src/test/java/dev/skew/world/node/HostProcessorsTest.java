@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 
 class HostProcessorsTest {
 
-  private static final Sleep NO_DIFFERENCE = new Sleep(0, 1);
+  private static final Sleep NO_COLD_PENALTY = new Sleep(0, 1);
   private static final Stalls NO_STALLS = new Stalls(0, Latency.constant(Duration.ZERO));
 
   @Test
-  void asMuchWorkAsThereAreCoresGoesOnAtOnce() {
+  void eachCoreRunsOneTaskAtATime() {
     HostProcessors host = host(2, Contention.NONE);
 
     long first = host.serve(0, 100);
@@ -28,7 +28,7 @@ class HostProcessorsTest {
   }
 
   @Test
-  void sleepMakesWorkSlowerButNotWhereOthersKeepTheCoresAwake() {
+  void coldStartPenaltyAppliesUnlessOtherTenantsKeepCoresBusy() {
     HostProcessors host =
         new HostProcessors(
             new Habits(1, new Sleep(1, 1_000), NO_STALLS, Contention.NONE), new Seed(1).random());
@@ -36,15 +36,15 @@ class HostProcessorsTest {
     double afterNoSleep = host.coldness(0);
     double afterHalf = host.coldness(1_000);
     host.occupy(1);
-    double beside = host.coldness(1_000);
+    double onBusyHost = host.coldness(1_000);
 
     assertThat(afterNoSleep).isEqualTo(1);
     assertThat(afterHalf).isEqualTo(1.5);
-    assertThat(beside).isEqualTo(1);
+    assertThat(onBusyHost).isEqualTo(1);
   }
 
   @Test
-  void neighboursSlowDownWarmAndColdWorkAlike() {
+  void neighborsSlowDownWarmAndColdWorkAlike() {
     HostProcessors host =
         new HostProcessors(
             new Habits(1, new Sleep(1, 1_000), NO_STALLS, Contention.NONE), new Seed(1).random());
@@ -56,7 +56,7 @@ class HostProcessorsTest {
   }
 
   @Test
-  void nobodyWaitsForATurnOnAnIdleHost() {
+  void idleHostHasNoSchedulingDelay() {
     HostProcessors host = host(1, new Contention(1, 1_000));
 
     assertThat(host.turnNanos()).isZero();
@@ -81,6 +81,6 @@ class HostProcessorsTest {
 
   private static HostProcessors host(int cores, Contention contention) {
     return new HostProcessors(
-        new Habits(cores, NO_DIFFERENCE, NO_STALLS, contention), new Seed(1).random());
+        new Habits(cores, NO_COLD_PENALTY, NO_STALLS, contention), new Seed(1).random());
   }
 }

@@ -1,10 +1,10 @@
 package dev.skew.world.node;
 
-import static dev.skew.world.node.MachineRig.BOOT;
-import static dev.skew.world.node.MachineRig.PEER;
-import static dev.skew.world.node.MachineRig.QUEUE_LIMIT;
-import static dev.skew.world.node.MachineRig.SELF;
-import static dev.skew.world.node.MachineRig.SERVICE;
+import static dev.skew.world.node.MachineFixture.BOOT;
+import static dev.skew.world.node.MachineFixture.PEER;
+import static dev.skew.world.node.MachineFixture.QUEUE_LIMIT;
+import static dev.skew.world.node.MachineFixture.SELF;
+import static dev.skew.world.node.MachineFixture.SERVICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
@@ -13,7 +13,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A processor, a clock, a disk, and the lives of a process. */
+/** The CPU, clock, disk and process lifecycle of a machine. */
 class MachineTest {
 
   private static final long MILLI = SimTime.MILLISECOND;
@@ -21,138 +21,139 @@ class MachineTest {
   // ---- boot
 
   @Test
-  void serviceBeginsWhenTheBootIsOver() {
-    MachineRig rig = new MachineRig();
-    rig.tell(new NodeActor.Start());
-    rig.deliver(1);
+  void processServesOnlyAfterBoot() {
+    MachineFixture fixture = new MachineFixture();
+    fixture.tell(new NodeActor.Start());
+    fixture.deliver(1);
 
-    rig.runFor(BOOT);
-    rig.deliver(2);
+    fixture.runFor(BOOT);
+    fixture.deliver(2);
 
-    assertThat(rig.seen).containsExactly("start 0@1000", "message 2@1000");
-    assertThat(rig.handle.status()).isEqualTo("running");
+    assertThat(fixture.events).containsExactly("start 0@1000", "message 2@1000");
+    assertThat(fixture.handle.status()).isEqualTo("running");
   }
 
   @Test
-  void aSecondStartIsTheSameStart() {
-    MachineRig rig = new MachineRig();
-    rig.tell(new NodeActor.Start());
-    rig.runFor(BOOT / 2);
-    rig.tell(new NodeActor.Start());
+  void startIsIdempotent() {
+    MachineFixture fixture = new MachineFixture();
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(BOOT / 2);
+    fixture.tell(new NodeActor.Start());
 
-    rig.runFor(10 * BOOT);
-    rig.tell(new NodeActor.Start());
-    rig.runFor(10 * BOOT);
+    fixture.runFor(10 * BOOT);
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(10 * BOOT);
 
-    assertThat(rig.seen).containsExactly("start 0@1000");
+    assertThat(fixture.events).containsExactly("start 0@1000");
   }
 
   @Test
-  void aBootThatACrashCutShortDoesNotEnd() {
-    MachineRig rig = new MachineRig();
-    rig.tell(new NodeActor.Start());
-    rig.runFor(BOOT / 2);
+  void crashAbortsABoot() {
+    MachineFixture fixture = new MachineFixture();
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(BOOT / 2);
 
-    rig.tell(new NodeActor.Crash(false, false));
-    rig.tell(new NodeActor.Start());
-    rig.runFor(10 * BOOT);
+    fixture.tell(new NodeActor.Crash(false, false));
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(10 * BOOT);
 
-    assertThat(rig.seen).containsExactly("start 1@1500");
+    assertThat(fixture.events).containsExactly("start 1@1500");
   }
 
   @Test
-  void aProcessThatIsStoppedWhileItBootsBeginsWhenItGoesOn() {
-    MachineRig rig = new MachineRig();
-    rig.tell(new NodeActor.Start());
-    rig.runFor(BOOT / 2);
+  void processPausedDuringBootStartsWhenResumed() {
+    MachineFixture fixture = new MachineFixture();
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(BOOT / 2);
 
-    rig.tell(new NodeActor.Pause());
-    rig.runFor(2 * BOOT);
-    rig.tell(new NodeActor.Resume());
-    rig.runFor(10 * BOOT);
+    fixture.tell(new NodeActor.Pause());
+    fixture.runFor(2 * BOOT);
+    fixture.tell(new NodeActor.Resume());
+    fixture.runFor(10 * BOOT);
 
-    assertThat(rig.seen).containsExactly("start 0@2500");
+    assertThat(fixture.events).containsExactly("start 0@2500");
   }
 
   @Test
-  void aProcessThatGoesOnBeforeItsBootIsOverBeginsWhenItIs() {
-    MachineRig rig = new MachineRig();
-    rig.tell(new NodeActor.Start());
-    rig.tell(new NodeActor.Pause());
-    rig.runFor(BOOT / 2);
+  void processResumedDuringBootStartsOnTime() {
+    MachineFixture fixture = new MachineFixture();
+    fixture.tell(new NodeActor.Start());
+    fixture.tell(new NodeActor.Pause());
+    fixture.runFor(BOOT / 2);
 
-    rig.tell(new NodeActor.Resume());
-    rig.runFor(10 * BOOT);
+    fixture.tell(new NodeActor.Resume());
+    fixture.runFor(10 * BOOT);
 
-    assertThat(rig.seen).containsExactly("start 0@1000");
+    assertThat(fixture.events).containsExactly("start 0@1000");
   }
 
-  // ---- the processor and its queue
+  // ---- the CPU and its queue
 
   @Test
-  void anIdleProcessorServesAtOnceAndABusyOneAfterwards() {
-    MachineRig rig = MachineRig.running();
+  void idleCpuServesImmediatelyAndBusyCpuQueues() {
+    MachineFixture fixture = MachineFixture.running();
 
-    rig.deliver(1);
-    rig.deliver(2);
-    rig.deliver(3);
-    rig.runFor(SimTime.SECOND);
+    fixture.deliver(1);
+    fixture.deliver(2);
+    fixture.deliver(3);
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen).containsExactly("message 1@1000", "message 2@1010", "message 3@1020");
+    assertThat(fixture.events)
+        .containsExactly("message 1@1000", "message 2@1010", "message 3@1020");
   }
 
   @Test
   void messagesBeyondTheQueueAreDroppedAndCounted() {
-    MachineRig rig = MachineRig.running();
+    MachineFixture fixture = MachineFixture.running();
 
     for (int number = 0; number < QUEUE_LIMIT + 3; number++) {
-      rig.deliver(number);
+      fixture.deliver(number);
     }
-    rig.runFor(SimTime.SECOND);
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen).hasSize(QUEUE_LIMIT + 1);
-    assertThat(rig.handle.overloadDrops()).isEqualTo(2);
+    assertThat(fixture.events).hasSize(QUEUE_LIMIT + 1);
+    assertThat(fixture.handle.overloadDrops()).isEqualTo(2);
   }
 
   @Test
   void timersAndTheDiskAreNeverDropped() {
-    MachineRig rig = MachineRig.running();
-    rig.context().setTimer(1, "t");
-    rig.disk.write("r", 1, rig.context().disk(), "r");
+    MachineFixture fixture = MachineFixture.running();
+    fixture.context().setTimer(1, "t");
+    fixture.disk.write("r", 1, fixture.context().disk(), "r");
     for (int number = 0; number < QUEUE_LIMIT + 3; number++) {
-      rig.deliver(number);
+      fixture.deliver(number);
     }
 
-    rig.runFor(SimTime.SECOND);
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen).contains("timer t@1040", "disk r@1040");
+    assertThat(fixture.events).contains("timer t@1040", "disk r@1040");
   }
 
   @Test
-  void aTimerCostsAProcessorOfItsOwnNothing() {
-    MachineRig rig = MachineRig.running();
-    rig.context().setTimer(5 * MILLI, "one");
-    rig.context().setTimer(5 * MILLI, "two");
+  void timersCostNothingOnADedicatedCpu() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.context().setTimer(5 * MILLI, "one");
+    fixture.context().setTimer(5 * MILLI, "two");
 
-    rig.runFor(SimTime.SECOND);
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen).containsExactly("timer one@1005", "timer two@1005");
+    assertThat(fixture.events).containsExactly("timer one@1005", "timer two@1005");
   }
 
   @Test
-  void aSlowMachineTakesSoManyTimesAsLong() {
-    MachineRig rig = MachineRig.running();
+  void slowdownMultipliesServiceTime() {
+    MachineFixture fixture = MachineFixture.running();
 
-    rig.tell(new NodeActor.SlowDown(3));
-    rig.deliver(1);
-    rig.deliver(2);
-    rig.runFor(SimTime.SECOND);
-    rig.tell(new NodeActor.SlowDown(1));
-    rig.deliver(3);
-    rig.deliver(4);
-    rig.runFor(SimTime.SECOND);
+    fixture.tell(new NodeActor.SlowDown(3));
+    fixture.deliver(1);
+    fixture.deliver(2);
+    fixture.runFor(SimTime.SECOND);
+    fixture.tell(new NodeActor.SlowDown(1));
+    fixture.deliver(3);
+    fixture.deliver(4);
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen)
+    assertThat(fixture.events)
         .containsExactly("message 1@1000", "message 2@1030", "message 3@2000", "message 4@2010");
   }
 
@@ -160,286 +161,288 @@ class MachineTest {
 
   @Test
   void timersRunByTheMachinesOwnClock() {
-    MachineRig rig = new MachineRig(-100_000); // loses a tenth
-    rig.tell(new NodeActor.Start());
-    rig.runFor(BOOT);
+    MachineFixture fixture = new MachineFixture(-100_000); // 10% slow
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(BOOT);
 
-    rig.context().setTimer(900 * MILLI, "local");
-    rig.context().setTimerAt(1_900 * MILLI, "virtual");
-    rig.runFor(2 * SimTime.SECOND);
+    fixture.context().setTimer(900 * MILLI, "local");
+    fixture.context().setTimerAt(1_900 * MILLI, "virtual");
+    fixture.runFor(2 * SimTime.SECOND);
 
-    assertThat(rig.seen).containsExactly("start 0@1000", "timer virtual@1900", "timer local@2000");
+    assertThat(fixture.events)
+        .containsExactly("start 0@1000", "timer virtual@1900", "timer local@2000");
   }
 
   @Test
-  void aCancelledTimerDoesNotFire() {
-    MachineRig rig = MachineRig.running();
-    long timer = rig.context().setTimer(5 * MILLI, "t");
+  void canceledTimerDoesNotFire() {
+    MachineFixture fixture = MachineFixture.running();
+    long timer = fixture.context().setTimer(5 * MILLI, "t");
 
-    rig.context().cancelTimer(timer);
-    rig.runFor(SimTime.SECOND);
+    fixture.context().cancelTimer(timer);
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen).isEmpty();
+    assertThat(fixture.events).isEmpty();
   }
 
   // ---- SIGSTOP and SIGCONT
 
   @Test
   void nothingIsServedWhileTheProcessIsFrozen() {
-    MachineRig rig = MachineRig.running();
-    rig.context().setTimer(5 * MILLI, "t");
+    MachineFixture fixture = MachineFixture.running();
+    fixture.context().setTimer(5 * MILLI, "t");
 
-    rig.tell(new NodeActor.Pause());
-    rig.deliver(1);
-    rig.runFor(SimTime.SECOND);
+    fixture.tell(new NodeActor.Pause());
+    fixture.deliver(1);
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen).isEmpty();
-    assertThat(rig.handle.status()).isEqualTo("paused");
-    assertThat(rig.handle.isUp()).isTrue();
+    assertThat(fixture.events).isEmpty();
+    assertThat(fixture.handle.status()).isEqualTo("paused");
+    assertThat(fixture.handle.isUp()).isTrue();
   }
 
   @Test
-  void whatWaitedIsServedInItsOrderAfterwards() {
-    MachineRig rig = MachineRig.running();
-    rig.context().setTimer(5 * MILLI, "t");
-    rig.tell(new NodeActor.Pause());
-    rig.deliver(1);
-    rig.runFor(SimTime.SECOND);
-    rig.deliver(2);
+  void queuedWorkIsServedInOrderAfterAResume() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.context().setTimer(5 * MILLI, "t");
+    fixture.tell(new NodeActor.Pause());
+    fixture.deliver(1);
+    fixture.runFor(SimTime.SECOND);
+    fixture.deliver(2);
 
-    rig.tell(new NodeActor.Resume());
-    rig.runFor(SimTime.SECOND);
+    fixture.tell(new NodeActor.Resume());
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen).containsExactly("message 1@2000", "timer t@2010", "message 2@2010");
+    assertThat(fixture.events).containsExactly("message 1@2000", "timer t@2010", "message 2@2010");
   }
 
   /**
-   * Link heartbeats are the process's (rafthttp's stream writer), acknowledgements its kernel's.
+   * The process sends link heartbeats (rafthttp's stream writer); its kernel sends acknowledgments.
    */
   @Test
   void aFrozenProcessSendsNoLinkHeartbeats() {
-    MachineRig rig = MachineRig.running();
-    rig.network.connect(SELF, PEER, Channel.RAFT_MESSAGE);
-    rig.runFor(SimTime.MINUTE);
+    MachineFixture fixture = MachineFixture.running();
+    fixture.network.connect(SELF, PEER, Channel.RAFT_MESSAGE);
+    fixture.runFor(SimTime.MINUTE);
 
-    rig.tell(new NodeActor.Pause());
-    rig.runFor(SimTime.MINUTE);
-    rig.tell(new NodeActor.Resume());
-    int whilePaused = rig.peerSaw.size();
-    rig.runFor(SimTime.MINUTE);
+    fixture.tell(new NodeActor.Pause());
+    fixture.runFor(SimTime.MINUTE);
+    fixture.tell(new NodeActor.Resume());
+    int whilePaused = fixture.peerEvents.size();
+    fixture.runFor(SimTime.MINUTE);
 
     assertThat(whilePaused).isPositive();
-    assertThat(rig.peerSaw).hasSize(whilePaused);
+    assertThat(fixture.peerEvents).hasSize(whilePaused);
   }
 
   @Test
   void aFrozenProcessCanBeKilled() {
-    MachineRig rig = MachineRig.running();
-    rig.tell(new NodeActor.Pause());
-    rig.deliver(1);
+    MachineFixture fixture = MachineFixture.running();
+    fixture.tell(new NodeActor.Pause());
+    fixture.deliver(1);
 
-    rig.tell(new NodeActor.Crash(false, false));
-    rig.tell(new NodeActor.Resume());
-    rig.tell(new NodeActor.Start());
-    rig.runFor(10 * BOOT);
+    fixture.tell(new NodeActor.Crash(false, false));
+    fixture.tell(new NodeActor.Resume());
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(10 * BOOT);
 
-    assertThat(rig.seen).containsExactly("start 1@2000");
+    assertThat(fixture.events).containsExactly("start 1@2000");
   }
 
   @Test
   void onlyARunningProcessIsFrozen() {
-    MachineRig rig = new MachineRig();
+    MachineFixture fixture = new MachineFixture();
 
-    rig.tell(new NodeActor.Pause());
-    rig.tell(new NodeActor.Resume());
+    fixture.tell(new NodeActor.Pause());
+    fixture.tell(new NodeActor.Resume());
 
-    assertThat(rig.handle.status()).isEqualTo("down");
-    assertThat(rig.traced(MachineChanged.class)).isEmpty();
+    assertThat(fixture.handle.status()).isEqualTo("down");
+    assertThat(fixture.traced(MachineChanged.class)).isEmpty();
   }
 
-  // ---- ends
+  // ---- crashes
 
   @Test
-  void aCrashEndsALifeWithAllThatWasMeantForIt() {
-    MachineRig rig = MachineRig.running();
-    rig.context().setTimer(2 * BOOT, "t");
-    rig.disk.write("r", 1, rig.context().disk(), "r");
-    rig.deliver(1);
-    rig.deliver(2);
+  void crashDiscardsAllPendingWork() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.context().setTimer(2 * BOOT, "t");
+    fixture.disk.write("r", 1, fixture.context().disk(), "r");
+    fixture.deliver(1);
+    fixture.deliver(2);
 
-    rig.tell(new NodeActor.Crash(false, false));
-    boolean gone = rig.handle.process() == null;
-    rig.tell(new NodeActor.Start());
-    rig.runFor(10 * BOOT);
+    fixture.tell(new NodeActor.Crash(false, false));
+    boolean gone = fixture.handle.process() == null;
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(10 * BOOT);
 
     assertThat(gone).isTrue();
-    assertThat(rig.handle.life()).isEqualTo(1);
-    assertThat(rig.seen).containsExactly("message 1@1000", "start 1@2000");
+    assertThat(fixture.handle.life()).isEqualTo(1);
+    assertThat(fixture.events).containsExactly("message 1@1000", "start 1@2000");
   }
 
   @Test
   void aKillLosesNothingThatWasWritten() {
-    MachineRig rig = MachineRig.running();
-    rig.disk.append("r", 1);
+    MachineFixture fixture = MachineFixture.running();
+    fixture.disk.append("r", 1);
 
-    rig.tell(new NodeActor.Crash(false, false));
+    fixture.tell(new NodeActor.Crash(false, false));
 
-    assertThat(rig.durable).containsExactly("r");
-    assertThat(rig.traced(WritesLost.class)).isEmpty();
+    assertThat(fixture.durable).containsExactly("r");
+    assertThat(fixture.traced(WritesLost.class)).isEmpty();
   }
 
   @Test
-  void lossOfPowerTakesWhatWasNotSyncedAndMayTearTheFirstOfIt() {
-    MachineRig rig = MachineRig.running();
-    rig.disk.append("r", 1);
-    rig.disk.append("s", 1);
+  void powerLossDropsUnsyncedRecordsAndMayTearTheFirst() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.disk.append("r", 1);
+    fixture.disk.append("s", 1);
 
-    rig.tell(new NodeActor.Crash(true, true));
+    fixture.tell(new NodeActor.Crash(true, true));
 
-    assertThat(rig.durable).isEmpty();
-    assertThat(rig.last(WritesLost.class)).contains(new WritesLost(SELF, 2, true));
+    assertThat(fixture.durable).isEmpty();
+    assertThat(fixture.last(WritesLost.class)).contains(new WritesLost(SELF, 2, true));
   }
 
   @Test
-  void lossOfPowerThatFindsAllSyncedLosesNothing() {
-    MachineRig rig = MachineRig.running();
-    rig.disk.write("r", 1, rig.context().disk(), "r");
-    rig.runFor(SimTime.SECOND);
+  void powerLossAfterASyncLosesNothing() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.disk.write("r", 1, fixture.context().disk(), "r");
+    fixture.runFor(SimTime.SECOND);
 
-    rig.tell(new NodeActor.Crash(true, true));
+    fixture.tell(new NodeActor.Crash(true, true));
 
-    assertThat(rig.durable).containsExactly("r");
-    assertThat(rig.traced(WritesLost.class)).isEmpty();
+    assertThat(fixture.durable).containsExactly("r");
+    assertThat(fixture.traced(WritesLost.class)).isEmpty();
   }
 
   @Test
-  void whatIsDownCannotCrash() {
-    MachineRig rig = new MachineRig();
+  void crashOfAStoppedProcessHasNoEffect() {
+    MachineFixture fixture = new MachineFixture();
 
-    rig.tell(new NodeActor.Crash(true, false));
+    fixture.tell(new NodeActor.Crash(true, false));
 
-    assertThat(rig.handle.life()).isZero();
-    assertThat(rig.traced(MachineChanged.class)).isEmpty();
+    assertThat(fixture.handle.life()).isZero();
+    assertThat(fixture.traced(MachineChanged.class)).isEmpty();
   }
 
   @Test
-  void aPanicEndsTheProcessAndKeepsWhatItWrote() {
-    MachineRig rig = MachineRig.running();
-    rig.disk.append("r", 1);
+  void panicEndsTheProcessAndKeepsItsWrites() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.disk.append("r", 1);
 
-    rig.context().panic("wal: no space left on device");
-    rig.tell(new NodeActor.Start());
-    rig.runFor(BOOT);
+    fixture.context().panic("wal: no space left on device");
+    fixture.tell(new NodeActor.Start());
+    fixture.runFor(BOOT);
 
-    assertThat(rig.last(ProcessPanicked.class))
+    assertThat(fixture.last(ProcessPanicked.class))
         .contains(new ProcessPanicked(SELF, "wal: no space left on device"));
-    assertThat(rig.durable).containsExactly("r");
-    assertThat(rig.seen).containsExactly("start 1@2000");
+    assertThat(fixture.durable).containsExactly("r");
+    assertThat(fixture.events).containsExactly("start 1@2000");
   }
 
-  // ---- an end that was asked for
+  // ---- graceful exits
 
   @Test
-  void aProcessThatIsAskedToEndEndsInItsOwnTimeAndIsStartedAgain() {
-    MachineRig rig = MachineRig.running();
+  void terminatedProcessExitsWhenReadyAndIsRestarted() {
+    MachineFixture fixture = MachineFixture.running();
 
-    rig.tell(new NodeActor.Terminate(SimTime.SECOND));
-    rig.runFor(SimTime.SECOND);
-    String meanwhile = rig.handle.status();
-    rig.context().exit();
-    boolean due = rig.handle.isRestarting();
-    String ended = rig.handle.status();
-    rig.runFor(SimTime.SECOND + BOOT);
+    fixture.tell(new NodeActor.Terminate(SimTime.SECOND));
+    fixture.runFor(SimTime.SECOND);
+    String meanwhile = fixture.handle.status();
+    fixture.context().exit();
+    boolean due = fixture.handle.isRestarting();
+    String ended = fixture.handle.status();
+    fixture.runFor(SimTime.SECOND + BOOT);
 
     assertThat(meanwhile).isEqualTo("running");
     assertThat(ended).isEqualTo("down");
     assertThat(due).isTrue();
-    assertThat(rig.handle.isRestarting()).isFalse();
-    assertThat(rig.seen).containsExactly("terminate@1000", "start 1@4000");
+    assertThat(fixture.handle.isRestarting()).isFalse();
+    assertThat(fixture.events).containsExactly("terminate@1000", "start 1@4000");
   }
 
   @Test
-  void aProcessThatEndsOfItsOwnAccordIsStartedAgain() {
-    MachineRig rig = MachineRig.running();
+  void processThatExitsVoluntarilyIsRestarted() {
+    MachineFixture fixture = MachineFixture.running();
 
-    rig.context().restart(SimTime.SECOND);
-    boolean due = rig.handle.isRestarting();
-    String ended = rig.handle.status();
-    rig.runFor(SimTime.SECOND + BOOT);
+    fixture.context().restart(SimTime.SECOND);
+    boolean due = fixture.handle.isRestarting();
+    String ended = fixture.handle.status();
+    fixture.runFor(SimTime.SECOND + BOOT);
 
     assertThat(ended).isEqualTo("down");
     assertThat(due).isTrue();
-    assertThat(rig.handle.isRestarting()).isFalse();
-    assertThat(rig.seen).containsExactly("start 1@3000");
+    assertThat(fixture.handle.isRestarting()).isFalse();
+    assertThat(fixture.events).containsExactly("start 1@3000");
   }
 
   @Test
-  void whatIsHeldDownIsNotStartedByItsSupervisor() {
-    MachineRig rig = MachineRig.running();
-    rig.tell(new NodeActor.Terminate(SimTime.SECOND));
-    rig.context().exit();
+  void crashCancelsAPendingRestart() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.tell(new NodeActor.Terminate(SimTime.SECOND));
+    fixture.context().exit();
 
-    rig.tell(new NodeActor.Crash(false, false));
-    rig.runFor(10 * SimTime.SECOND);
+    fixture.tell(new NodeActor.Crash(false, false));
+    fixture.runFor(10 * SimTime.SECOND);
 
-    assertThat(rig.handle.status()).isEqualTo("down");
-    assertThat(rig.handle.isRestarting()).isFalse();
+    assertThat(fixture.handle.status()).isEqualTo("down");
+    assertThat(fixture.handle.isRestarting()).isFalse();
   }
 
   @Test
-  void aFrozenProcessIsAskedWhenItGoesOn() {
-    MachineRig rig = MachineRig.running();
-    rig.tell(new NodeActor.Pause());
+  void pausedProcessHandlesSigtermWhenResumed() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.tell(new NodeActor.Pause());
 
-    rig.tell(new NodeActor.Terminate(0));
-    List<String> frozen = List.copyOf(rig.seen);
-    rig.tell(new NodeActor.Resume());
+    fixture.tell(new NodeActor.Terminate(0));
+    List<String> frozen = List.copyOf(fixture.events);
+    fixture.tell(new NodeActor.Resume());
 
     assertThat(frozen).isEmpty();
-    assertThat(rig.seen).containsExactly("terminate@1000");
+    assertThat(fixture.events).containsExactly("terminate@1000");
   }
 
   // ---- the network
 
   @Test
   void countsThePeersThatHaveARaftStreamWithIt() {
-    MachineRig rig = MachineRig.running();
+    MachineFixture fixture = MachineFixture.running();
 
-    rig.network.connect(SELF, PEER, Channel.RAFT_MESSAGE);
-    rig.runFor(SimTime.SECOND);
-    List<NodeId> connected = rig.context().connectedPeers();
-    rig.network.processDown(PEER);
-    rig.runFor(SimTime.SECOND);
+    fixture.network.connect(SELF, PEER, Channel.RAFT_MESSAGE);
+    fixture.runFor(SimTime.SECOND);
+    List<NodeId> connected = fixture.context().connectedPeers();
+    fixture.network.processDown(PEER);
+    fixture.runFor(SimTime.SECOND);
 
     assertThat(connected).containsExactly(PEER);
-    assertThat(rig.context().connectedPeers()).isEmpty();
-    assertThat(rig.seen).containsExactly("disconnect etcd-1@2001");
+    assertThat(fixture.context().connectedPeers()).isEmpty();
+    assertThat(fixture.events).containsExactly("disconnect etcd-1@2001");
   }
 
   @Test
-  void aCrashedProcessIsHeardNoMore() {
-    MachineRig rig = MachineRig.running();
-    rig.context().send(PEER, Channel.CLIENT_REQUEST, new MachineRig.Note(1));
-    rig.runFor(SimTime.SECOND);
+  void crashedProcessSendsNothing() {
+    MachineFixture fixture = MachineFixture.running();
+    fixture.context().send(PEER, Channel.CLIENT_REQUEST, new MachineFixture.Numbered(1));
+    fixture.runFor(SimTime.SECOND);
 
-    rig.tell(new NodeActor.Crash(false, false));
-    rig.context().send(PEER, Channel.CLIENT_REQUEST, new MachineRig.Note(2));
-    rig.runFor(SimTime.SECOND);
+    fixture.tell(new NodeActor.Crash(false, false));
+    fixture.context().send(PEER, Channel.CLIENT_REQUEST, new MachineFixture.Numbered(2));
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.peerSaw).containsExactly("message 1", "disconnect@2001");
+    assertThat(fixture.peerEvents).containsExactly("message 1", "disconnect@2001");
   }
 
   @Test
   void serviceTimeIsThatOfTheProfile() {
-    MachineRig rig = MachineRig.running();
+    MachineFixture fixture = MachineFixture.running();
 
-    rig.deliver(1);
-    rig.runFor(SERVICE);
-    rig.deliver(2);
-    rig.runFor(SERVICE / 2);
-    rig.deliver(3);
-    rig.runFor(SimTime.SECOND);
+    fixture.deliver(1);
+    fixture.runFor(SERVICE);
+    fixture.deliver(2);
+    fixture.runFor(SERVICE / 2);
+    fixture.deliver(3);
+    fixture.runFor(SimTime.SECOND);
 
-    assertThat(rig.seen).containsExactly("message 1@1000", "message 2@1010", "message 3@1020");
+    assertThat(fixture.events)
+        .containsExactly("message 1@1000", "message 2@1010", "message 3@1020");
   }
 }

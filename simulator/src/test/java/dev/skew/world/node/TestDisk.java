@@ -5,7 +5,7 @@ import dev.skew.kernel.Seed;
 import dev.skew.world.network.Latency;
 import java.time.Duration;
 
-/** Disks of which a test knows how long each step takes. */
+/** Creates disks with fixed latencies. */
 public final class TestDisk {
 
   public static final long APPEND_NANOS = 1_000;

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A machine that costs nothing, under a server process whose doings it keeps. */
+/** A zero-cost machine that records the actions of its server process. */
 public final class TestNode implements NodeContext {
 
   public static final NodeId SELF = new NodeId(0, "etcd-0");
   public static final NodeId PEER = new NodeId(1, "etcd-1");
   public static final NodeId CLIENT = new NodeId(9, "client-0");
 
-  /** What the process sent, and when. */
+  /** A sent message and its time. */
   public record Sent(long atNanos, NodeId to, Channel channel, WireMessage message) {}
 
   public final EventQueue queue = new EventQueue();
@@ -38,7 +38,7 @@ public final class TestNode implements NodeContext {
   private final NodeClock clock = NodeClock.perfect(new WallTime(0), new Seed(1).random());
   private @Nullable NodeProcess process;
 
-  public void runs(NodeProcess started) {
+  public void start(NodeProcess started) {
     process = started;
     started.onStart();
   }
@@ -51,8 +51,8 @@ public final class TestNode implements NodeContext {
     Objects.requireNonNull(process).onMessage(from, Channel.CLIENT_REQUEST, message);
   }
 
-  /** Everything that a client was answered, in order. */
-  public List<ClientResponse> answers() {
+  /** All responses to clients, in order. */
+  public List<ClientResponse> responses() {
     return sent(ClientResponse.class);
   }
 
@@ -122,8 +122,8 @@ public final class TestNode implements NodeContext {
   }
 
   @Override
-  public void panic(String complaint) {
-    panics.add(complaint);
+  public void panic(String message) {
+    panics.add(message);
   }
 
   @Override

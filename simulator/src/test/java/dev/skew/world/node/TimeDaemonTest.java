@@ -61,7 +61,7 @@ class TimeDaemonTest {
   }
 
   @Test
-  void nothingIsHeardOfServersThatCannotBeReached() {
+  void unreachableServersLeaveTheClockUnchanged() {
     NodeClock clock = clockAhead(30 * SimTime.SECOND);
     TimeDaemon daemon = daemon(clock, POOL);
     servers.setCondition("pool", new Condition(false, 0));
@@ -75,7 +75,7 @@ class TimeDaemonTest {
   }
 
   @Test
-  void aWrongServerTakesTheClockAlong() {
+  void clockFollowsItsOnlyServerEvenIfWrong() {
     NodeClock clock = clockAhead(0);
     TimeDaemon daemon = daemon(clock, POOL);
     servers.setCondition("pool", new Condition(true, 10 * SimTime.SECOND));
@@ -100,11 +100,11 @@ class TimeDaemonTest {
   }
 
   @Test
-  void aStoppedDaemonTouchesNothing() {
+  void stoppedDaemonChangesNothing() {
     NodeClock clock = clockAhead(30 * SimTime.SECOND);
     TimeDaemon daemon = daemon(clock, POOL);
     daemon.restart();
-    runFor(MILLI); // the first poll is on its way
+    runFor(MILLI); // the first poll is in flight
 
     daemon.setEnabled(false);
     runFor(60 * SimTime.MINUTE);

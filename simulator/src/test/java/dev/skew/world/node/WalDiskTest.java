@@ -13,16 +13,16 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What write(2), fsync(2), a kill and a power failure do to a write-ahead log on Linux. */
+/** The effects of write(2), fsync(2), a kill and a power loss on a write-ahead log on Linux. */
 class WalDiskTest {
 
   private final EventQueue queue = new EventQueue();
   private final List<String> durable = new ArrayList<>();
-  private final List<String> told = new ArrayList<>();
+  private final List<String> completions = new ArrayList<>();
   private final WalDisk<String> disk = TestDisk.on(queue, durable::add);
 
   @Test
-  void aWriteIsDurableAndToldAfterItsSync() {
+  void writeIsDurableAndCompletesAfterItsSync() {
     boolean accepted = write("a");
 
     runFor(SYNC_NANOS - 1);
@@ -32,14 +32,14 @@ class WalDiskTest {
     assertThat(accepted).isTrue();
     assertThat(early).isEmpty();
     assertThat(durable).containsExactly("a");
-    assertThat(told).containsExactly("a@" + SYNC_NANOS);
+    assertThat(completions).containsExactly("a@" + SYNC_NANOS);
   }
 
   @Test
-  void aSyncTakesAllThatWasAppendedBeforeItAndNothingAfter() {
+  void syncCoversOnlyEarlierAppends() {
     disk.append("a", 1);
     disk.append("b", 1);
-    disk.sync(this::tell, "ab");
+    disk.sync(this::onComplete, "ab");
     disk.append("c", 1);
 
     runFor(SYNC_NANOS);
@@ -48,13 +48,13 @@ class WalDiskTest {
   }
 
   @Test
-  void theDeviceDoesOneThingAfterAnother() {
+  void deviceServesRequestsSequentially() {
     write("a");
     write("b");
 
     runFor(3 * SYNC_NANOS);
 
-    assertThat(told).containsExactly("a@" + SYNC_NANOS, "b@" + 2 * SYNC_NANOS);
+    assertThat(completions).containsExactly("a@" + SYNC_NANOS, "b@" + 2 * SYNC_NANOS);
     assertThat(LongStream.of(disk.syncs().counts()).sum()).isEqualTo(2);
     assertThat(disk.syncs().sum()).isCloseTo(3e-9 * SYNC_NANOS, within(1e-9));
   }
@@ -65,15 +65,15 @@ class WalDiskTest {
     WalDisk<String> one = TestDisk.on(queue, durable::add, Long.MAX_VALUE, shared);
     WalDisk<String> other = TestDisk.on(queue, durable::add, Long.MAX_VALUE, shared);
 
-    one.write("one", 1, this::tell, "one");
-    other.write("other", 1, this::tell, "other");
+    one.write("one", 1, this::onComplete, "one");
+    other.write("other", 1, this::onComplete, "other");
     runFor(3 * SYNC_NANOS);
 
-    assertThat(told).containsExactly("one@" + SYNC_NANOS, "other@" + 2 * SYNC_NANOS);
+    assertThat(completions).containsExactly("one@" + SYNC_NANOS, "other@" + 2 * SYNC_NANOS);
   }
 
   @Test
-  void lossOfPowerTakesWhatWasNotSynced() {
+  void powerLossDropsUnsyncedRecords() {
     write("a");
     runFor(SYNC_NANOS);
     write("b");
@@ -85,11 +85,11 @@ class WalDiskTest {
 
     assertThat(lost).isEqualTo(2);
     assertThat(durable).containsExactly("a");
-    assertThat(told).hasSize(1);
+    assertThat(completions).hasSize(1);
   }
 
   @Test
-  void aKillLeavesWhatWasAppendedToTheKernel() {
+  void appendedRecordsSurviveAKill() {
     write("a");
     disk.append("b", 1);
 
@@ -97,12 +97,12 @@ class WalDiskTest {
     runFor(SimTime.MINUTE);
 
     assertThat(durable).containsExactly("a", "b");
-    assertThat(told).isEmpty();
+    assertThat(completions).isEmpty();
   }
 
   /** vm.dirty_expire_centisecs of Linux is 3000. */
   @Test
-  void theKernelWritesBackWhatIsThirtySecondsOld() {
+  void kernelWritesBackRecordsAfterThirtySeconds() {
     disk.append("old", 1);
     runFor(SimTime.SECOND);
     disk.append("young", 1);
@@ -115,18 +115,18 @@ class WalDiskTest {
   }
 
   @Test
-  void aStalledDiskCompletesNothingAndGoesOnInOrder() {
+  void stalledDiskCompletesNothingAndResumesInOrder() {
     write("a");
     write("b");
     disk.stall(true);
     runFor(SimTime.MINUTE);
-    List<String> whileStalled = List.copyOf(told);
+    List<String> whileStalled = List.copyOf(completions);
 
     disk.stall(false);
     runFor(0);
 
     assertThat(whileStalled).isEmpty();
-    assertThat(told).containsExactly("a@" + SimTime.MINUTE, "b@" + SimTime.MINUTE);
+    assertThat(completions).containsExactly("a@" + SimTime.MINUTE, "b@" + SimTime.MINUTE);
     assertThat(durable).containsExactly("a", "b");
   }
 
@@ -143,7 +143,7 @@ class WalDiskTest {
   }
 
   @Test
-  void whatExpiredBeforeAStallIsOnDisk() {
+  void recordsWrittenBackBeforeAStallAreDurable() {
     disk.append("a", 1);
     runFor(31 * SimTime.SECOND);
     disk.stall(true);
@@ -155,7 +155,7 @@ class WalDiskTest {
   }
 
   @Test
-  void whatAStallHeldUpDiesWithTheProcess() {
+  void stalledWritesAreLostOnPowerLoss() {
     write("a");
     disk.stall(true);
     runFor(SimTime.SECOND);
@@ -164,23 +164,23 @@ class WalDiskTest {
     disk.stall(false);
     runFor(SimTime.MINUTE);
 
-    assertThat(told).isEmpty();
+    assertThat(completions).isEmpty();
     assertThat(durable).isEmpty();
   }
 
   @Test
-  void slowSyncsTakeSoMuchLonger() {
+  void slowSyncsAddTheirLatency() {
     disk.slowSyncs(FSYNC_NANOS);
 
     write("a");
     runFor(SimTime.SECOND);
 
-    assertThat(told).containsExactly("a@" + (SYNC_NANOS + FSYNC_NANOS));
+    assertThat(completions).containsExactly("a@" + (SYNC_NANOS + FSYNC_NANOS));
   }
 
   /** ENOSPC. */
   @Test
-  void aFullDiskTakesNothingAndTellsAtOnce() {
+  void fullDiskRejectsWritesImmediately() {
     disk.fill(true);
     boolean whileFull = write("a");
     disk.fill(false);
@@ -205,11 +205,11 @@ class WalDiskTest {
   }
 
   private boolean write(String record) {
-    return disk.write(record, 1, this::tell, record);
+    return disk.write(record, 1, this::onComplete, record);
   }
 
-  private void tell(@Nullable Object token) {
-    told.add(token + "@" + queue.nowNanos());
+  private void onComplete(@Nullable Object token) {
+    completions.add(token + "@" + queue.nowNanos());
   }
 
   private void runFor(long nanos) {

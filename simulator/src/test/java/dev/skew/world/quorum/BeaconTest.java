@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Versions that spread by beacons, and versions that do not understand each other. */
+/** Tests the spread of versions by beacons, and incompatible versions. */
 class BeaconTest {
 
   private static final Version OLD = StoreBench.FIRST_VERSION;
@@ -30,7 +30,7 @@ class BeaconTest {
       new BeaconSettings(SimTime.SECOND, 1, 10 * SimTime.SECOND);
 
   @Test
-  void aVersionThatOneNodeGetsSoonRunsOnAll() {
+  void versionDeployedToOneNodeSpreadsToAll() {
     StoreBench bench = bench(6, Releases.ALIKE, EVERY_SECOND);
 
     bench.deploy(0, new Revision(1, NEW));
@@ -40,7 +40,7 @@ class BeaconTest {
   }
 
   @Test
-  void withoutBeaconsNobodyHearsOfIt() {
+  void versionDoesNotSpreadWithoutBeacons() {
     StoreBench bench = bench(6, Releases.ALIKE, BeaconSettings.OFF);
 
     bench.deploy(0, new Revision(1, NEW));
@@ -51,9 +51,9 @@ class BeaconTest {
   }
 
   @Test
-  void whatIsRolledBackBeforeItsAdoptionIsNotAdopted() {
-    BeaconSettings patient = new BeaconSettings(SimTime.SECOND, 1, 600 * SimTime.SECOND);
-    StoreBench bench = bench(6, Releases.ALIKE, patient);
+  void versionRolledBackBeforeAdoptionIsNotAdopted() {
+    BeaconSettings slowAdoption = new BeaconSettings(SimTime.SECOND, 1, 600 * SimTime.SECOND);
+    StoreBench bench = bench(6, Releases.ALIKE, slowAdoption);
     bench.deploy(0, new Revision(1, NEW));
     bench.runFor(15 * SimTime.SECOND);
     List<Integer> waiting =
@@ -71,7 +71,7 @@ class BeaconTest {
   }
 
   @Test
-  void aBeaconIsAnsweredOnlyWhenItsSenderKnowsLess() {
+  void onlyOutdatedBeaconsGetAReply() {
     StoreBench bench = bench(2, Releases.ALIKE, EVERY_SECOND);
     bench.runFor(20 * SimTime.SECOND);
     long before = replies(bench);
@@ -85,7 +85,7 @@ class BeaconTest {
   }
 
   @Test
-  void aBeaconIsNoLargerAmongManyNodes() {
+  void beaconSizeIsIndependentOfClusterSize() {
     StoreBench few = bench(3, Releases.ALIKE, EVERY_SECOND);
     StoreBench many = bench(60, Releases.ALIKE, EVERY_SECOND);
 
@@ -125,26 +125,26 @@ class BeaconTest {
   }
 
   @Test
-  void versionsThatHashDifferentlySendEachOtherWhatTheyHave() {
-    StoreBench bench = bench(3, releases(RowHash.XXHASH64, 1), stayApart());
+  void versionsWithDifferentHashesExchangeRedundantRows() {
+    StoreBench bench = bench(3, releases(RowHash.XXHASH64, 1), neverAdopt());
     bench.deploy(0, new Revision(1, NEW));
     bench.runFor(2 * SimTime.SECOND);
     write(bench, 30);
-    long mended = bench.total(Counter.ROWS_MENDED);
+    long repaired = bench.total(Counter.ROWS_MENDED);
 
     bench.runFor(SimTime.MINUTE);
 
-    // Of 180 comparisons in a minute two thirds are between old and new, and each sends a row.
+    // Two thirds of the 180 comparisons per minute are between old and new, and each sends a row.
     assertThat(bench.total(Counter.ROWS_NEEDLESS)).isGreaterThan(110);
-    assertThat(bench.total(Counter.ROWS_MENDED)).isEqualTo(mended);
+    assertThat(bench.total(Counter.ROWS_MENDED)).isEqualTo(repaired);
     assertThat(bench.total(Counter.STATE_HASHES_DIFFERED)).isPositive();
     assertThat(bench.store(0).hashRollup()).isNotEqualTo(bench.store(1).hashRollup());
     assertThat(bench.store(0).rows()).hasSameSizeAs(bench.store(1).rows());
   }
 
   @Test
-  void whoComesToHashAlikeHashesItsOldRowsAlike() {
-    StoreBench bench = bench(3, releases(RowHash.XXHASH64, 1), stayApart());
+  void upgradeRehashesExistingRows() {
+    StoreBench bench = bench(3, releases(RowHash.XXHASH64, 1), neverAdopt());
     write(bench, 30);
     bench.runFor(20 * SimTime.SECOND);
 
@@ -161,7 +161,7 @@ class BeaconTest {
 
   @Test
   void anOldVersionCannotReadRowsInANewEncoding() {
-    StoreBench bench = bench(3, releases(RowHash.MURMUR3, 2), stayApart());
+    StoreBench bench = bench(3, releases(RowHash.MURMUR3, 2), neverAdopt());
     bench.deploy(0, new Revision(1, NEW));
     bench.runFor(2 * SimTime.SECOND);
 
@@ -175,7 +175,7 @@ class BeaconTest {
 
   @Test
   void aNewVersionReadsRowsInAnOldEncoding() {
-    StoreBench bench = bench(3, releases(RowHash.MURMUR3, 2), stayApart());
+    StoreBench bench = bench(3, releases(RowHash.MURMUR3, 2), neverAdopt());
     bench.deploy(0, new Revision(1, NEW));
     bench.runFor(2 * SimTime.SECOND);
 
@@ -187,7 +187,7 @@ class BeaconTest {
   }
 
   @Test
-  void rowsThatCouldNotBeReadComeOnceTheyCan() {
+  void undecodableRowsArriveAfterTheUpgrade() {
     StoreBench bench = bench(3, releases(RowHash.MURMUR3, 2), EVERY_SECOND);
     bench.deploy(0, new Revision(1, NEW));
     bench.runFor(SimTime.SECOND + SimTime.SECOND / 10);
@@ -204,8 +204,8 @@ class BeaconTest {
     return new StoreEvent.RowsUndecodable(bench.ring.at(1), bench.ring.at(0), 2);
   }
 
-  /** What is heard of is not adopted while a test lasts. */
-  private static BeaconSettings stayApart() {
+  /** Delays adoption beyond the end of the test. */
+  private static BeaconSettings neverAdopt() {
     return new BeaconSettings(SimTime.SECOND, 1, 86_400 * SimTime.SECOND);
   }
 

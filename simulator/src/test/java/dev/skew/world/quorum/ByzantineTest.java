@@ -17,16 +17,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who is convicted of a lie, who is not, and what a reader gets meanwhile. */
+/** Tests which replicas are quarantined for false data, and the results of reads meanwhile. */
 class ByzantineTest {
 
   private static final String KEY = "k1";
-  private static final StoreLies OTHER_VALUES = new StoreLies(1, true, false, false);
+  private static final StoreLies FORGED_VALUES = new StoreLies(1, true, false, false);
   private static final StoreLies OLD_VALUES = new StoreLies(1, false, true, false);
 
   private StoreBench bench = bench(Versioning.HLC);
 
-  /** Reads are the only way to find out about a difference. */
+  /** A store in which only reads detect differences. */
   private static StoreBench bench(Versioning versioning) {
     StoreSettings settings = StoreSettings.of(KeyspaceSettings.of("main", versioning));
     return new StoreBench(
@@ -42,25 +42,24 @@ class ByzantineTest {
   @EnumSource(
       value = Versioning.class,
       names = {"VECTOR_CLOCK", "LAST_WRITE_WINS", "HLC", "DB_TIMESTAMP"})
-  void whoGivesAWriteAnotherValueThanTwoOthersIsQuarantinedAndTheReaderGetsTheTruth(
-      Versioning versioning) {
+  void outvotedReplicaIsQuarantinedAndTheReadIsCorrect(Versioning versioning) {
     bench = bench(versioning);
-    String key = keyNotOf(0); // db-0 gives out timestamps
-    int liar = bench.replicasOf(key).get(0);
-    bench.put(bench.strangerTo(key), key, "v");
-    bench.lie(liar, OTHER_VALUES);
+    String key = keyNotReplicatedOn(0); // db-0 issues timestamps
+    int faulty = bench.replicasOf(key).get(0);
+    bench.put(bench.nonReplicaOf(key), key, "v");
+    bench.makeByzantine(faulty, FORGED_VALUES);
 
-    ClientResponse read = bench.get(bench.strangerTo(key), key);
+    ClientResponse read = bench.get(bench.nonReplicaOf(key), key);
     bench.runFor(SimTime.SECOND);
 
     assertThat(read.values()).containsExactly("v");
-    assertThat(accused()).containsExactly(liar);
+    assertThat(accused()).containsExactly(faulty);
     for (int node = 0; node < bench.size(); node++) {
-      assertThat(bench.quarantinedAt(node)).containsExactly(liar);
+      assertThat(bench.quarantinedAt(node)).containsExactly(faulty);
     }
   }
 
-  private String keyNotOf(int node) {
+  private String keyNotReplicatedOn(int node) {
     int number = 0;
     while (bench.replicasOf("k" + number).contains(node)) {
       number++;
@@ -69,73 +68,74 @@ class ByzantineTest {
   }
 
   @Test
-  void anOldValueUnderTheNewestTimestampIsALie() {
-    int liar = bench.replicasOf(KEY).get(0);
-    bench.lie(liar, OLD_VALUES);
-    bench.put(bench.strangerTo(KEY), KEY, "old");
-    bench.put(bench.strangerTo(KEY), KEY, "new");
+  void oldValueUnderTheNewestTimestampIsDetected() {
+    int faulty = bench.replicasOf(KEY).get(0);
+    bench.makeByzantine(faulty, OLD_VALUES);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "old");
+    bench.put(bench.nonReplicaOf(KEY), KEY, "new");
 
-    ClientResponse read = bench.get(bench.strangerTo(KEY), KEY);
+    ClientResponse read = bench.get(bench.nonReplicaOf(KEY), KEY);
 
     assertThat(read.values()).containsExactly("new");
-    assertThat(accused()).containsExactly(liar);
+    assertThat(accused()).containsExactly(faulty);
   }
 
   @Test
-  void aCopyThatFellBehindIsNoLie() {
-    int late = bench.replicasOf(KEY).get(0);
-    bench.put(bench.strangerTo(KEY), KEY, "old");
-    bench.isolate(late);
-    bench.put(bench.strangerTo(KEY), KEY, "new");
+  void staleReplicaIsNotAContradiction() {
+    int stale = bench.replicasOf(KEY).get(0);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "old");
+    bench.isolate(stale);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "new");
     bench.heal();
 
-    ClientResponse read = bench.get(bench.strangerTo(KEY), KEY);
+    ClientResponse read = bench.get(bench.nonReplicaOf(KEY), KEY);
 
     assertThat(read.values()).containsExactly("new");
     assertThat(bench.count(ContradictionFound.class)).isZero();
   }
 
   @Test
-  void aHashThatIsNotThatOfTheRowsBesideItIsALie() {
+  void digestThatDoesNotMatchItsRowsIsDetected() {
     StoreSettings settings = StoreSettings.of(KeyspaceSettings.of("main", Versioning.HLC));
     bench = new StoreBench(1, 5, settings);
-    int liar = bench.replicasOf(KEY).get(0);
-    bench.put(bench.strangerTo(KEY), KEY, "v");
-    bench.lie(liar, new StoreLies(1, false, false, true));
+    int faulty = bench.replicasOf(KEY).get(0);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "v");
+    bench.makeByzantine(faulty, new StoreLies(1, false, false, true));
 
     bench.runFor(10 * SimTime.SECOND);
 
     assertThat(bench.count(LieTold.class)).isPositive();
-    assertThat(accused()).containsExactly(liar);
-    assertThat(bench.quarantinedAt(bench.strangerTo(KEY))).containsExactly(liar);
+    assertThat(accused()).containsExactly(faulty);
+    assertThat(bench.quarantinedAt(bench.nonReplicaOf(KEY))).containsExactly(faulty);
   }
 
   @Test
-  void aFalseHashConvictsWhoGivesItInAComparisonThatOthersBegin() {
+  void falseDigestIsDetectedInAComparisonStartedByAPeer() {
     StoreSettings settings = StoreSettings.of(KeyspaceSettings.of("main", Versioning.HLC));
     bench = new StoreBench(1, 5, settings);
-    int liar = bench.replicasOf(KEY).get(0);
-    bench.put(bench.strangerTo(KEY), KEY, "v");
-    bench.lie(liar, new StoreLies(1, false, false, true));
+    int faulty = bench.replicasOf(KEY).get(0);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "v");
+    bench.makeByzantine(faulty, new StoreLies(1, false, false, true));
     bench.drop(
-        (from, message) -> from == liar && message instanceof StoreMessage.TreeRoot); // begins none
+        (from, message) ->
+            from == faulty && message instanceof StoreMessage.TreeRoot); // starts no comparison
 
     bench.runFor(10 * SimTime.SECOND);
 
     assertThat(bench.count(LieTold.class)).isPositive();
-    assertThat(accused()).containsExactly(liar);
+    assertThat(accused()).containsExactly(faulty);
   }
 
   @Test
-  void replicasWhoseTreesDifferAccuseNobody() {
+  void differingTreesCauseNoAccusation() {
     StoreSettings settings = StoreSettings.of(KeyspaceSettings.of("main", Versioning.HLC));
     bench =
         new StoreBench(
             1, 5, settings.with(repair(StoreSettings.Hints.OFF, StoreSettings.Trees.DEFAULT)));
-    int late = bench.replicasOf(KEY).get(0);
-    bench.isolate(late);
+    int stale = bench.replicasOf(KEY).get(0);
+    bench.isolate(stale);
     for (int i = 0; i < 50; i++) {
-      bench.put(bench.strangerTo(KEY), "k" + i, "v" + i);
+      bench.put(bench.nonReplicaOf(KEY), "k" + i, "v" + i);
     }
     bench.heal();
 
@@ -146,13 +146,13 @@ class ByzantineTest {
   }
 
   @Test
-  void twoWhoContradictEachOtherAccuseNobodyAndNoneOfThemIsBelieved() {
+  void twoContradictoryReplicasFailTheReadWithoutAnAccusation() {
     List<Integer> replicas = bench.replicasOf(KEY);
-    bench.put(bench.strangerTo(KEY), KEY, "v");
-    bench.lie(replicas.get(0), OTHER_VALUES);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "v");
+    bench.makeByzantine(replicas.get(0), FORGED_VALUES);
     bench.isolate(replicas.get(2));
 
-    ClientResponse read = bench.get(bench.strangerTo(KEY), KEY);
+    ClientResponse read = bench.get(bench.nonReplicaOf(KEY), KEY);
 
     assertThat(read.outcome()).isNotEqualTo(Outcome.OK);
     assertThat(read.values()).isEmpty();
@@ -161,36 +161,36 @@ class ByzantineTest {
   }
 
   @Test
-  void oneAnswerIsBelievedSinceNothingSpeaksAgainstIt() {
-    int liar = bench.replicasOf(KEY).get(0);
-    bench.put(bench.strangerTo(KEY), KEY, "v");
-    bench.lie(liar, OTHER_VALUES);
+  void singleResponseIsAcceptedUnchecked() {
+    int faulty = bench.replicasOf(KEY).get(0);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "v");
+    bench.makeByzantine(faulty, FORGED_VALUES);
 
     ClientResponse read =
-        bench.call(bench.strangerTo(KEY), new Operation.Get(KEY, Consistency.ONE), "");
+        bench.call(bench.nonReplicaOf(KEY), new Operation.Get(KEY, Consistency.ONE), "");
 
-    assertThat(read.values()).containsExactly("v~db-" + liar);
+    assertThat(read.values()).containsExactly("v~db-" + faulty);
     assertThat(accused()).isEmpty();
   }
 
   @Test
-  void whoRepeatsALieInGoodFaithIsNotAccusedAndIsMended() {
+  void replicaThatRelaysAForgedValueIsRepairedAndNotAccused() {
     List<Integer> replicas = bench.replicasOf(KEY);
-    int liar = replicas.get(0);
+    int faulty = replicas.get(0);
     int victim = replicas.get(1);
-    bench.putHalfway(liar, KEY, "v", Set.of(liar)); // is on the liar's disk alone
-    bench.lie(liar, OTHER_VALUES);
+    bench.putPartially(faulty, KEY, "v", Set.of(faulty)); // stored only on the Byzantine node
+    bench.makeByzantine(faulty, FORGED_VALUES);
     bench.heal();
 
-    ClientResponse first = bench.get(bench.strangerTo(KEY), KEY);
+    ClientResponse first = bench.get(bench.nonReplicaOf(KEY), KEY);
     List<String> spread = bench.store(victim).row(KEY).orElseThrow().values();
-    bench.runFor(30 * SimTime.SECOND); // the liar hands its hints over
-    ClientResponse second = bench.get(bench.strangerTo(KEY), KEY);
+    bench.runFor(30 * SimTime.SECOND); // the Byzantine node replays its hints
+    ClientResponse second = bench.get(bench.nonReplicaOf(KEY), KEY);
     bench.runFor(SimTime.SECOND);
 
-    assertThat(first.values()).isEqualTo(spread).containsExactly("v~db-" + liar);
+    assertThat(first.values()).isEqualTo(spread).containsExactly("v~db-" + faulty);
     assertThat(second.values()).containsExactly("v");
-    assertThat(accused()).containsExactly(liar);
+    assertThat(accused()).containsExactly(faulty);
     assertThat(bench.store(victim).row(KEY).orElseThrow().values()).containsExactly("v");
   }
 
@@ -200,62 +200,62 @@ class ByzantineTest {
         StoreSettings.of(KeyspaceSettings.of("main", Versioning.HLC))
             .with(StoreSettings.Byzantine.OFF);
     bench = new StoreBench(1, 5, settings);
-    int liar = bench.replicasOf(KEY).get(0);
-    bench.put(bench.strangerTo(KEY), KEY, "v");
-    bench.lie(liar, OTHER_VALUES);
+    int faulty = bench.replicasOf(KEY).get(0);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "v");
+    bench.makeByzantine(faulty, FORGED_VALUES);
 
-    ClientResponse read = bench.get(bench.strangerTo(KEY), KEY);
+    ClientResponse read = bench.get(bench.nonReplicaOf(KEY), KEY);
 
-    assertThat(read.values()).containsExactly("v~db-" + liar);
+    assertThat(read.values()).containsExactly("v~db-" + faulty);
     assertThat(bench.count(LieTold.class)).isPositive();
     assertThat(bench.count(ContradictionFound.class)).isZero();
   }
 
   @Test
-  void aLiarWhoIsOutIsNeitherReadFromNorListenedToAndGetsItsWritesLater() {
+  void quarantinedNodeIsIgnoredAndReceivesItsWritesLater() {
     List<Integer> replicas = bench.replicasOf(KEY);
-    int liar = replicas.get(0);
-    int stranger = bench.strangerTo(KEY);
-    bench.put(stranger, KEY, "old");
-    bench.lie(liar, OTHER_VALUES);
-    bench.get(stranger, KEY);
+    int faulty = replicas.get(0);
+    int nonReplica = bench.nonReplicaOf(KEY);
+    bench.put(nonReplica, KEY, "old");
+    bench.makeByzantine(faulty, FORGED_VALUES);
+    bench.get(nonReplica, KEY);
     bench.runFor(SimTime.SECOND);
-    long lies = bench.count(LieTold.class);
+    long falseResponses = bench.count(LieTold.class);
 
-    ClientResponse written = bench.put(stranger, KEY, "new");
-    ClientResponse read = bench.get(stranger, KEY);
-    ClientResponse refused = bench.get(liar, KEY);
-    List<String> missing = bench.store(liar).row(KEY).orElseThrow().values();
-    bench.lie(liar, StoreLies.NONE);
-    ClientResponse lifted = bench.order(stranger, liar, true, false);
+    ClientResponse written = bench.put(nonReplica, KEY, "new");
+    ClientResponse read = bench.get(nonReplica, KEY);
+    ClientResponse refused = bench.get(faulty, KEY);
+    List<String> missing = bench.store(faulty).row(KEY).orElseThrow().values();
+    bench.makeByzantine(faulty, StoreLies.NONE);
+    ClientResponse lifted = bench.order(nonReplica, faulty, true, false);
     bench.runFor(SimTime.MINUTE);
 
     assertThat(written.outcome()).isEqualTo(Outcome.OK);
     assertThat(read.values()).containsExactly("new");
-    assertThat(bench.count(LieTold.class)).isEqualTo(lies);
-    assertThat(refused.error()).isEqualTo("unavailable: db-" + liar + " is quarantined");
+    assertThat(bench.count(LieTold.class)).isEqualTo(falseResponses);
+    assertThat(refused.error()).isEqualTo("unavailable: db-" + faulty + " is quarantined");
     assertThat(missing).containsExactly("old");
     assertThat(lifted.outcome()).isEqualTo(Outcome.OK);
-    assertThat(bench.store(liar).row(KEY).orElseThrow().values()).containsExactly("new");
-    assertThat(bench.get(liar, KEY).values()).containsExactly("new");
+    assertThat(bench.store(faulty).row(KEY).orElseThrow().values()).containsExactly("new");
+    assertThat(bench.get(faulty, KEY).values()).containsExactly("new");
   }
 
   @Test
-  void manyWhoAccuseAtOnceDecideOnce() {
-    int liar = bench.replicasOf(KEY).get(0);
-    bench.put(bench.strangerTo(KEY), KEY, "v");
-    bench.lie(liar, OTHER_VALUES);
+  void concurrentAccusationsProduceOneDecision() {
+    int faulty = bench.replicasOf(KEY).get(0);
+    bench.put(bench.nonReplicaOf(KEY), KEY, "v");
+    bench.makeByzantine(faulty, FORGED_VALUES);
 
     for (int node = 0; node < bench.size(); node++) {
-      if (node != liar) {
-        bench.ask(node, new Operation.Get(KEY, Consistency.QUORUM), "");
+      if (node != faulty) {
+        bench.submit(node, new Operation.Get(KEY, Consistency.QUORUM), "");
       }
     }
     bench.runFor(10 * SimTime.SECOND);
 
     assertThat(bench.count(Accused.class)).isGreaterThan(1);
     assertThat(bench.count(QuarantineDecided.class)).isEqualTo(1);
-    assertThat(bench.store(bench.strangerTo(KEY)).quarantineEpoch()).isEqualTo(1);
+    assertThat(bench.store(bench.nonReplicaOf(KEY)).quarantineEpoch()).isEqualTo(1);
   }
 
   private List<Integer> accused() {

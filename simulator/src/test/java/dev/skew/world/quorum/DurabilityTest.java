@@ -18,7 +18,7 @@ class DurabilityTest {
               .with(new KeyspaceSettings.Replication(3, 3, 1)));
 
   @Test
-  void anAcknowledgedWriteOutlivesACrashOfEveryNode() {
+  void acknowledgedWriteSurvivesACrashOfEveryNode() {
     StoreBench bench = new StoreBench(1, 3, settings);
     bench.put(0, KEY, "v");
 
@@ -28,7 +28,7 @@ class DurabilityTest {
   }
 
   @Test
-  void aReplicaAcknowledgesOnlyWhatIsOnItsDisk() {
+  void replicaAcknowledgesOnlyAfterTheSync() {
     StoreBench bench = new StoreBench(1, 3, settings);
     bench.diskNanos = 300 * SimTime.MILLISECOND;
 
@@ -53,7 +53,7 @@ class DurabilityTest {
   }
 
   @Test
-  void whatADiskRefusesIsNotAcknowledged() {
+  void failedDiskWriteIsNotAcknowledged() {
     StoreBench bench = new StoreBench(1, 3, settings);
     bench.breakDisk(2, true);
 
@@ -65,7 +65,7 @@ class DurabilityTest {
   }
 
   @Test
-  void whatADiskRefusedIsWrittenAgainWhenItIsSentAgain() {
+  void failedDiskWriteIsRetriedOnRedelivery() {
     StoreBench bench = new StoreBench(1, 3, settings);
     bench.breakDisk(2, true);
     bench.put(0, KEY, "v");
@@ -79,7 +79,7 @@ class DurabilityTest {
   }
 
   @Test
-  void aNodeThatForgotItsDotsDoesNotGiveThemOutAgain() {
+  void dotsLostInACrashAreNotReused() {
     StoreBench bench = new StoreBench(1, 3, settings.with(StoreSettings.Storage.PERIODIC));
     bench.put(0, KEY, "before");
     bench.isolate(0);
@@ -94,10 +94,10 @@ class DurabilityTest {
   }
 
   @Test
-  void aRestartedNodeIgnoresAnswersToItsFormerLife() {
+  void restartedNodeIgnoresResponsesToItsPreviousIncarnation() {
     StoreBench bench = new StoreBench(1, 3, settings);
     bench.delayNanos = 500 * SimTime.MILLISECOND;
-    bench.ask(0, new dev.skew.world.kv.Operation.Put(KEY, "v"), "");
+    bench.submit(0, new dev.skew.world.kv.Operation.Put(KEY, "v"), "");
     bench.runFor(700 * SimTime.MILLISECOND);
 
     bench.crash(0);
@@ -108,7 +108,7 @@ class DurabilityTest {
   }
 
   @Test
-  void hybridTimeGoesOnAfterARestartWithTheClockSetBack() {
+  void hybridTimeAdvancesAfterARestartWithTheClockSetBack() {
     StoreBench bench =
         new StoreBench(1, 3, StoreSettings.of(KeyspaceSettings.of("main", Versioning.HLC)));
     bench.put(0, KEY, "before");

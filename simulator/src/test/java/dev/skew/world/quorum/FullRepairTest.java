@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Repairs by order and by schedule, in a store that has no other way to converge. */
+/** Tests manual and scheduled repairs in a store that has no other way to converge. */
 class FullRepairTest {
 
   private static final StoreOrder FULL = new StoreOrder.Repair("", false);

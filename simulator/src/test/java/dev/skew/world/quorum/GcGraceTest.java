@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a delete that node 2 has missed. The grace period is one minute. */
+/** Tests a delete that node 2 has missed, with a grace period of one minute. */
 class GcGraceTest {
 
   @ParameterizedTest
@@ -77,7 +77,7 @@ class GcGraceTest {
   }
 
   @Test
-  void aWipedNodeBringsNothingBack() {
+  void wipedNodeResurrectsNoRows() {
     StoreBench bench = missedDelete(Versioning.LAST_WRITE_WINS, Hints.DEFAULT, Trees.OFF);
     bench.runFor(2 * MINUTE);
     compact(bench);
@@ -146,7 +146,7 @@ class GcGraceTest {
     for (int step = 0; step < 1500; step++) {
       int node = random.nextInt(3);
       String key = "k" + random.nextInt(100);
-      bench.ask(
+      bench.submit(
           node,
           random.nextBoolean(0.5) ? new Operation.Put(key, "v" + step) : new Operation.Delete(key),
           "");

@@ -38,7 +38,7 @@ class HashRingTest {
   }
 
   @Test
-  void oneMoreNodeTakesItsShareAndMovesNothingElse() {
+  void addingANodeMovesKeysOnlyToThatNode() {
     HashRing before = new HashRing(nodes(5), settings);
     HashRing after = new HashRing(nodes(6), settings);
 
@@ -70,7 +70,7 @@ class HashRingTest {
   }
 
   @Test
-  void keysAreOfTheKeyspaceTheirPrefixNames() {
+  void keyPrefixSelectsTheKeyspace() {
     StoreSettings two =
         StoreSettings.of(
             KeyspaceSettings.of("main", Versioning.HLC),
@@ -83,7 +83,7 @@ class HashRingTest {
   }
 
   @Test
-  void settingsThatCannotWorkAreRefusedByName() {
+  void invalidSettingsAreRejectedWithAMessage() {
     assertThatThrownBy(() -> new KeyspaceSettings.Replication(3, 4, 1))
         .hasMessage("W and R must be between 1 and N, got N 3, W 4, R 1");
     assertThatThrownBy(() -> KeyspaceSettings.of("cart", Versioning.VECTOR_CLOCK).withCommitWait())

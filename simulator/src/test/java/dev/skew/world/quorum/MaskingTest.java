@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a read makes of what only one replica knows of, where one may lie. */
+/** Tests reads of values that only one replica has, when one replica may be Byzantine. */
 class MaskingTest {
 
   private static final String KEY = "k1";
-  private static final StoreLies OTHER_VALUES = new StoreLies(1, true, false, false);
+  private static final StoreLies FORGED_VALUES = new StoreLies(1, true, false, false);
 
   private StoreBench bench = bench(Versioning.HLC, 1, StoreSettings.Trees.OFF);
-  private int stranger = bench.strangerTo(KEY);
+  private int nonReplica = bench.nonReplicaOf(KEY);
   private List<Integer> replicas = bench.replicasOf(KEY);
 
   private static StoreBench bench(Versioning versioning, int masking, StoreSettings.Trees trees) {
@@ -43,13 +43,14 @@ class MaskingTest {
 
   private void use(StoreBench other) {
     bench = other;
-    stranger = other.strangerTo(KEY);
+    nonReplica = other.nonReplicaOf(KEY);
     replicas = other.replicasOf(KEY);
   }
 
-  /** A write that its coordinator brings to one replica and is not done with. */
+  /** Performs a partial write that reaches only one replica. */
   private void putOn(int replica, String value) {
-    ClientResponse response = bench.putHalfway(stranger, KEY, value, Set.of(replica, stranger));
+    ClientResponse response =
+        bench.putPartially(nonReplica, KEY, value, Set.of(replica, nonReplica));
     assertThat(response.outcome()).isEqualTo(Outcome.UNKNOWN);
     bench.heal();
   }
@@ -58,14 +59,14 @@ class MaskingTest {
   @EnumSource(
       value = Versioning.class,
       names = {"LAST_WRITE_WINS", "HLC", "VECTOR_CLOCK"})
-  void whatOnlyALiarKnowsOfIsNotRead(Versioning versioning) {
+  void valueHeldOnlyByAByzantineReplicaIsNotRead(Versioning versioning) {
     use(bench(versioning, 1, StoreSettings.Trees.OFF));
-    int liar = replicas.get(0);
-    bench.put(stranger, KEY, "old");
-    putOn(liar, "new");
-    bench.lie(liar, OTHER_VALUES);
+    int faulty = replicas.get(0);
+    bench.put(nonReplica, KEY, "old");
+    putOn(faulty, "new");
+    bench.makeByzantine(faulty, FORGED_VALUES);
 
-    ClientResponse read = bench.get(stranger, KEY);
+    ClientResponse read = bench.get(nonReplica, KEY);
 
     assertThat(read.values()).containsExactly("old");
     assertThat(bench.store(replicas.get(1)).row(KEY).orElseThrow().values()).containsExactly("old");
@@ -73,29 +74,29 @@ class MaskingTest {
   }
 
   @Test
-  void withoutMaskingItIsReadAndSpread() {
+  void withoutMaskingAForgedValueIsReadAndSpread() {
     use(bench(Versioning.HLC, 0, StoreSettings.Trees.OFF));
-    int liar = replicas.get(0);
-    bench.put(stranger, KEY, "old");
-    putOn(liar, "new");
-    bench.lie(liar, OTHER_VALUES);
+    int faulty = replicas.get(0);
+    bench.put(nonReplica, KEY, "old");
+    putOn(faulty, "new");
+    bench.makeByzantine(faulty, FORGED_VALUES);
 
-    ClientResponse read = bench.get(stranger, KEY);
+    ClientResponse read = bench.get(nonReplica, KEY);
 
-    assertThat(read.values()).containsExactly("new~db-" + liar);
+    assertThat(read.values()).containsExactly("new~db-" + faulty);
     assertThat(bench.store(replicas.get(1)).row(KEY).orElseThrow().values())
-        .containsExactly("new~db-" + liar);
+        .containsExactly("new~db-" + faulty);
   }
 
   @Test
-  void aWriteThatEnoughHaveIsReadThoughOneOfThemIsAskedLast() {
+  void confirmedWriteIsReadEvenIfAWitnessIsQueriedLast() {
     int behind = replicas.get(1);
-    bench.put(stranger, KEY, "old");
+    bench.put(nonReplica, KEY, "old");
     bench.isolate(behind);
-    bench.put(stranger, KEY, "new");
+    bench.put(nonReplica, KEY, "new");
     bench.heal();
 
-    ClientResponse read = bench.get(stranger, KEY);
+    ClientResponse read = bench.get(nonReplica, KEY);
 
     assertThat(read.values()).containsExactly("new");
     assertThat(bench.store(behind).row(KEY).orElseThrow().values()).containsExactly("new");
@@ -103,35 +104,35 @@ class MaskingTest {
 
   @Test
   void aReadFailsRatherThanHideWhatASilentReplicaMayHaveAcknowledged() {
-    bench.put(stranger, KEY, "old");
+    bench.put(nonReplica, KEY, "old");
     bench.isolate(replicas.get(1));
-    bench.put(stranger, KEY, "new");
+    bench.put(nonReplica, KEY, "new");
     bench.isolate(replicas.get(2));
 
-    ClientResponse read = bench.get(stranger, KEY);
+    ClientResponse read = bench.get(nonReplica, KEY);
 
     assertThat(read.outcome()).isNotEqualTo(Outcome.OK);
     assertThat(read.values()).isEmpty();
   }
 
   @Test
-  void aReadOfOneReplicaAsksForAnotherWhoVouchesForIt() {
-    int liar = replicas.get(0);
-    bench.put(stranger, KEY, "v");
-    bench.lie(liar, OTHER_VALUES);
+  void readAtConsistencyOneQueriesAnotherWitness() {
+    int faulty = replicas.get(0);
+    bench.put(nonReplica, KEY, "v");
+    bench.makeByzantine(faulty, FORGED_VALUES);
 
-    ClientResponse read = bench.call(stranger, new Operation.Get(KEY, Consistency.ONE), "");
+    ClientResponse read = bench.call(nonReplica, new Operation.Get(KEY, Consistency.ONE), "");
 
     assertThat(read.values()).containsExactly("v");
   }
 
   @Test
-  void hearsayOfAWriteIsConfirmedWhenItsHintComes() {
+  void hearsayIsConfirmedWhenTheHintArrives() {
     use(bench(Versioning.HLC, 1, StoreSettings.Trees.DEFAULT));
     int second = replicas.get(1);
-    bench.put(stranger, KEY, "old");
+    bench.put(nonReplica, KEY, "old");
     putOn(replicas.get(0), "new");
-    bench.cut((from, to) -> from == stranger && to == second); // hints come late
+    bench.cut((from, to) -> from == nonReplica && to == second); // delays the hints
     bench.runFor(30 * SimTime.SECOND);
     boolean before = isHearsay(second);
 
@@ -140,7 +141,7 @@ class MaskingTest {
 
     assertThat(before).isTrue();
     assertThat(isHearsay(second)).isFalse();
-    assertThat(bench.get(stranger, KEY).values()).containsExactly("new");
+    assertThat(bench.get(nonReplica, KEY).values()).containsExactly("new");
   }
 
   private boolean isHearsay(int node) {
@@ -150,18 +151,18 @@ class MaskingTest {
   }
 
   @Test
-  void onceTheLiarIsOutTheOthersNeedNobodyToVouchForThem() {
-    bench.order(stranger, replicas.get(2), false, true);
-    bench.put(stranger, KEY, "old");
+  void quarantineRemovesTheNeedForASecondWitness() {
+    bench.order(nonReplica, replicas.get(2), false, true);
+    bench.put(nonReplica, KEY, "old");
     putOn(replicas.get(0), "new");
 
-    ClientResponse read = bench.get(stranger, KEY);
+    ClientResponse read = bench.get(nonReplica, KEY);
 
     assertThat(read.values()).containsExactly("new");
   }
 
   @Test
-  void maskingWithoutComparingIsRefused() {
+  void maskingWithoutDetectionIsRejected() {
     assertThatThrownBy(() -> new StoreSettings.Byzantine(false, 1))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -11,18 +11,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class MergePolicyTest {
 
-  private static final int MANY = 100;
+  private static final int LIMIT = 100;
 
   @Test
-  void aUnionHoldsWhatAnyVersionHeldOnceAndIsAsLargeAsAllOfThem() {
+  void unionDeduplicatesValuesAndSumsTheirSizes() {
     List<Version> carts =
         List.of(version(0, "milk", 1), version(1, "bread|milk", 2), version(2, "milk", 3));
 
-    assertThat(MergePolicy.UNION.merge(carts, MANY)).contains(new Merged("bread|milk", 20));
+    assertThat(MergePolicy.UNION.merge(carts, LIMIT)).contains(new Merged("bread|milk", 20));
   }
 
   @Test
-  void aUnionOfMoreValuesThanTheLimitIsLeftToSomebody() {
+  void unionAboveTheLimitStaysUnresolved() {
     List<Version> carts = List.of(version(0, "a|b", 1), version(1, "c", 2));
 
     assertThat(MergePolicy.UNION.merge(carts, 2)).isEmpty();
@@ -34,15 +34,15 @@ class MergePolicyTest {
     Version shorter = version(0, "a", 1);
     Version longer = version(1, "bb", 2);
 
-    assertThat(MergePolicy.LONGEST.merge(List.of(shorter, longer), MANY))
+    assertThat(MergePolicy.LONGEST.merge(List.of(shorter, longer), LIMIT))
         .contains(new Merged("bb", 10));
-    assertThat(MergePolicy.LONGEST.merge(List.of(shorter, longer, version(2, "cc", 3)), MANY))
+    assertThat(MergePolicy.LONGEST.merge(List.of(shorter, longer, version(2, "cc", 3)), LIMIT))
         .isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(MergePolicy.class)
-  void whatAPolicyDecidesItMerges(MergePolicy policy) {
+  void canMergeAgreesWithMerge(MergePolicy policy) {
     List<List<Version>> cases =
         List.of(
             List.of(version(0, "a", 1), version(1, "bb", 2)),
@@ -50,47 +50,47 @@ class MergePolicyTest {
             List.of(version(0, "a|b|c", 1), version(1, "d", 2)));
 
     for (List<Version> versions : cases) {
-      assertThat(policy.decides(versions, 3)).isEqualTo(policy.merge(versions, 3).isPresent());
+      assertThat(policy.canMerge(versions, 3)).isEqualTo(policy.merge(versions, 3).isPresent());
     }
-    assertThat(cases.stream().filter(versions -> policy.decides(versions, 3)).count())
+    assertThat(cases.stream().filter(versions -> policy.canMerge(versions, 3)).count())
         .isEqualTo(policy == MergePolicy.MANUAL ? 0 : 2);
   }
 
   @Test
-  void theHighestWriterWinsWhateverTheClocksSay() {
+  void highestWriterWinsRegardlessOfClocks() {
     List<Version> versions = List.of(version(2, "late", 1), version(1, "early", 9));
 
-    assertThat(MergePolicy.HIGHEST_WRITER.merge(versions, MANY)).contains(new Merged("late", 10));
+    assertThat(MergePolicy.HIGHEST_WRITER.merge(versions, LIMIT)).contains(new Merged("late", 10));
   }
 
   @Test
   void twoVersionsOfTheHighestWriterAreUndecided() {
     List<Version> versions =
         List.of(
-            new Version(Actors.of(2, 0), 1, "one", 10, 1),
-            new Version(Actors.of(2, 1), 2, "other", 10, 2));
+            new Version(ActorIds.of(2, 0), 1, "one", 10, 1),
+            new Version(ActorIds.of(2, 1), 2, "other", 10, 2));
 
-    assertThat(MergePolicy.HIGHEST_WRITER.merge(versions, MANY)).isEmpty();
+    assertThat(MergePolicy.HIGHEST_WRITER.merge(versions, LIMIT)).isEmpty();
   }
 
   @Test
-  void theNewestIsThatOfTheLatestWallClock() {
+  void newestPicksTheLatestWallTime() {
     List<Version> versions = List.of(version(0, "new", 9), version(1, "old", 1));
 
-    assertThat(MergePolicy.NEWEST.merge(versions, MANY)).contains(new Merged("new", 10));
-    assertThat(MergePolicy.NEWEST.merge(List.of(version(0, "a", 9), version(1, "b", 9)), MANY))
+    assertThat(MergePolicy.NEWEST.merge(versions, LIMIT)).contains(new Merged("new", 10));
+    assertThat(MergePolicy.NEWEST.merge(List.of(version(0, "a", 9), version(1, "b", 9)), LIMIT))
         .isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(value = MergePolicy.class, mode = EnumSource.Mode.EXCLUDE, names = "MANUAL")
-  void theSameValueTwiceIsUndecidedByNoPolicy(MergePolicy policy) {
+  void everyPolicyMergesEqualValues(MergePolicy policy) {
     List<Version> versions = List.of(version(1, "same", 1), version(1, "same", 1));
 
-    assertThat(policy.merge(versions, MANY)).isPresent();
+    assertThat(policy.merge(versions, LIMIT)).isPresent();
   }
 
   private static Version version(int node, String value, long atNanos) {
-    return new Version(Actors.of(node, 0), 1, value, 10, atNanos);
+    return new Version(ActorIds.of(node, 0), 1, value, 10, atNanos);
   }
 }

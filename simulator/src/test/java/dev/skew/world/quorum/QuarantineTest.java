@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A quarantine is decided by a majority, remembered by all, and leaves enough of them. */
+/** Tests that quarantines need a majority, are durable and leave enough members. */
 class QuarantineTest {
 
   private final StoreBench bench = bench(5, new KeyspaceSettings.Replication(3, 1, 1));
@@ -22,18 +22,18 @@ class QuarantineTest {
   }
 
   @Test
-  void allObeyWhatAMajorityHasDecided() {
-    ClientResponse ordered = bench.order(1, 3, false, false);
+  void allNodesApplyTheMajorityDecision() {
+    ClientResponse response = bench.order(1, 3, false, false);
     bench.runFor(SimTime.SECOND);
 
-    assertThat(ordered.outcome()).isEqualTo(Outcome.OK);
+    assertThat(response.outcome()).isEqualTo(Outcome.OK);
     for (int node = 0; node < 5; node++) {
       assertThat(bench.quarantinedAt(node)).containsExactly(3);
     }
   }
 
   @Test
-  void whoWasCutOffLearnsOfItByGossip() {
+  void isolatedNodeLearnsTheDecisionByGossip() {
     bench.isolate(4);
     bench.order(1, 3, false, false);
     assertThat(bench.quarantinedAt(4)).isEmpty();
@@ -44,9 +44,9 @@ class QuarantineTest {
     assertThat(bench.quarantinedAt(4)).containsExactly(3);
   }
 
-  /** Nobody had it on disk that it was decided, but a majority that it was accepted. */
+  /** No node has persisted the decision, but a majority has persisted its acceptance. */
   @Test
-  void itOutlivesTheCrashOfAll() {
+  void decisionSurvivesACrashOfAllNodes() {
     bench.order(1, 3, false, false);
     for (int node = 0; node < 5; node++) {
       bench.crash(node);
@@ -63,19 +63,19 @@ class QuarantineTest {
   }
 
   @Test
-  void aMinorityDecidesNothingAndSaysSo() {
+  void minorityCannotDecideAndReportsIt() {
     bench.split(Set.of(0, 1));
 
-    ClientResponse ordered = bench.order(1, 3, false, false);
+    ClientResponse response = bench.order(1, 3, false, false);
     List<Integer> meanwhile = bench.quarantinedAt(1);
 
-    assertThat(ordered.outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(ordered.error()).isEqualTo("fewer than 3 members have voted");
+    assertThat(response.outcome()).isEqualTo(Outcome.UNKNOWN);
+    assertThat(response.error()).isEqualTo("fewer than 3 members have voted");
     assertThat(meanwhile).isEmpty();
   }
 
   @Test
-  void tooFewVotersMustNotBeLeft() {
+  void quarantineMustLeaveAMajorityOfVoters() {
     bench.order(1, 3, false, false);
     bench.order(1, 4, false, true);
 
@@ -92,7 +92,7 @@ class QuarantineTest {
   }
 
   @Test
-  void keysMustNotBeLeftWithoutAQuorumUnlessThatIsWanted() {
+  void quarantineMustLeaveEveryKeyAQuorumUnlessForced() {
     StoreBench quorums = bench(5, new KeyspaceSettings.Replication(3, 2, 2));
     quorums.order(1, 3, false, false);
 
@@ -106,7 +106,7 @@ class QuarantineTest {
   }
 
   @Test
-  void whoGivesOutTheTimestampsStays() {
+  void timestampAuthorityCannotBeQuarantined() {
     KeyspaceSettings keyspace = KeyspaceSettings.of("main", Versioning.DB_TIMESTAMP);
     StoreBench stamped = new StoreBench(1, 5, StoreSettings.of(keyspace));
 
@@ -116,16 +116,16 @@ class QuarantineTest {
   }
 
   @Test
-  void onlyWhoIsOutCanBeTakenBack() {
+  void liftingRequiresAQuarantinedNode() {
     ClientResponse refused = bench.order(1, 3, true, false);
 
     assertThat(refused.error()).isEqualTo("db-3 is not quarantined");
   }
 
   @Test
-  void twoWhoOrderAtOnceBothGetTheirWay() {
-    bench.startOrder(0, 3, false, false);
-    bench.startOrder(1, 4, false, false);
+  void twoConcurrentQuarantinesBothSucceed() {
+    bench.submitQuarantine(0, 3, false, false);
+    bench.submitQuarantine(1, 4, false, false);
 
     bench.runFor(20 * SimTime.SECOND);
 

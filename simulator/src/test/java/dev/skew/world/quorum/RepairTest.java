@@ -20,7 +20,7 @@ class RepairTest {
   private static final long GRACE = 864_000 * SimTime.SECOND;
 
   @Test
-  void aMissedWriteIsHandedOverWhenThePeerIsBack() {
+  void missedWriteIsReplayedWhenThePeerRecovers() {
     StoreBench bench = bench(new Repair(false, 0, Hints.DEFAULT, Trees.OFF, GRACE));
     int silent = missAWrite(bench);
 
@@ -88,7 +88,7 @@ class RepairTest {
   }
 
   @Test
-  void hintsForOneKeyBecomeOne() {
+  void hintsForOneKeyAreMerged() {
     StoreBench bench = bench(new Repair(false, 0, Hints.DEFAULT, Trees.OFF, GRACE));
     List<Integer> replicas = bench.replicasOf(KEY);
     bench.isolate(replicas.get(2));
@@ -106,7 +106,7 @@ class RepairTest {
   }
 
   @Test
-  void noHintIsKeptForAPeerThatHasBeenGoneTooLong() {
+  void noHintIsStoredAfterTheHintWindow() {
     Hints brief = new Hints(SimTime.MINUTE, 10 * SimTime.SECOND, 128);
     StoreBench bench = bench(new Repair(false, 0, brief, Trees.OFF, GRACE));
     List<Integer> replicas = bench.replicasOf(KEY);
@@ -120,7 +120,7 @@ class RepairTest {
   }
 
   @Test
-  void manyHintsAreHandedOverInBatches() {
+  void hintsAreReplayedInBatches() {
     Hints small = new Hints(SimTime.MINUTE * 60, 10 * SimTime.SECOND, 7);
     StoreBench bench = bench(new Repair(false, 0, small, Trees.OFF, GRACE));
     bench.isolate(2);
@@ -137,15 +137,15 @@ class RepairTest {
   }
 
   @Test
-  void hintsOutliveACrashOfTheirKeeper() {
+  void hintsSurviveACoordinatorCrash() {
     StoreBench bench = bench(new Repair(false, 0, Hints.DEFAULT, Trees.OFF, GRACE));
-    int keeper = bench.replicasOf(KEY).get(0);
+    int coordinator = bench.replicasOf(KEY).get(0);
     missAWrite(bench);
-    bench.put(keeper, "another", "syncs the log");
+    bench.put(coordinator, "another", "syncs the log");
     bench.runFor(SimTime.SECOND);
 
-    bench.crash(keeper);
-    bench.restart(keeper);
+    bench.crash(coordinator);
+    bench.restart(coordinator);
     bench.heal();
     bench.runFor(30 * SimTime.SECOND);
 
@@ -153,7 +153,7 @@ class RepairTest {
   }
 
   @Test
-  void aReadMendsTheReplicaItFoundBehindBeforeItAnswers() {
+  void blockingReadRepairCompletesBeforeTheResponse() {
     StoreBench bench = bench(new Repair(true, 0, Hints.OFF, Trees.OFF, GRACE));
     int silent = missAWrite(bench);
     bench.heal();
@@ -168,7 +168,7 @@ class RepairTest {
   }
 
   @Test
-  void aReadMendsLateReplicasInTheBackground() {
+  void readRepairsStaleReplicasInTheBackground() {
     StoreBench bench = bench(new Repair(false, 1, Hints.OFF, Trees.OFF, GRACE));
     int silent = missAWrite(bench);
     bench.heal();
@@ -197,7 +197,7 @@ class RepairTest {
   }
 
   @Test
-  void hashTreesFindAndMendWhatDiffers() {
+  void merkleTreesFindAndRepairDifferences() {
     Trees often = new Trees(32, SimTime.SECOND / 10);
     StoreBench bench = bench(new Repair(false, 0, Hints.OFF, often, GRACE));
     for (int i = 0; i < 50; i++) {
@@ -208,13 +208,13 @@ class RepairTest {
     for (int i = 0; i < 20; i++) {
       bench.put(0, "key" + i, "w");
     }
-    long apart = rollups(bench);
+    long rollupsBefore = distinctRollups(bench);
 
     bench.heal();
     bench.runFor(2 * SimTime.MINUTE);
 
-    assertThat(apart).isEqualTo(2);
-    assertThat(rollups(bench)).isEqualTo(1);
+    assertThat(rollupsBefore).isEqualTo(2);
+    assertThat(distinctRollups(bench)).isEqualTo(1);
     assertThat(bench.store(2).row("key7").orElseThrow().values()).containsExactly("w");
     assertThat(bench.total(Counter.ROWS_MENDED)).isEqualTo(20);
     assertThat(bench.count(StoreEvent.TreeExchanged.class)).isPositive();
@@ -236,7 +236,7 @@ class RepairTest {
   }
 
   @Test
-  void otherNodesStandInForReplicasThatAreDown() {
+  void fallbackNodesReplaceReplicasThatAreDown() {
     KeyspaceSettings sloppy =
         KeyspaceSettings.of("main", Versioning.VECTOR_CLOCK).withSloppyQuorum();
     StoreSettings settings =
@@ -248,7 +248,7 @@ class RepairTest {
     bench.runFor(SimTime.MINUTE);
 
     ClientResponse written = bench.put(replicas.get(0), KEY, "v");
-    ClientResponse read = bench.get(bench.strangerTo(KEY), KEY);
+    ClientResponse read = bench.get(bench.nonReplicaOf(KEY), KEY);
     bench.heal();
     bench.runFor(SimTime.MINUTE);
 
@@ -262,7 +262,7 @@ class RepairTest {
   }
 
   @Test
-  void aSloppyQuorumTakesWritesEvenWhenNoReplicaIsUp() {
+  void sloppyQuorumAcceptsWritesEvenWhenNoReplicaIsUp() {
     KeyspaceSettings sloppy =
         KeyspaceSettings.of("main", Versioning.VECTOR_CLOCK).withSloppyQuorum();
     StoreBench bench = new StoreBench(1, 7, StoreSettings.of(sloppy));
@@ -270,7 +270,7 @@ class RepairTest {
     bench.cut((from, to) -> replicas.contains(from) != replicas.contains(to));
     bench.runFor(SimTime.MINUTE);
 
-    ClientResponse away = bench.put(bench.strangerTo(KEY), KEY, "away");
+    ClientResponse away = bench.put(bench.nonReplicaOf(KEY), KEY, "away");
     ClientResponse home = bench.put(replicas.get(0), KEY, "home");
     bench.heal();
     bench.runFor(SimTime.MINUTE);
@@ -280,7 +280,7 @@ class RepairTest {
     assertThat(bench.get(0, KEY).values()).containsExactlyInAnyOrder("home", "away");
   }
 
-  /** A write that the third replica does not hear of; returns that replica. */
+  /** Performs a write that the third replica misses, and returns that replica. */
   private static int missAWrite(StoreBench bench) {
     List<Integer> replicas = bench.replicasOf(KEY);
     bench.isolate(replicas.get(2));
@@ -290,7 +290,7 @@ class RepairTest {
     return replicas.get(2);
   }
 
-  private static long rollups(StoreBench bench) {
+  private static long distinctRollups(StoreBench bench) {
     return java.util.stream.IntStream.range(0, bench.size())
         .mapToLong(node -> bench.store(node).hashRollup())
         .distinct()

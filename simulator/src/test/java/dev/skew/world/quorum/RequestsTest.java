@@ -22,7 +22,7 @@ class RequestsTest {
   private final StoreBench bench = new StoreBench(1, 5, settings);
 
   @Test
-  void aReadFindsWhatWasWritten() {
+  void readReturnsTheWrittenValue() {
     for (int node = 0; node < 5; node++) {
       ClientResponse written = bench.put(node, "k" + node, "v" + node);
       ClientResponse read = bench.get((node + 3) % 5, "k" + node);
@@ -42,7 +42,7 @@ class RequestsTest {
 
   @Test
   void aWriteReachesAllItsReplicasAndNoOther() {
-    bench.put(bench.strangerTo(KEY), KEY, "v");
+    bench.put(bench.nonReplicaOf(KEY), KEY, "v");
     bench.runFor(SimTime.SECOND);
 
     for (int node = 0; node < 5; node++) {
@@ -64,7 +64,7 @@ class RequestsTest {
   }
 
   @Test
-  void nothingIsKnownOfAWriteThatTooFewAcknowledgedInTime() {
+  void timedOutWriteHasAnUnknownOutcome() {
     List<Integer> replicas = bench.replicasOf(KEY);
     bench.split(Set.of(replicas.get(0)));
 
@@ -108,7 +108,7 @@ class RequestsTest {
   }
 
   @Test
-  void aReadOfAllNeedsAll() {
+  void readAtConsistencyAllNeedsEveryReplica() {
     List<Integer> replicas = bench.replicasOf(KEY);
     bench.put(replicas.get(0), KEY, "v");
     bench.isolate(replicas.get(2));
@@ -120,7 +120,7 @@ class RequestsTest {
   }
 
   @Test
-  void aReadAsksAnotherReplicaWhenOneIsSlow() {
+  void readRetriesSpeculativelyWhenAReplicaIsSlow() {
     List<Integer> replicas = bench.replicasOf(KEY);
     bench.put(replicas.get(0), KEY, "v");
     bench.runFor(SimTime.SECOND);
@@ -145,27 +145,27 @@ class RequestsTest {
   }
 
   @Test
-  void aDeletionIsForgottenAfterItsGrace() {
+  void tombstoneIsPurgedAfterTheGracePeriod() {
     StoreSettings.Repair repair = StoreSettings.Repair.DEFAULT;
-    StoreSettings.Repair hasty =
+    StoreSettings.Repair shortGrace =
         new StoreSettings.Repair(true, 0, repair.hints(), repair.trees(), SimTime.MINUTE);
-    StoreBench forgetful = new StoreBench(1, 3, settings.with(hasty));
-    forgetful.put(0, KEY, "v");
-    forgetful.call(1, new Operation.Delete(KEY), "");
+    StoreBench purging = new StoreBench(1, 3, settings.with(shortGrace));
+    purging.put(0, KEY, "v");
+    purging.call(1, new Operation.Delete(KEY), "");
 
-    forgetful.runFor(30 * SimTime.SECOND);
-    int remembered = forgetful.store(0).rowCount();
-    forgetful.runFor(5 * SimTime.MINUTE);
+    purging.runFor(30 * SimTime.SECOND);
+    int rowsWithinGrace = purging.store(0).rowCount();
+    purging.runFor(5 * SimTime.MINUTE);
 
-    assertThat(remembered).isEqualTo(1);
+    assertThat(rowsWithinGrace).isEqualTo(1);
     for (int node = 0; node < 3; node++) {
-      assertThat(forgetful.store(node).rowCount()).isZero();
-      assertThat(forgetful.store(node).hashRollup()).isZero();
+      assertThat(purging.store(node).rowCount()).isZero();
+      assertThat(purging.store(node).hashRollup()).isZero();
     }
   }
 
   @Test
-  void whatNeedsConsensusIsRefused() {
+  void operationsThatNeedConsensusAreRejected() {
     ClientResponse compared = bench.call(0, new Operation.CompareAndSet(KEY, null, "v"), "");
     ClientResponse transaction =
         bench.call(0, new Operation.Transaction(List.of(new Operation.Put(KEY, "v"))), "");
@@ -176,7 +176,7 @@ class RequestsTest {
   }
 
   @Test
-  void aContextThatTheStoreNeverGaveOutIsRefused() {
+  void malformedContextIsRejected() {
     for (String context : List.of("x", "3:ab", "h1", "h1.x;", "2:k11:2", "99:k;", "-1:k;")) {
       ClientResponse written = bench.call(0, new Operation.Put(KEY, "v"), context);
 
@@ -186,7 +186,7 @@ class RequestsTest {
   }
 
   @Test
-  void moreCopiesThanNodesAreNeverAvailable() {
+  void quorumLargerThanTheClusterIsUnavailable() {
     StoreBench small = new StoreBench(1, 1, settings);
 
     ClientResponse written = small.put(0, KEY, "v");

@@ -94,7 +94,7 @@ class StorageEngineTest {
     flushes(100);
 
     for (int i = 0; i < 300; i++) {
-      bench.ask(0, new Operation.Get("k", Consistency.ONE), "");
+      bench.submit(0, new Operation.Get("k", Consistency.ONE), "");
     }
     int pending = bench.store(0).storage().pendingReads();
     bench.runFor(MINUTE);

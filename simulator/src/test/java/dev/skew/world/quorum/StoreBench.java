@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** Some store nodes, their disks and a network that does what a test tells it to. */
+/** A test harness of store nodes, their disks and a controllable network. */
 public final class StoreBench {
 
   private static final long EPOCH = 1_767_225_600_000_000_000L;
@@ -57,7 +57,7 @@ public final class StoreBench {
     StoreNode store;
     boolean isUp = true;
     boolean isDiskBroken;
-    int life;
+    int incarnation;
     long persisted;
     Revision installed;
 
@@ -111,14 +111,14 @@ public final class StoreBench {
     return hosts.get(node).id;
   }
 
-  /** Indexes of the nodes that keep a key, the first first. */
+  /** Indexes of a key's replicas, in preference order. */
   public List<Integer> replicasOf(String key) {
     int copies = settings.keyspaces().get(settings.keyspaceOf(key)).replication().copies();
     return ring.replicasOf(key, copies).stream().map(NodeId::index).toList();
   }
 
-  /** A node that does not keep the key. */
-  public int strangerTo(String key) {
+  /** A node that is not a replica of the key. */
+  public int nonReplicaOf(String key) {
     for (int i = 0; i < hosts.size(); i++) {
       if (!replicasOf(key).contains(i)) {
         return i;
@@ -127,8 +127,8 @@ public final class StoreBench {
     throw new AssertionError("every node keeps " + key);
   }
 
-  /** Sends a request; its answer will be among {@link #responses}. */
-  public long ask(int node, Operation operation, String context) {
+  /** Sends a request, whose response will be added to {@link #responses}. */
+  public long submit(int node, Operation operation, String context) {
     long id = ++lastRequest;
     feed(
         hosts.get(node),
@@ -136,14 +136,14 @@ public final class StoreBench {
     return id;
   }
 
-  /** An operator tells a node to do something. */
+  /** Sends an operator command to a node. */
   public void order(int node, StoreOrder order) {
     feed(hosts.get(node), new StoreInput.Ordered(order));
   }
 
-  /** Sends a request and runs until it is answered. */
+  /** Sends a request and runs until the response arrives. */
   public ClientResponse call(int node, Operation operation, String context) {
-    long id = ask(node, operation, context);
+    long id = submit(node, operation, context);
     long limit = now() + 60 * SimTime.SECOND;
     while (!responses.containsKey(id) && queue.nextDueNanos() < limit) {
       queue.runNext();
@@ -151,9 +151,9 @@ public final class StoreBench {
     return Optional.ofNullable(responses.get(id)).orElseThrow();
   }
 
-  /** An operator asks a node to bring a quarantine before the others; runs until it is answered. */
-  public ClientResponse order(int node, int about, boolean isLift, boolean isForced) {
-    long id = startOrder(node, about, isLift, isForced);
+  /** Has a node propose to impose or lift a quarantine, and runs until the response arrives. */
+  public ClientResponse order(int node, int target, boolean isLift, boolean isForced) {
+    long id = submitQuarantine(node, target, isLift, isForced);
     long limit = now() + 60 * SimTime.SECOND;
     while (!responses.containsKey(id) && queue.nextDueNanos() < limit) {
       queue.runNext();
@@ -161,10 +161,10 @@ public final class StoreBench {
     return Optional.ofNullable(responses.get(id)).orElseThrow();
   }
 
-  /** The same, without waiting; the answer will be among {@link #responses}. */
-  public long startOrder(int node, int about, boolean isLift, boolean isForced) {
+  /** Submits a quarantine command, whose response will be added to {@link #responses}. */
+  public long submitQuarantine(int node, int target, boolean isLift, boolean isForced) {
     long id = ++lastRequest;
-    NodeId member = hosts.get(about).id;
+    NodeId member = hosts.get(target).id;
     feed(hosts.get(node), new StoreInput.QuarantineOrdered(CLIENT, id, member, isLift, isForced));
     return id;
   }
@@ -173,12 +173,12 @@ public final class StoreBench {
     feed(hosts.get(node), new StoreInput.CompactionConfigured(isAutomatic, bytesPerSecond));
   }
 
-  /** Lets a node lie to its peers from now on. */
-  public void lie(int node, StoreLies lies) {
+  /** Makes a node send false data to its peers. */
+  public void makeByzantine(int node, StoreLies lies) {
     store(node).lie(lies, new Seed(node).fork("lies", "bench").random());
   }
 
-  /** Whom a node holds to be in quarantine, by index. */
+  /** Indexes of the members that a node considers quarantined. */
   public List<Integer> quarantinedAt(int node) {
     return store(node).quarantined().stream().map(NodeId::index).toList();
   }
@@ -187,8 +187,8 @@ public final class StoreBench {
     return call(node, new Operation.Put(key, value), "");
   }
 
-  /** A write that gets to one side only: it is cut off just when the row is to be sent. */
-  ClientResponse putHalfway(int node, String key, String value, Set<Integer> side) {
+  /** Performs a write that reaches only one side, by partitioning just as the row is sent. */
+  ClientResponse putPartially(int node, String key, String value, Set<Integer> side) {
     drop(
         (from, message) -> {
           if (message instanceof StoreMessage.Mutate) {
@@ -213,12 +213,12 @@ public final class StoreBench {
     }
   }
 
-  /** Cuts every link on which the predicate of sender and receiver holds. */
+  /** Cuts the links whose sender and receiver match the predicate. */
   public void cut(BiPredicate<Integer, Integer> links) {
     isCut = links;
   }
 
-  /** Loses the messages on which the predicate of sender and message holds. */
+  /** Drops the messages that match the predicate of sender and message. */
   public void drop(BiPredicate<Integer, StoreMessage> messages) {
     isDropped = messages;
   }
@@ -227,7 +227,7 @@ public final class StoreBench {
     cut((from, to) -> from == node || to == node);
   }
 
-  /** Cuts the nodes of one side off from the others. */
+  /** Partitions the given nodes from the others. */
   public void split(Set<Integer> side) {
     Set<Integer> copy = new HashSet<>(side);
     cut((from, to) -> copy.contains(from) != copy.contains(to));
@@ -243,15 +243,15 @@ public final class StoreBench {
     hosts.get(node).isDiskBroken = isBroken;
   }
 
-  /** Everything that was not synced is lost. */
+  /** Crashes a node, which loses its unsynced records. */
   public void crash(int node) {
     Host host = hosts.get(node);
     host.isUp = false;
-    host.life++;
+    host.incarnation++;
     host.store = host.store.afterCrash(host.persisted, host.installed);
   }
 
-  /** Puts another version on a node and restarts its process. */
+  /** Installs a revision on a node and restarts its process. */
   public void deploy(int node, Revision revision) {
     hosts.get(node).installed = revision;
     if (hosts.get(node).isUp) {
@@ -264,11 +264,11 @@ public final class StoreBench {
     queue.schedule(now() + SimTime.SECOND, payload -> restart(host.id.index()), null);
   }
 
-  /** Starts a node again, unless it runs. */
+  /** Restarts a node, unless it is running. */
   public void restart(int node) {
     Host host = hosts.get(node);
     if (!host.isUp) {
-      if (!host.installed.equals(host.store.revision())) { // put there while the node was down
+      if (!host.installed.equals(host.store.revision())) { // installed while the node was down
         host.store = host.store.afterCrash(host.persisted, host.installed);
       }
       host.isUp = true;
@@ -284,7 +284,7 @@ public final class StoreBench {
     return hosts.stream().mapToLong(host -> host.store.counters().get(counter)).sum();
   }
 
-  /** Whether all replicas of the key hold the same. */
+  /** Whether all replicas of the key have the same row. */
   public boolean agree(String key) {
     return replicasOf(key).stream()
             .map(node -> store(node).row(key).map(Row::hash).orElse(0L))
@@ -308,7 +308,7 @@ public final class StoreBench {
         answeredAt.put(respond.response().id(), now());
       } else if (effect instanceof StoreEffect.SetTimer timer) {
         long delay = host.clock.virtualDelay(now(), timer.localNanos());
-        later(host, delay, new StoreInput.TimerFired(timer.token()));
+        scheduleInput(host, delay, new StoreInput.TimerFired(timer.token()));
       } else if (effect instanceof StoreEffect.Append append) {
         append(host, append);
       } else if (effect instanceof StoreEffect.Adopt adopt) {
@@ -316,7 +316,7 @@ public final class StoreBench {
       } else if (effect instanceof StoreEffect.Sync sync) {
         persist(host, sync.token());
       } else if (effect instanceof StoreEffect.Transfer transfer) {
-        later(
+        scheduleInput(
             host, transferNanos, new StoreInput.Transferred(transfer.token(), !host.isDiskBroken));
       } else if (effect instanceof StoreEffect.Note note) {
         events.add(note.event());
@@ -326,18 +326,18 @@ public final class StoreBench {
 
   private void append(Host host, StoreEffect.Append append) {
     if (host.isDiskBroken) {
-      later(host, diskNanos, new StoreInput.AppendFailed(append.token()));
+      scheduleInput(host, diskNanos, new StoreInput.AppendFailed(append.token()));
     } else if (append.isSyncWanted()) {
       persist(host, append.token());
     }
   }
 
   private void persist(Host host, long token) {
-    int life = host.life;
+    int incarnation = host.incarnation;
     queue.schedule(
         now() + diskNanos,
         payload -> {
-          if (host.life == life) {
+          if (host.incarnation == incarnation) {
             host.persisted = Math.max(host.persisted, token);
             feed(host, new StoreInput.Persisted(token));
           }
@@ -368,12 +368,12 @@ public final class StoreBench {
     }
   }
 
-  private void later(Host host, long delay, StoreInput input) {
-    int life = host.life;
+  private void scheduleInput(Host host, long delay, StoreInput input) {
+    int incarnation = host.incarnation;
     queue.schedule(
         now() + delay,
         payload -> {
-          if (host.life == life) {
+          if (host.incarnation == incarnation) {
             feed(host, input);
           }
         },

@@ -45,7 +45,7 @@ class VersioningTest {
   }
 
   @Test
-  void theContextOfOneKeySaysNothingAboutAnother() {
+  void contextOfOneKeyDoesNotCoverAnother() {
     StoreBench bench = bench(Versioning.VECTOR_CLOCK);
     bench.put(0, "k2", "other");
     String context = "";
@@ -94,7 +94,7 @@ class VersioningTest {
   }
 
   @Test
-  void siblingsOfTheSameValueAreNoConflict() {
+  void siblingsWithTheSameValueAreNotAConflict() {
     StoreBench bench = bench(Versioning.VECTOR_CLOCK);
 
     bench.put(0, KEY, "same");
@@ -122,16 +122,16 @@ class VersioningTest {
 
     ClientResponse refused = bench.put(0, KEY, "v3");
     String context = bench.get(0, KEY).context();
-    ClientResponse informed = bench.call(0, new Operation.Put(KEY, "v4"), context);
+    ClientResponse withContext = bench.call(0, new Operation.Put(KEY, "v4"), context);
 
     assertThat(refused.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(refused.error())
         .isEqualTo("too many siblings (3); read the key and write with its context");
-    assertThat(informed.outcome()).isEqualTo(Outcome.OK);
+    assertThat(withContext.outcome()).isEqualTo(Outcome.OK);
   }
 
   @Test
-  void aDeletionDoesNotTakeAWriteAlongThatItDidNotSee() {
+  void deleteKeepsAConcurrentWrite() {
     StoreBench bench = bench(Versioning.VECTOR_CLOCK);
     bench.put(0, KEY, "seen");
     String context = bench.get(0, KEY).context();
@@ -143,7 +143,7 @@ class VersioningTest {
   }
 
   @Test
-  void skewLosesWritesWhenTheLastOneWins() {
+  void skewLosesWritesUnderLastWriteWins() {
     StoreBench bench = bench(Versioning.LAST_WRITE_WINS);
     bench.clock(0).step(0, 300 * SimTime.SECOND);
     bench.put(0, KEY, "from the future");
@@ -176,47 +176,47 @@ class VersioningTest {
     bench.clock(0).step(0, 400 * SimTime.MILLISECOND);
 
     String context = bench.put(0, KEY, "first").context();
-    bench.call(bench.strangerTo(KEY), new Operation.Put(KEY, "second"), context);
+    bench.call(bench.nonReplicaOf(KEY), new Operation.Put(KEY, "second"), context);
 
     assertThat(bench.get(2, KEY).values()).containsExactly("second");
     assertThat(context).startsWith("h");
   }
 
   @Test
-  void hybridTimeFollowsAMadClockAndLosesNothing() {
+  void hybridTimeFollowsAFaultyClockAndLosesNothing() {
     StoreBench bench = bench(Versioning.HLC);
-    int mad = bench.replicasOf(KEY).get(0);
-    int stranger = bench.strangerTo(KEY);
-    bench.clock(mad).step(0, 3_600 * SimTime.SECOND);
+    int skewed = bench.replicasOf(KEY).get(0);
+    int nonReplica = bench.nonReplicaOf(KEY);
+    bench.clock(skewed).step(0, 3_600 * SimTime.SECOND);
 
-    bench.put(mad, KEY, "from the future");
-    ClientResponse written = bench.put(stranger, KEY, "later");
+    bench.put(skewed, KEY, "from the future");
+    ClientResponse written = bench.put(nonReplica, KEY, "later");
 
     assertThat(written.outcome()).isEqualTo(Outcome.OK);
-    assertThat(bench.get(mad, KEY).values()).containsExactly("later");
-    assertThat(bench.store(stranger).hybridTime().wallNanos())
-        .isGreaterThan(bench.clock(stranger).wallNanos(bench.now()) + 3_590 * SimTime.SECOND);
+    assertThat(bench.get(skewed, KEY).values()).containsExactly("later");
+    assertThat(bench.store(nonReplica).hybridTime().wallNanos())
+        .isGreaterThan(bench.clock(nonReplica).wallNanos(bench.now()) + 3_590 * SimTime.SECOND);
   }
 
   @Test
-  void whatAReplicaHadBeforeItsCrashIsWrittenOverToo() {
+  void rowsWrittenBeforeACrashAreOverwrittenToo() {
     StoreBench bench = bench(Versioning.HLC);
-    int mad = bench.replicasOf(KEY).get(0);
-    bench.clock(mad).step(0, 3_600 * SimTime.SECOND);
-    bench.put(mad, KEY, "from the future");
+    int skewed = bench.replicasOf(KEY).get(0);
+    bench.clock(skewed).step(0, 3_600 * SimTime.SECOND);
+    bench.put(skewed, KEY, "from the future");
     bench.runFor(SimTime.SECOND);
     for (int replica : bench.replicasOf(KEY)) {
       bench.crash(replica);
       bench.restart(replica);
     }
 
-    bench.put(bench.strangerTo(KEY), KEY, "later");
+    bench.put(bench.nonReplicaOf(KEY), KEY, "later");
 
-    assertThat(bench.get(mad, KEY).values()).containsExactly("later");
+    assertThat(bench.get(skewed, KEY).values()).containsExactly("later");
   }
 
   @Test
-  void commitWaitDoesNotWaitForAMadClock() {
+  void commitWaitIsCappedForAFaultyClock() {
     KeyspaceSettings keyspace = KeyspaceSettings.of("main", Versioning.HLC).withCommitWait();
     StoreBench bench = new StoreBench(1, 5, StoreSettings.of(keyspace));
     bench.clock(0).step(0, 3_600 * SimTime.SECOND);
@@ -245,10 +245,10 @@ class VersioningTest {
     bench.clock(1).step(0, -9 * SimTime.MILLISECOND);
 
     bench.put(0, KEY, "first");
-    long took = bench.now();
+    long elapsedNanos = bench.now();
     bench.put(1, KEY, "second");
 
-    assertThat(took).isBetween(20 * SimTime.MILLISECOND, 24 * SimTime.MILLISECOND);
+    assertThat(elapsedNanos).isBetween(20 * SimTime.MILLISECOND, 24 * SimTime.MILLISECOND);
     assertThat(bench.get(2, KEY).values()).containsExactly("second");
     assertThat(bench.total(Counter.COMMIT_WAITS)).isEqualTo(2);
     assertThat(bench.total(Counter.COMMIT_WAIT_NANOS))
@@ -257,25 +257,25 @@ class VersioningTest {
   }
 
   @Test
-  void aClockThatBreaksItsBoundIsCaughtByItsVictims() {
+  void lostWriteRevealsAClockOutsideItsBound() {
     StoreBench bench =
         new StoreBench(
             1,
             5,
             StoreSettings.of(
                 KeyspaceSettings.of("main", Versioning.LAST_WRITE_WINS).withCommitWait()));
-    int mad = bench.strangerTo(KEY);
-    bench.clock(mad).step(0, 300 * SimTime.SECOND);
+    int skewed = bench.nonReplicaOf(KEY);
+    bench.clock(skewed).step(0, 300 * SimTime.SECOND);
 
-    bench.put(mad, KEY, "from the future");
-    bench.put((mad + 1) % 5, KEY, "lost");
+    bench.put(skewed, KEY, "from the future");
+    bench.put((skewed + 1) % 5, KEY, "lost");
     bench.runFor(SimTime.SECOND);
 
     assertThat(bench.total(Counter.CONFLICTS_DETECTED)).isEqualTo(1);
   }
 
   @Test
-  void oneNodesTimestampsOrderAllWritesWhateverTheOtherClocksSay() {
+  void timestampAuthorityOrdersWritesRegardlessOfOtherClocks() {
     StoreBench bench = bench(Versioning.DB_TIMESTAMP);
     bench.clock(3).step(0, 300 * SimTime.SECOND);
 
@@ -341,8 +341,8 @@ class VersioningTest {
     bench.put(one, KEY, "add bread");
     bench.runFor(SimTime.SECOND);
 
-    bench.ask(one, new Operation.Put(KEY, "remove milk"), "");
-    bench.ask(other, new Operation.Put(KEY, "add milk"), "");
+    bench.submit(one, new Operation.Put(KEY, "remove milk"), "");
+    bench.submit(other, new Operation.Put(KEY, "add milk"), "");
     bench.put(one, KEY, "remove bread");
     bench.runFor(SimTime.SECOND);
 

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * A member votes for at most one candidate in a term (paper §5.2): what proves that one did not.
- */
+/** Tests the detection of members that vote twice in a term (paper §5.2). */
 class BallotBookTest {
 
   private static final NodeId A = new NodeId(0, "etcd-0");
@@ -51,7 +49,7 @@ class BallotBookTest {
   }
 
   @Test
-  void whoWasProvedToLieIsNotProvedToLieAgain() {
+  void onlyTheFirstDoubleVoteOfAMemberIsReported() {
     book.enter(new Ballot(7, C, A));
     book.enter(new Ballot(7, C, B));
     book.enter(new Ballot(8, C, A));
@@ -61,7 +59,7 @@ class BallotBookTest {
   }
 
   @Test
-  void theBallotsOfAProofProveItToSomebodyElse() {
+  void ballotsOfAProofConvinceAnotherMember() {
     BallotBook other = new BallotBook();
     DoubleVote proof = new DoubleVote(7, C, A, B);
 
@@ -82,7 +80,7 @@ class BallotBookTest {
   }
 
   @Test
-  void ofTermsLongPastNothingIsKept() {
+  void ballotsOfOldTermsAreDiscarded() {
     for (long term = 1; term <= BallotBook.KEPT_TERMS + 1; term++) {
       book.enter(new Ballot(term, C, A));
     }

@@ -9,18 +9,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster to which anything may happen next: messages are lost, doubled and overtaken, disks take
- * their time, members crash, lose what they had not synced, and come back, clocks run unevenly,
- * networks split and the group changes. All chosen by one seed.
+ * Runs a cluster under seeded random faults: lost, duplicated and reordered messages, slow disks,
+ * crashes that lose unsynced writes, uneven clocks, partitions and membership changes.
  */
 final class ChaosRun {
 
   /**
-   * What may go wrong.
+   * The enabled faults.
    *
-   * @param lossPercent of messages
-   * @param duplicationPercent of messages
-   * @param slowClock n1 ticks a fifth as often as the others
+   * @param lossPercent the percentage of lost messages
+   * @param duplicationPercent the percentage of duplicated messages
+   * @param slowClock whether n1 ticks a fifth as often as the others
    */
   record Faults(
       int lossPercent,
@@ -37,7 +36,7 @@ final class ChaosRun {
 
   private static final List<Kind> KINDS = List.of(Kind.ADD_VOTER, Kind.ADD_LEARNER, Kind.REMOVE);
   private static final int NODES = 5;
-  private static final int REACH = 12; // how far a message may be overtaken
+  private static final int REORDER_WINDOW = 12; // how far a message may be reordered
 
   private final TestCluster cluster;
   private final RandomSource random;
@@ -77,17 +76,17 @@ final class ChaosRun {
     } else if (choice < 520) {
       tick();
     } else if (choice < 800) {
-      serveDisk(any());
+      serveDisk(randomMember());
     } else if (choice < 870) {
       propose();
     } else if (choice < 920) {
       read();
     } else {
-      disturb(choice);
+      injectFault(choice);
     }
   }
 
-  private void disturb(int choice) {
+  private void injectFault(int choice) {
     if (choice < 930) {
       crash();
     } else if (choice < 950) {
@@ -97,13 +96,13 @@ final class ChaosRun {
     } else if (choice < 970) {
       compact();
     } else if (choice < 975) {
-      step(any(), new RaftInput.TransferLeadership(anyId()));
+      step(randomMember(), new RaftInput.TransferLeadership(randomId()));
     } else if (choice < 985) {
       change();
     } else if (choice < 992) {
-      step(any(), new RaftInput.PeerUnreachable(anyId()));
+      step(randomMember(), new RaftInput.PeerUnreachable(randomId()));
     } else {
-      step(any(), new RaftInput.SnapshotSent(anyId(), random.nextBoolean(0.5)));
+      step(randomMember(), new RaftInput.SnapshotSent(randomId(), random.nextBoolean(0.5)));
     }
   }
 
@@ -112,7 +111,7 @@ final class ChaosRun {
     if (inFlight.isEmpty()) {
       return;
     }
-    int position = random.nextInt(Math.min(REACH, inFlight.size()));
+    int position = random.nextInt(Math.min(REORDER_WINDOW, inFlight.size()));
     TestCluster.Envelope envelope =
         random.nextInt(100) < faults.duplicationPercent()
             ? inFlight.get(position)
@@ -121,13 +120,13 @@ final class ChaosRun {
     boolean lost = random.nextInt(100) < faults.lossPercent();
     if (!lost
         && cluster.isConnected(envelope.from(), envelope.to())
-        && target.takes(envelope.message())) {
+        && target.accepts(envelope.message())) {
       step(target, new RaftInput.Receive(envelope.from(), envelope.message()));
     }
   }
 
   private void tick() {
-    TestMember member = any();
+    TestMember member = randomMember();
     boolean late = faults.slowClock() && member.id.index() == 0 && random.nextBoolean(0.8);
     if (!late) {
       step(member, RaftInput.Tick.INSTANCE);
@@ -146,25 +145,25 @@ final class ChaosRun {
   }
 
   private void propose() {
-    step(any(), RaftInput.Propose.of(new Fixtures.Text("p" + proposals++)));
+    step(randomMember(), RaftInput.Propose.of(new Fixtures.Text("p" + proposals++)));
   }
 
   private void read() {
-    TestMember member = any();
+    TestMember member = randomMember();
     if (member.up) {
       cluster.beginRead(member);
     }
   }
 
   private void crash() {
-    TestMember member = any();
+    TestMember member = randomMember();
     if (faults.crashes() && member.up) {
       member.crash(random.nextInt(member.disk.unsynced() + 1));
     }
   }
 
   private void restart() {
-    TestMember member = any();
+    TestMember member = randomMember();
     if (!member.up) {
       restart(member);
     }
@@ -183,7 +182,7 @@ final class ChaosRun {
   }
 
   private void compact() {
-    TestMember member = any();
+    TestMember member = randomMember();
     if (member.up && member.state.applied() > member.state.log().snapshot().index() + 5) {
       member.compact("image" + compactions++);
     }
@@ -192,7 +191,7 @@ final class ChaosRun {
   private void change() {
     if (faults.changes()) {
       Kind kind = KINDS.get(random.nextInt(KINDS.size()));
-      step(any(), new RaftInput.ProposeChange(new MembershipChange(kind, anyId())));
+      step(randomMember(), new RaftInput.ProposeChange(new MembershipChange(kind, randomId())));
     }
   }
 
@@ -202,16 +201,16 @@ final class ChaosRun {
     }
   }
 
-  private TestMember any() {
-    return cluster.member(anyId());
+  private TestMember randomMember() {
+    return cluster.member(randomId());
   }
 
-  private NodeId anyId() {
+  private NodeId randomId() {
     List<NodeId> ids = cluster.ids();
     return ids.get(random.nextInt(ids.size()));
   }
 
-  /** Everything is repaired; then the members have this long to agree. */
+  /** Repairs all faults, then runs the given number of rounds for the members to converge. */
   void settle(int rounds) {
     cluster.heal();
     cluster.ids().stream().map(cluster::member).filter(each -> !each.up).forEach(this::restart);
@@ -235,7 +234,7 @@ final class ChaosRun {
     }
   }
 
-  /** The transport tells in the end that a lost snapshot is lost. */
+  /** Eventually reports lost snapshots as failed, as the transport would. */
   private void reportSnapshots(TestMember member, int round) {
     if (round % 20 != 19 || !member.state.isLeader()) {
       return;
@@ -247,7 +246,7 @@ final class ChaosRun {
     }
   }
 
-  /** Why the members do not agree, null when they do. */
+  /** Describes how the members differ, or returns null if they agree. */
   @Nullable String disagreement() {
     TestMember leader = null;
     for (NodeId id : cluster.ids()) {
@@ -258,7 +257,7 @@ final class ChaosRun {
       }
     }
     if (leader == null) {
-      return "nobody leads";
+      return "no leader";
     }
     for (NodeId id : leader.state.configuration().members()) {
       RaftState state = cluster.state(id);

@@ -4,11 +4,11 @@ import static dev.skew.world.raft.Fixtures.N1;
 import static dev.skew.world.raft.Fixtures.N2;
 import static dev.skew.world.raft.Fixtures.N3;
 import static dev.skew.world.raft.Fixtures.THREE;
+import static dev.skew.world.raft.Fixtures.afterHeartbeat;
 import static dev.skew.world.raft.Fixtures.all;
 import static dev.skew.world.raft.Fixtures.candidate;
 import static dev.skew.world.raft.Fixtures.follower;
 import static dev.skew.world.raft.Fixtures.leader;
-import static dev.skew.world.raft.Fixtures.led;
 import static dev.skew.world.raft.Fixtures.nodes;
 import static dev.skew.world.raft.Fixtures.receive;
 import static dev.skew.world.raft.Fixtures.sent;
@@ -57,7 +57,7 @@ class ElectionTest {
   }
 
   @Test
-  void timeoutsAreDrawnFromTenToNineteenTicksAlikeOften() {
+  void timeoutsAreUniformFromTenToNineteenTicks() {
     TreeMap<Integer, Integer> counts = new TreeMap<>();
     for (int seed = 0; seed < 2000; seed++) {
       RaftState state =
@@ -87,11 +87,11 @@ class ElectionTest {
   }
 
   @Test
-  void aLeaderHeardInTimeKeepsAFollowerFromCampaigning() {
+  void timelyHeartbeatsKeepAFollowerFromCampaigning() {
     RaftState state = follower(1);
 
     for (int i = 0; i < 100; i++) {
-      state = led(ticked(state, 9), N2);
+      state = afterHeartbeat(ticked(state, 9), N2);
     }
 
     assertThat(state.role()).isEqualTo(Role.FOLLOWER);
@@ -100,7 +100,7 @@ class ElectionTest {
   }
 
   @Test
-  void candidateAsksEveryOtherVoterAndWritesItsOwnVoteFirst() {
+  void candidatePersistsItsVoteAndThenRequestsVotes() {
     RaftStep step = RaftCore.step(follower(1, 1, 1), new RaftInput.Campaign());
 
     VoteRequest request = new VoteRequest(2, 2, 1, false);
@@ -134,7 +134,7 @@ class ElectionTest {
   }
 
   @Test
-  void aStrangersVoteDoesNotCount() {
+  void voteOfANonMemberDoesNotCount() {
     RaftState state = candidate(2, THREE);
 
     RaftStep step = receive(state, Fixtures.N5, new VoteResponse(2, true));
@@ -182,7 +182,7 @@ class ElectionTest {
   }
 
   @Test
-  void candidateThatNobodyAnswersTriesAgainInTheNextTerm() {
+  void candidateWithoutResponsesRetriesInTheNextTerm() {
     RaftState state = candidate(2, THREE);
 
     RaftState next = ticked(state, state.electionTimeout());
@@ -216,7 +216,7 @@ class ElectionTest {
   }
 
   @Test
-  void voterGrantsOneVoteATermAndWritesItFirst() {
+  void voterGrantsOneVotePerTermAndPersistsItFirst() {
     RaftStep first = receive(follower(1), N2, new VoteRequest(2, 0, 0, false));
     RaftStep second = receive(first.state(), N3, new VoteRequest(2, 0, 0, false));
     RaftStep again = receive(first.state(), N2, new VoteRequest(2, 0, 0, false));
@@ -272,7 +272,7 @@ class ElectionTest {
   }
 
   @Test
-  void learnerNeverCampaignsButVotesWhenAsked() {
+  void learnerNeverCampaignsButVotesOnRequest() {
     Configuration configuration = new Configuration(List.of(N2, N3), List.of(N1));
     RaftState state =
         RaftState.recover(
@@ -283,11 +283,11 @@ class ElectionTest {
             new Seed(1).random());
 
     RaftState waited = ticked(state, 100);
-    RaftStep asked = receive(waited, N2, new VoteRequest(2, 0, 0, false));
+    RaftStep requested = receive(waited, N2, new VoteRequest(2, 0, 0, false));
 
     assertThat(waited.role()).isEqualTo(Role.FOLLOWER);
     assertThat(waited.term()).isEqualTo(1);
-    assertThat(sent(asked)).containsExactly(new VoteResponse(2, true));
+    assertThat(sent(requested)).containsExactly(new VoteResponse(2, true));
   }
 
   @Test
@@ -309,7 +309,7 @@ class ElectionTest {
   }
 
   @Test
-  void leaderIgnoresTheOrderToCampaign() {
+  void leaderIgnoresTheCampaignInput() {
     RaftState state = leader(2, THREE);
 
     RaftStep step = RaftCore.step(state, new RaftInput.Campaign());
@@ -319,8 +319,8 @@ class ElectionTest {
   }
 
   @Test
-  void noticesTellWhatEtcdWouldLog() {
-    RaftStep campaign = RaftCore.step(led(follower(1), N2), new RaftInput.Campaign());
+  void noticesMatchEtcdLogMessages() {
+    RaftStep campaign = RaftCore.step(afterHeartbeat(follower(1), N2), new RaftInput.Campaign());
     RaftStep won = receive(campaign.state(), N3, new VoteResponse(2, true));
 
     assertThat(all(RaftNotice.class, campaign))

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Members, logs and inputs that tests speak of. */
+/** Members, logs and inputs for the Raft tests. */
 final class Fixtures {
 
   static final NodeId N1 = new NodeId(0, "n1");
@@ -19,7 +19,7 @@ final class Fixtures {
 
   private Fixtures() {}
 
-  /** A command that is nothing but its text. */
+  /** A command that consists of a text. */
   record Text(String text) implements Command {
 
     @Override
@@ -77,7 +77,7 @@ final class Fixtures {
     return EntryList.of(entries);
   }
 
-  /** n1 of three, as it comes up with a log of these terms. */
+  /** n1 of three voters, recovered with a log of these terms. */
   static RaftState follower(long term, long... terms) {
     return follower(RaftSettings.ETCD, THREE, new HardState(term, null, 0), terms);
   }
@@ -101,7 +101,7 @@ final class Fixtures {
     return elected(candidate(term, voters, terms));
   }
 
-  /** A candidate that got every vote. */
+  /** A candidate after it has won the election. */
   static RaftState elected(RaftState candidate) {
     RaftState state = candidate;
     for (NodeId voter : candidate.configuration().voters()) {
@@ -120,7 +120,7 @@ final class Fixtures {
     return RaftCore.step(state, RaftInput.Propose.of(new Text(text)));
   }
 
-  /** The state after some ticks, whatever they caused. */
+  /** The state after some ticks, discarding their effects. */
   static RaftState ticked(RaftState state, int ticks) {
     RaftState next = state;
     for (int i = 0; i < ticks; i++) {
@@ -129,8 +129,8 @@ final class Fixtures {
     return next;
   }
 
-  /** A follower that just heard a leader in its own term. */
-  static RaftState led(RaftState state, NodeId leader) {
+  /** A follower that has just received a heartbeat in its own term. */
+  static RaftState afterHeartbeat(RaftState state, NodeId leader) {
     return receive(state, leader, new RaftMessage.Heartbeat(state.term(), 0, 0, 0)).state();
   }
 
@@ -155,7 +155,7 @@ final class Fixtures {
     return found;
   }
 
-  /** The messages of a step, whoever they go to. */
+  /** The messages of a step, to any recipient. */
   static List<RaftMessage> sent(RaftStep step) {
     List<RaftMessage> messages = new ArrayList<>();
     for (RaftEffect.Send send : all(RaftEffect.Send.class, step)) {
@@ -182,7 +182,7 @@ final class Fixtures {
   static Progress progress(RaftState state, NodeId member) {
     Progress progress = state.progress(member);
     if (progress == null) {
-      throw new AssertionError(member + " is a stranger to " + state);
+      throw new AssertionError(member + " is not a member of " + state);
     }
     return progress;
   }

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 /** The follower's side of paper §5.3. */
 class FollowerTest {
 
-  private static final RaftSettings NEWER = RaftSettings.ETCD.withRelease(EtcdRelease.V3_5);
+  private static final RaftSettings ETCD_3_5 = RaftSettings.ETCD.withRelease(EtcdRelease.V3_5);
 
   @Test
-  void followerAppendsWhatFollowsOnItsLogAndWritesItBeforeItAnswers() {
+  void followerPersistsMatchingEntriesBeforeItResponds() {
     RaftState state = follower(2, 1, 1);
 
     RaftStep step = receive(state, N2, new AppendEntries(2, 2, 1, 1, entriesFrom(3, 2, 2)));
@@ -37,7 +37,7 @@ class FollowerTest {
   }
 
   @Test
-  void followerLacksTheEntryBefore() {
+  void followerRejectsAMissingPreviousEntry() {
     RaftState state = follower(2, 1, 1);
 
     RaftStep step = receive(state, N2, new AppendEntries(2, 3, 2, 0, entriesFrom(4, 2)));
@@ -47,7 +47,7 @@ class FollowerTest {
   }
 
   @Test
-  void followerHoldsAnotherEntryBefore() {
+  void followerRejectsAConflictingPreviousEntry() {
     RaftState state = follower(3, 1, 1, 1);
 
     RaftStep step = receive(state, N2, new AppendEntries(3, 2, 2, 0, entriesFrom(3, 3)));
@@ -57,7 +57,7 @@ class FollowerTest {
   }
 
   @Test
-  void conflictingEntriesGiveWayToTheLeaders() {
+  void leaderOverwritesConflictingEntries() {
     RaftState state = follower(4, 1, 1, 2, 2, 2);
 
     RaftStep step = receive(state, N2, new AppendEntries(4, 2, 1, 0, entriesFrom(3, 3, 4)));
@@ -67,7 +67,7 @@ class FollowerTest {
   }
 
   @Test
-  void conflictInTheMiddleOfAMessageKeepsWhatAgrees() {
+  void conflictInTheMiddleOfAMessageKeepsTheMatchingPrefix() {
     RaftState state = follower(4, 1, 1, 2, 2);
 
     RaftStep step = receive(state, N2, new AppendEntries(4, 1, 1, 0, entriesFrom(2, 1, 2, 4, 4)));
@@ -79,7 +79,7 @@ class FollowerTest {
   }
 
   @Test
-  void messageThatCameLateOrTwiceTakesNothingAway() {
+  void delayedOrDuplicateMessageDoesNotTruncateTheLog() {
     RaftState state = follower(2, 1, 1, 2, 2);
 
     RaftStep step = receive(state, N2, new AppendEntries(2, 1, 1, 0, entriesFrom(2, 1)));
@@ -99,7 +99,7 @@ class FollowerTest {
   }
 
   @Test
-  void followerCommitsNothingThatItMayHoldDifferently() {
+  void followerCommitsOnlyUpToTheLastMatchedEntry() {
     RaftState state = follower(2, 1, 1, 1);
 
     RaftStep step = receive(state, N2, new AppendEntries(2, 1, 1, 9, entriesFrom(2, 1)));
@@ -108,7 +108,7 @@ class FollowerTest {
   }
 
   @Test
-  void commitIndexNeverFalls() {
+  void commitIndexNeverDecreases() {
     RaftState state = follower(RaftSettings.ETCD, THREE, new HardState(2, null, 3), 1, 1, 2);
 
     RaftStep step = receive(state, N2, new Heartbeat(2, 1, 0, 0));
@@ -117,7 +117,7 @@ class FollowerTest {
   }
 
   @Test
-  void heartbeatCommitsWhatTheLeaderSays() {
+  void heartbeatAdvancesTheCommitIndex() {
     RaftState state = follower(2, 1, 1, 2);
 
     RaftStep step = receive(state, N2, new Heartbeat(2, 2, 77, 5));
@@ -131,7 +131,7 @@ class FollowerTest {
   }
 
   @Test
-  void memberThatLostItsLogEndsAsEtcdDoes() {
+  void memberThatLostItsLogPanicsLikeEtcd() {
     RaftState state = follower(2, 1);
 
     RaftStep beyond = receive(state, N2, new Heartbeat(2, 5, 0, 0));
@@ -148,8 +148,8 @@ class FollowerTest {
   }
 
   @Test
-  void newerReleaseNamesThePlaceWhereTheTermsCanMeet() {
-    RaftState state = follower(NEWER, THREE, new HardState(6, null, 0), 1, 1, 1, 5, 5, 5);
+  void etcd35HintsAtTheLastPossibleMatch() {
+    RaftState state = follower(ETCD_3_5, THREE, new HardState(6, null, 0), 1, 1, 1, 5, 5, 5);
 
     RaftStep step = receive(state, N2, new AppendEntries(6, 6, 3, 0, EntryList.EMPTY));
 
@@ -157,14 +157,14 @@ class FollowerTest {
   }
 
   @Test
-  void newerReleaseSkipsWholeTermsOnBothSides() {
-    assertThat(rejections(NEWER)).isEqualTo(1);
+  void etcd35SkipsWholeTermsOnBothSides() {
+    assertThat(rejections(ETCD_3_5)).isEqualTo(1);
     assertThat(rejections(RaftSettings.ETCD)).isGreaterThan(5);
   }
 
-  /** How often a follower of long uncommitted terms says no before it is repaired. */
+  /** Counts the rejections before a follower with long uncommitted terms is repaired. */
   private static int rejections(RaftSettings settings) {
-    long[] agreed = {1, 1, 1};
+    long[] commonPrefix = {1, 1, 1};
     RaftState leader =
         RaftState.recover(
             settings,
@@ -193,7 +193,8 @@ class FollowerTest {
       step = receive(leader, N2, response);
       leader = step.state();
     }
-    assertThat(terms(behind.log())).startsWith(agreed[0], agreed[1], agreed[2], 4L);
+    assertThat(terms(behind.log()))
+        .startsWith(commonPrefix[0], commonPrefix[1], commonPrefix[2], 4L);
     return rejections;
   }
 }

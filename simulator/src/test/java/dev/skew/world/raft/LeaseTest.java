@@ -5,10 +5,10 @@ import static dev.skew.world.raft.Fixtures.N2;
 import static dev.skew.world.raft.Fixtures.N3;
 import static dev.skew.world.raft.Fixtures.THREE;
 import static dev.skew.world.raft.Fixtures.accepted;
+import static dev.skew.world.raft.Fixtures.afterHeartbeat;
 import static dev.skew.world.raft.Fixtures.all;
 import static dev.skew.world.raft.Fixtures.follower;
 import static dev.skew.world.raft.Fixtures.leader;
-import static dev.skew.world.raft.Fixtures.led;
 import static dev.skew.world.raft.Fixtures.nodes;
 import static dev.skew.world.raft.Fixtures.receive;
 import static dev.skew.world.raft.Fixtures.sent;
@@ -23,12 +23,12 @@ import dev.skew.world.raft.RaftMessage.VoteRequest;
 import dev.skew.world.raft.RaftMessage.VoteResponse;
 import org.junit.jupiter.api.Test;
 
-/** Check-quorum and leases (thesis §6.2, §4.2.3), as recorded of etcd 3.4. */
+/** Check-quorum and leases (thesis §6.2, §4.2.3), as observed in etcd 3.4. */
 class LeaseTest {
 
   @Test
-  void voterThatHeardItsLeaderLatelyIgnoresACandidate() {
-    RaftState state = ticked(led(follower(4, 1), N3), 9);
+  void voterIgnoresACandidateDuringTheLease() {
+    RaftState state = ticked(afterHeartbeat(follower(4, 1), N3), 9);
 
     RaftStep step = receive(state, N2, new VoteRequest(5, 9, 4, false));
 
@@ -38,8 +38,8 @@ class LeaseTest {
   }
 
   @Test
-  void voterListensAgainAfterTenTicks() {
-    RaftState heard = led(follower(4, 1), N3);
+  void leaseExpiresAfterTenTicks() {
+    RaftState heard = afterHeartbeat(follower(4, 1), N3);
     RaftState state = ticked(heard, 10);
 
     RaftStep step = receive(state, N2, new VoteRequest(5, 9, 4, false));
@@ -49,7 +49,7 @@ class LeaseTest {
 
   @Test
   void leaseDoesNotHoldAgainstATransfer() {
-    RaftState state = led(follower(4, 1), N3);
+    RaftState state = afterHeartbeat(follower(4, 1), N3);
 
     RaftStep step = receive(state, N2, new VoteRequest(5, 9, 4, true));
 
@@ -59,7 +59,7 @@ class LeaseTest {
   @Test
   void withoutCheckQuorumThereIsNoLease() {
     RaftSettings settings = RaftSettings.ETCD.withCheckQuorum(false);
-    RaftState state = led(follower(settings, THREE, new HardState(4, null, 0), 1), N3);
+    RaftState state = afterHeartbeat(follower(settings, THREE, new HardState(4, null, 0), 1), N3);
 
     RaftStep step = receive(state, N2, new VoteRequest(5, 9, 4, false));
 
@@ -77,8 +77,9 @@ class LeaseTest {
   }
 
   @Test
-  void candidateThatDrewTenTicksLosesAgainstLeasesAloneAndTheThirdCampaignWins() {
-    // n3 died; n1 and n2 heard it 0.9 s and 1 s ago: n1 draws the shortest timeout.
+  void earliestCandidateIsBlockedByLeasesAndTheThirdCampaignWins() {
+    // n3 has crashed; n1 and n2 last heard from it 0.9 s and 1 s ago, and n1 draws the shortest
+    // timeout.
     TestCluster cluster = TestCluster.of(3);
     cluster.elect(N3);
     cluster.crash(N3);
@@ -104,7 +105,7 @@ class LeaseTest {
   }
 
   @Test
-  void leaderThatHearsNoMajorityStepsDownAtTheNextCheckInTheSameTerm() {
+  void leaderWithoutAQuorumStepsDownAtTheNextCheckInTheSameTerm() {
     RaftState state = leader(2, nodes(5));
 
     RaftState first = ticked(state, 9);
@@ -119,7 +120,7 @@ class LeaseTest {
 
   @Test
   void isolatedLeaderLastsBetweenOneAndTwoElectionTimeouts() {
-    RaftState state = answeredByAll(leader(2, THREE));
+    RaftState state = acknowledgedByAll(leader(2, THREE));
 
     RaftState atCheck = ticked(state, 10);
     RaftState nextCheck = ticked(atCheck, 10);
@@ -129,7 +130,7 @@ class LeaseTest {
   }
 
   @Test
-  void anyAnswerOfAMajorityKeepsALeader() {
+  void anyResponsesFromAMajorityKeepALeader() {
     RaftState state = leader(2, THREE);
 
     for (int i = 0; i < 20; i++) {
@@ -153,7 +154,7 @@ class LeaseTest {
   }
 
   @Test
-  void memberOfALaterTermTellsALeaderOfOldThatItLeadsNoMore() {
+  void memberOfALaterTermDeposesAStaleLeader() {
     RaftState returned = follower(9, 1);
 
     RaftStep toHeartbeat = receive(returned, N2, new Heartbeat(2, 0, 0, 0));
@@ -168,7 +169,7 @@ class LeaseTest {
   }
 
   @Test
-  void withoutLeasesALeaderOfOldIsNotAnswered() {
+  void withoutLeasesAStaleLeaderGetsNoResponse() {
     RaftSettings settings = RaftSettings.ETCD.withCheckQuorum(false);
     RaftState state = follower(settings, THREE, new HardState(9, null, 0), 1);
 
@@ -177,7 +178,7 @@ class LeaseTest {
     assertThat(step.effects()).isEmpty();
   }
 
-  private static RaftState answeredByAll(RaftState leader) {
+  private static RaftState acknowledgedByAll(RaftState leader) {
     RaftState state = receive(leader, N2, accepted(leader, leader.lastIndex())).state();
     return receive(state, N3, accepted(leader, leader.lastIndex())).state();
   }

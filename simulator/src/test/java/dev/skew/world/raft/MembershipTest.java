@@ -37,7 +37,7 @@ class MembershipTest {
   }
 
   @Test
-  void oneChangeIsUnderwayAtATime() {
+  void onlyOneChangeIsPendingAtATime() {
     RaftState state = settled(leader(2, THREE));
 
     RaftStep first = change(state, Kind.REMOVE, N3);
@@ -50,7 +50,7 @@ class MembershipTest {
   }
 
   @Test
-  void newLeaderTakesNoChangeBeforeItsFirstEntryIsApplied() {
+  void newLeaderRejectsChangesUntilItsFirstEntryIsApplied() {
     RaftState state = leader(2, THREE, 1);
 
     RaftStep early = change(state, Kind.REMOVE, N3);
@@ -96,7 +96,7 @@ class MembershipTest {
   }
 
   @Test
-  void removalOfAMemberMayCommitWhatWaitedForIt() {
+  void removingAMemberShrinksTheQuorum() {
     TestCluster cluster = TestCluster.of(4);
     cluster.elect(N1);
     cluster.step(N1, new RaftInput.ProposeChange(new MembershipChange(Kind.REMOVE, N4)));
@@ -115,7 +115,7 @@ class MembershipTest {
 
     cluster.step(N1, new RaftInput.ProposeChange(new MembershipChange(Kind.REMOVE, N3)));
     cluster.deliverAll();
-    cluster.isolate(N3); // it may not have heard of it
+    cluster.isolate(N3); // it may not know of its removal
     cluster.run(100);
     cluster.heal();
     cluster.run(100);
@@ -125,7 +125,7 @@ class MembershipTest {
   }
 
   @Test
-  void leaderThatRemovedItselfTakesNoProposalAndTheOthersElectAnother() {
+  void removedLeaderDropsProposalsAndTheOthersElectAnother() {
     TestCluster cluster = TestCluster.of(3);
     cluster.elect(N1);
 
@@ -143,7 +143,7 @@ class MembershipTest {
   }
 
   @Test
-  void newMemberCountsAsHeardAtTheNextCheckOfTheQuorum() {
+  void newMemberCountsAsActiveAtTheNextQuorumCheck() {
     TestCluster cluster = TestCluster.of(1);
     cluster.elect(N1);
 
@@ -155,7 +155,7 @@ class MembershipTest {
   }
 
   @Test
-  void followerPassesAChangeOnAsItDoesAProposal() {
+  void followerForwardsAChangeLikeAProposal() {
     TestCluster cluster = TestCluster.of(3);
     cluster.elect(N1);
 
@@ -166,7 +166,7 @@ class MembershipTest {
   }
 
   @Test
-  void restartedMemberTakesChangesFromItsLogAgain() {
+  void restartedMemberReappliesChangesFromItsLog() {
     TestCluster cluster = TestCluster.of(3);
     cluster.elect(N1);
     cluster.step(N1, new RaftInput.ProposeChange(new MembershipChange(Kind.REMOVE, N3)));
@@ -174,7 +174,7 @@ class MembershipTest {
 
     cluster.crash(N2);
     cluster.restart(N2);
-    cluster.run(1); // a commit index that was not synced is told again
+    cluster.run(1); // an unsynced commit index is sent again
 
     assertThat(cluster.state(N2).configuration().voters()).containsExactly(N1, N2);
   }

@@ -4,8 +4,8 @@ import static dev.skew.world.raft.Fixtures.N1;
 import static dev.skew.world.raft.Fixtures.N2;
 import static dev.skew.world.raft.Fixtures.N3;
 import static dev.skew.world.raft.Fixtures.THREE;
+import static dev.skew.world.raft.Fixtures.afterHeartbeat;
 import static dev.skew.world.raft.Fixtures.follower;
-import static dev.skew.world.raft.Fixtures.led;
 import static dev.skew.world.raft.Fixtures.persisted;
 import static dev.skew.world.raft.Fixtures.receive;
 import static dev.skew.world.raft.Fixtures.sent;
@@ -23,7 +23,7 @@ class PreVoteTest {
   private static final RaftSettings PRE_VOTE = RaftSettings.ETCD.withPreVote(true);
 
   @Test
-  void preCandidateAsksForTheNextTermWithoutEnteringIt() {
+  void preCandidateRequestsTheNextTermWithoutEnteringIt() {
     RaftState state = follower(PRE_VOTE, THREE, new HardState(4, N2, 0), 1);
 
     RaftStep step = RaftCore.step(state, new RaftInput.Campaign());
@@ -69,7 +69,7 @@ class PreVoteTest {
   }
 
   @Test
-  void preVoteBindsNobody() {
+  void preVoteIsNotBinding() {
     RaftState state = follower(PRE_VOTE, THREE, new HardState(4, null, 0), 1);
 
     RaftStep first = receive(state, N2, new PreVoteRequest(5, 1, 1));
@@ -100,8 +100,8 @@ class PreVoteTest {
   }
 
   @Test
-  void preVoteIsIgnoredWhileTheLeaderIsHeard() {
-    RaftState state = led(follower(PRE_VOTE, THREE, new HardState(4, null, 0), 1), N3);
+  void preVoteIsIgnoredDuringTheLease() {
+    RaftState state = afterHeartbeat(follower(PRE_VOTE, THREE, new HardState(4, null, 0), 1), N3);
 
     RaftStep step = receive(state, N2, new PreVoteRequest(5, 9, 9));
 
@@ -109,7 +109,7 @@ class PreVoteTest {
   }
 
   @Test
-  void aMemberThatComesBackDisturbsNobody() {
+  void rejoiningMemberDoesNotDisruptTheLeader() {
     TestCluster cluster = TestCluster.of(5, PRE_VOTE);
     cluster.elect(N1);
     cluster.isolate(N2, N3);

@@ -79,7 +79,7 @@ class RaftLogTest {
   }
 
   @Test
-  void indexesThatAreNotHeldAreRefusedByName() {
+  void indexesOutsideTheLogAreRejectedWithAMessage() {
     RaftLog log = logOf(THREE, 1, 1);
 
     assertThat(log.termAt(3)).isEqualTo(RaftLog.UNKNOWN_TERM);
@@ -99,7 +99,7 @@ class RaftLogTest {
   }
 
   @Test
-  void logOfDiskMustFollowOnItsSnapshot() {
+  void recoveredEntriesMustFollowTheSnapshot() {
     Snapshot start = new Snapshot(5, 1, Configuration.ofVoters(THREE), new Snapshot.EmptyImage());
 
     assertThatThrownBy(() -> RaftLog.of(start, entriesFrom(7, 1)))

@@ -63,7 +63,7 @@ class RaftMessageTest {
   }
 
   @Test
-  void sizeCountsWhatIsCarried() {
+  void sizeIncludesThePayload() {
     AppendEntries append = new AppendEntries(1, 0, 0, 0, Fixtures.entriesFrom(1, 1, 1));
     InstallSnapshot snapshot =
         new InstallSnapshot(
@@ -77,7 +77,7 @@ class RaftMessageTest {
   }
 
   @Test
-  void fingerprintsTellPayloadsApart() {
+  void fingerprintsDistinguishPayloads() {
     Payload add = new MembershipChange(MembershipChange.Kind.ADD_VOTER, Fixtures.N2);
     Payload learn = new MembershipChange(MembershipChange.Kind.ADD_LEARNER, Fixtures.N2);
     Payload other = new MembershipChange(MembershipChange.Kind.ADD_VOTER, Fixtures.N3);

@@ -5,10 +5,10 @@ import static dev.skew.world.raft.Fixtures.N2;
 import static dev.skew.world.raft.Fixtures.N3;
 import static dev.skew.world.raft.Fixtures.THREE;
 import static dev.skew.world.raft.Fixtures.accepted;
+import static dev.skew.world.raft.Fixtures.afterHeartbeat;
 import static dev.skew.world.raft.Fixtures.all;
 import static dev.skew.world.raft.Fixtures.follower;
 import static dev.skew.world.raft.Fixtures.leader;
-import static dev.skew.world.raft.Fixtures.led;
 import static dev.skew.world.raft.Fixtures.nodes;
 import static dev.skew.world.raft.Fixtures.receive;
 import static dev.skew.world.raft.Fixtures.sent;
@@ -28,21 +28,21 @@ import org.junit.jupiter.api.Test;
 class ReadIndexTest {
 
   @Test
-  void leaderAsksAMajorityWhetherItStillLeads() {
+  void leaderConfirmsItsLeadershipWithAMajority() {
     RaftState state = ready(nodes(5));
 
-    RaftStep asked = RaftCore.step(state, new RaftInput.ReadIndex(7));
-    RaftStep one = receive(asked.state(), N2, new HeartbeatResponse(2, 7, 0));
+    RaftStep requested = RaftCore.step(state, new RaftInput.ReadIndex(7));
+    RaftStep one = receive(requested.state(), N2, new HeartbeatResponse(2, 7, 0));
     RaftStep two = receive(one.state(), N3, new HeartbeatResponse(2, 7, 0));
 
-    assertThat(sent(asked)).hasSize(4).allMatch(message -> message instanceof Heartbeat);
-    assertThat(((Heartbeat) sent(asked).get(0)).readContext()).isEqualTo(7);
+    assertThat(sent(requested)).hasSize(4).allMatch(message -> message instanceof Heartbeat);
+    assertThat(((Heartbeat) sent(requested).get(0)).readContext()).isEqualTo(7);
     assertThat(all(ReadReady.class, one)).isEmpty();
     assertThat(all(ReadReady.class, two)).containsExactly(new ReadReady(7, 1));
   }
 
   @Test
-  void theSameAnswerTwiceIsNoMajority() {
+  void duplicateResponsesAreNotAMajority() {
     RaftState state = RaftCore.step(ready(nodes(5)), new RaftInput.ReadIndex(7)).state();
 
     RaftState once = receive(state, N2, new HeartbeatResponse(2, 7, 0)).state();
@@ -52,7 +52,7 @@ class ReadIndexTest {
   }
 
   @Test
-  void answerToAnOrdinaryHeartbeatConfirmsNoRead() {
+  void ordinaryHeartbeatResponseConfirmsNoRead() {
     RaftState state = RaftCore.step(ready(THREE), new RaftInput.ReadIndex(7)).state();
 
     RaftStep step = receive(state, N2, new HeartbeatResponse(2, 0, 0));
@@ -97,7 +97,7 @@ class ReadIndexTest {
   }
 
   @Test
-  void followerAsksItsLeaderAndServesTheReadItself() {
+  void followerGetsTheIndexFromItsLeaderAndServesTheRead() {
     TestCluster cluster = TestCluster.of(3);
     cluster.elect(N1);
     cluster.commit(N1, "x");
@@ -105,8 +105,8 @@ class ReadIndexTest {
     long context = cluster.read(N3);
     cluster.deliverAll();
 
-    assertThat(cluster.seen(N3, ReadReady.class)).containsExactly(new ReadReady(context, 2));
-    assertThat(cluster.seen(N1, ReadReady.class)).isEmpty();
+    assertThat(cluster.effects(N3, ReadReady.class)).containsExactly(new ReadReady(context, 2));
+    assertThat(cluster.effects(N1, ReadReady.class)).isEmpty();
   }
 
   @Test
@@ -120,7 +120,7 @@ class ReadIndexTest {
     long again = cluster.read(N2);
     cluster.deliverAll();
 
-    assertThat(cluster.seen(N2, ReadReady.class))
+    assertThat(cluster.effects(N2, ReadReady.class))
         .extracting(ReadReady::context)
         .contains(again)
         .isSubsetOf(context, again);
@@ -135,7 +135,7 @@ class ReadIndexTest {
 
   @Test
   void followerSendsAReadToItsLeaderOnly() {
-    RaftStep step = RaftCore.step(led(follower(2), N3), new RaftInput.ReadIndex(7));
+    RaftStep step = RaftCore.step(afterHeartbeat(follower(2), N3), new RaftInput.ReadIndex(7));
 
     assertThat(sentTo(N3, step)).containsExactly(new ReadIndexRequest(7));
     assertThat(sent(step)).hasSize(1);
@@ -154,23 +154,23 @@ class ReadIndexTest {
     RaftState state = follower(newer, THREE, new HardState(1, null, 0), 1);
     state = Fixtures.elected(RaftCore.step(state, new RaftInput.Campaign()).state());
 
-    RaftStep asked = receive(state, N3, new ReadIndexRequest(7));
-    RaftStep committed = receive(asked.state(), N2, accepted(state, 2));
+    RaftStep requested = receive(state, N3, new ReadIndexRequest(7));
+    RaftStep committed = receive(requested.state(), N2, accepted(state, 2));
     RaftStep confirmed = receive(committed.state(), N2, new HeartbeatResponse(2, 7, 0));
 
-    assertThat(asked.effects()).isEmpty();
+    assertThat(requested.effects()).isEmpty();
     assertThat(sentTo(N2, committed)).contains(new Heartbeat(2, 2, 7, 0));
     assertThat(sentTo(N3, confirmed)).containsExactly(new ReadIndexResponse(2, 7, 2));
   }
 
   @Test
-  void aSingleVoterNeedsNobodysLeave() {
+  void singleVoterNeedsNoConfirmation() {
     TestCluster cluster = TestCluster.of(1);
     cluster.elect(N1);
 
     long context = cluster.read(N1);
 
-    assertThat(cluster.seen(N1, ReadReady.class)).containsExactly(new ReadReady(context, 1));
+    assertThat(cluster.effects(N1, ReadReady.class)).containsExactly(new ReadReady(context, 1));
   }
 
   @Test
@@ -184,11 +184,11 @@ class ReadIndexTest {
     cluster.read(N1);
     cluster.run(30);
 
-    assertThat(cluster.seen(N1, ReadReady.class)).isEmpty();
+    assertThat(cluster.effects(N1, ReadReady.class)).isEmpty();
   }
 
   @Test
-  void readsInWaitAreForgottenWithTheLeadership() {
+  void pendingReadsAreDroppedOnLeadershipLoss() {
     RaftState state = RaftCore.step(ready(THREE), new RaftInput.ReadIndex(7)).state();
 
     state = receive(state, N2, new Heartbeat(3, 0, 0, 0)).state();

@@ -25,7 +25,7 @@ class ReadyTest {
   private final Ready ready = new Ready();
 
   @Test
-  void nothingHappenedSoThereIsNothingToDo() {
+  void stepWithoutEffectsLeavesItEmpty() {
     assertThat(ready.isEmpty()).isTrue();
 
     absorb(follower(2), RaftInput.Tick.INSTANCE);
@@ -117,7 +117,7 @@ class ReadyTest {
   }
 
   @Test
-  void singleVoterTellsNobodyOfACommitThatIsNotDurable() {
+  void singleVoterDoesNotAnnounceACommitBeforeItIsDurable() {
     RaftState state = leader(2, List.of(N1));
 
     absorb(state, RaftInput.Propose.of(new Fixtures.Text("a")));
@@ -128,7 +128,7 @@ class ReadyTest {
   }
 
   @Test
-  void readsAndOtherDutiesKeepTheirOrder() {
+  void readsAndOtherEffectsKeepTheirOrder() {
     RaftState state = leader(2, THREE);
     state = receive(state, N2, accepted(state, 1));
     state = absorb(state, new RaftInput.ReadIndex(1));

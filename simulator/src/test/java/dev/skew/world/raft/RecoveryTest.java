@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What a restart keeps and what it does not (paper, figure 2). */
+/** Tests the state that survives a restart (paper, figure 2). */
 class RecoveryTest {
 
   @Test
-  void termVoteCommitAndLogComeBackAndNothingElse() {
+  void onlyTermVoteCommitAndLogAreRecovered() {
     RaftState state = follower(RaftSettings.ETCD, THREE, new HardState(5, N2, 2), 1, 1, 4);
 
     assertThat(state.term()).isEqualTo(5);
@@ -35,13 +35,13 @@ class RecoveryTest {
   }
 
   @Test
-  void voteHoldsOverARestart() {
+  void voteSurvivesARestart() {
     RaftStep granted = receive(follower(1), N2, new VoteRequest(2, 0, 0, false));
 
     RaftState restarted = follower(RaftSettings.ETCD, THREE, granted.state().hardState());
-    RaftStep asked = receive(restarted, N3, new VoteRequest(2, 0, 0, false));
+    RaftStep requested = receive(restarted, N3, new VoteRequest(2, 0, 0, false));
 
-    assertThat(sent(asked)).containsExactly(new VoteResponse(2, false));
+    assertThat(sent(requested)).containsExactly(new VoteResponse(2, false));
   }
 
   @Test
@@ -81,7 +81,7 @@ class RecoveryTest {
   }
 
   @Test
-  void crashAndRestartOfAFollowerDisturbsNobody() {
+  void followerRestartDoesNotDisruptTheLeader() {
     TestCluster cluster = TestCluster.of(3);
     cluster.elect(N1);
 
@@ -95,7 +95,7 @@ class RecoveryTest {
   }
 
   @Test
-  void clusterComesBackFromALossOfAllMembersAtOnce() {
+  void clusterRecoversFromACrashOfAllMembers() {
     TestCluster cluster = TestCluster.of(3);
     cluster.elect(N1);
     cluster.commit(N1, "kept");

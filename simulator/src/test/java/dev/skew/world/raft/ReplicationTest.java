@@ -6,9 +6,9 @@ import static dev.skew.world.raft.Fixtures.N3;
 import static dev.skew.world.raft.Fixtures.N4;
 import static dev.skew.world.raft.Fixtures.THREE;
 import static dev.skew.world.raft.Fixtures.accepted;
+import static dev.skew.world.raft.Fixtures.afterHeartbeat;
 import static dev.skew.world.raft.Fixtures.all;
 import static dev.skew.world.raft.Fixtures.follower;
-import static dev.skew.world.raft.Fixtures.led;
 import static dev.skew.world.raft.Fixtures.nodes;
 import static dev.skew.world.raft.Fixtures.progress;
 import static dev.skew.world.raft.Fixtures.propose;
@@ -50,8 +50,8 @@ class ReplicationTest {
   }
 
   @Test
-  void leaderAppendsAProposalAndSendsItToFollowersThatAreInStep() {
-    RaftState state = inStep(leader(2, THREE));
+  void leaderAppendsAProposalAndSendsItToCaughtUpFollowers() {
+    RaftState state = caughtUp(leader(2, THREE));
 
     RaftStep step = propose(state, "x");
 
@@ -63,7 +63,7 @@ class ReplicationTest {
 
   @Test
   void entryIsCommittedWhenAMajorityHoldsIt() {
-    RaftState state = propose(inStep(leader(2, nodes(5))), "x").state();
+    RaftState state = propose(caughtUp(leader(2, nodes(5))), "x").state();
 
     RaftStep one = receive(state, N2, accepted(state, 2));
     RaftStep two = receive(one.state(), N3, accepted(state, 2));
@@ -77,14 +77,14 @@ class ReplicationTest {
   }
 
   @Test
-  void commitIsToldAtOnceAndNotWithTheNextHeartbeat() {
-    RaftState state = propose(inStep(leader(2, THREE)), "x").state();
+  void commitIsBroadcastWithoutWaitingForAHeartbeat() {
+    RaftState state = propose(caughtUp(leader(2, THREE)), "x").state();
 
     RaftStep step = receive(state, N2, accepted(state, 2));
 
-    AppendEntries news = new AppendEntries(2, 2, 2, 2, EntryList.EMPTY);
-    assertThat(sentTo(N2, step)).containsExactly(news);
-    assertThat(sentTo(N3, step)).containsExactly(news);
+    AppendEntries commitUpdate = new AppendEntries(2, 2, 2, 2, EntryList.EMPTY);
+    assertThat(sentTo(N2, step)).containsExactly(commitUpdate);
+    assertThat(sentTo(N3, step)).containsExactly(commitUpdate);
   }
 
   @Test
@@ -135,8 +135,8 @@ class ReplicationTest {
   }
 
   @Test
-  void followerPassesAProposalOnToItsLeader() {
-    RaftStep step = propose(led(follower(2), N3), "x");
+  void followerForwardsAProposalToItsLeader() {
+    RaftStep step = propose(afterHeartbeat(follower(2), N3), "x");
 
     assertThat(sentTo(N3, step)).containsExactly(new ForwardProposal(List.of(new Text("x"))));
   }
@@ -165,7 +165,7 @@ class ReplicationTest {
   }
 
   @Test
-  void answerToAHeartbeatLetsAProbeGoOutAgain() {
+  void heartbeatResponseResumesProbing() {
     RaftState state = propose(leader(2, THREE), "a").state();
 
     RaftStep step = receive(state, N2, new HeartbeatResponse(2, 0, 0));
@@ -176,17 +176,17 @@ class ReplicationTest {
   }
 
   @Test
-  void answerToAHeartbeatFromAFollowerInStepSendsNothing() {
-    RaftState state = inStep(leader(2, THREE));
+  void heartbeatResponseOfACaughtUpFollowerSendsNothing() {
+    RaftState state = caughtUp(leader(2, THREE));
 
     assertThat(sent(receive(state, N2, new HeartbeatResponse(2, 0, 0)))).isEmpty();
   }
 
   @Test
-  void windowOfUnansweredMessagesIsBounded() {
+  void inflightWindowIsBounded() {
     RaftSettings settings =
         RaftSettings.ETCD.withLimits(new RaftLimits(1 << 20, 3, 100_000, 5_000));
-    RaftState state = inStep(leader(settings));
+    RaftState state = caughtUp(leader(settings));
 
     int messages = 0;
     for (int i = 0; i < 10; i++) {
@@ -205,7 +205,7 @@ class ReplicationTest {
   }
 
   @Test
-  void messageHoldsAtMostSoManyBytesButAtLeastOneEntry() {
+  void messageRespectsTheSizeLimitButHoldsAtLeastOneEntry() {
     RaftSettings settings = RaftSettings.ETCD.withLimits(new RaftLimits(80, 512, 100_000, 5_000));
     RaftState state = leader(settings);
     for (int i = 0; i < 4; i++) {
@@ -221,8 +221,8 @@ class ReplicationTest {
   }
 
   @Test
-  void unreachablePeerIsProbedFromWhereItIsKnownToBe() {
-    RaftState state = propose(propose(inStep(leader(2, THREE)), "a").state(), "b").state();
+  void unreachablePeerIsProbedFromItsMatchIndex() {
+    RaftState state = propose(propose(caughtUp(leader(2, THREE)), "a").state(), "b").state();
 
     RaftState next = RaftCore.step(state, new RaftInput.PeerUnreachable(N2)).state();
 
@@ -232,7 +232,7 @@ class ReplicationTest {
   }
 
   @Test
-  void rejectionSendsALeaderBackAndStaleOnesDoNot() {
+  void rejectionLowersTheNextIndexUnlessItIsStale() {
     RaftState state = leader(3, THREE, 1, 1, 1, 2, 2);
     RaftMessage rejection = new RaftMessage.AppendResponse(3, 5, true, 2, 0);
 
@@ -247,8 +247,8 @@ class ReplicationTest {
   }
 
   @Test
-  void rejectionOfAFollowerInStepThatIsOlderThanItsAnswersIsStale() {
-    RaftState state = inStep(leader(2, THREE, 1, 1));
+  void rejectionBelowTheMatchIndexIsStale() {
+    RaftState state = caughtUp(leader(2, THREE, 1, 1));
 
     RaftStep step = receive(state, N2, new RaftMessage.AppendResponse(2, 2, true, 1, 0));
 
@@ -257,7 +257,7 @@ class ReplicationTest {
   }
 
   @Test
-  void heartbeatsTellNoCommitBeyondWhatTheFollowerIsKnownToHold() {
+  void heartbeatCommitIsCappedAtTheMatchIndex() {
     RaftState state = propose(leader(2, THREE), "x").state();
     state = receive(state, N3, accepted(state, 2)).state();
 
@@ -269,7 +269,7 @@ class ReplicationTest {
   }
 
   @Test
-  void heartbeatsComeEverySoManyTicks() {
+  void heartbeatsFollowTheConfiguredInterval() {
     RaftSettings settings = RaftSettings.ETCD.withTicks(10, 3);
     RaftState state = leader(settings);
 
@@ -278,16 +278,16 @@ class ReplicationTest {
   }
 
   @Test
-  void strangersAreNotListenedTo() {
-    RaftState state = inStep(leader(2, THREE));
+  void responsesFromNonMembersAreIgnored() {
+    RaftState state = caughtUp(leader(2, THREE));
 
     RaftStep step = receive(state, Fixtures.N5, accepted(state, 1));
 
     assertThat(step.effects()).isEmpty();
   }
 
-  /** The same leader after all followers answered for all that it holds. */
-  private static RaftState inStep(RaftState leader) {
+  /** The leader after all followers have acknowledged its whole log. */
+  private static RaftState caughtUp(RaftState leader) {
     RaftState state = leader;
     for (Progress progress : leader.progress()) {
       if (!progress.member().equals(N1)) {

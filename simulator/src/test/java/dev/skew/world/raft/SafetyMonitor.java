@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Judges every step of every member from outside (paper, figure 3), and reads. */
+/** Checks the safety properties (paper, figure 3) and reads after every step of every member. */
 final class SafetyMonitor {
 
-  /** What an entry is, and what stands before it. */
+  /** An entry's payload and the term of its predecessor. */
   private record Identity(long fingerprint, long previousTerm) {}
 
-  private record Decided(long term, long fingerprint) {}
+  private record CommittedEntry(long term, long fingerprint) {}
 
   private final Map<Long, NodeId> leaders = new TreeMap<>();
   private final Map<Long, Map<Long, Identity>> entries = new TreeMap<>();
-  private final Map<Long, Decided> committed = new TreeMap<>();
-  private final Map<Long, Long> readsFrom = new TreeMap<>();
+  private final Map<Long, CommittedEntry> committed = new TreeMap<>();
+  private final Map<Long, Long> minReadIndexes = new TreeMap<>();
   private final List<String> violations = new ArrayList<>();
   private long highestCommit;
 
@@ -29,9 +29,9 @@ final class SafetyMonitor {
     return highestCommit;
   }
 
-  /** A read begins: it must not be served from before what is committed now. */
-  void onReadAsked(long context) {
-    readsFrom.put(context, highestCommit);
+  /** Records the commit index below which a new read would be stale. */
+  void onReadRequested(long context) {
+    minReadIndexes.put(context, highestCommit);
   }
 
   void onStep(RaftState before, RaftStep step) {
@@ -67,8 +67,8 @@ final class SafetyMonitor {
   }
 
   /**
-   * Entries became durable on some member; what never does, nobody relies on. By induction over the
-   * entry before each this is log matching.
+   * Checks log matching, by induction over each entry's predecessor, once entries are durable on a
+   * member.
    */
   void onWritten(EntryList written, long termBefore) {
     long previousTerm = termBefore;
@@ -93,10 +93,10 @@ final class SafetyMonitor {
     }
   }
 
-  /** An entry is given to a state machine: what was acknowledged and must never change. */
+  /** Checks that an applied entry never differs between members. */
   void onCommitted(RaftState state, Entry entry) {
-    Decided decided = new Decided(entry.term(), entry.payload().fingerprint());
-    Decided known = committed.putIfAbsent(entry.index(), decided);
+    CommittedEntry decided = new CommittedEntry(entry.term(), entry.payload().fingerprint());
+    CommittedEntry known = committed.putIfAbsent(entry.index(), decided);
     if (known != null && !known.equals(decided)) {
       violations.add(
           state.self() + " commits " + decided + " at " + entry.index() + ", others " + known);
@@ -105,7 +105,7 @@ final class SafetyMonitor {
   }
 
   private void onReadReady(RaftState state, RaftEffect.ReadReady read) {
-    Long from = readsFrom.get(read.context());
+    Long from = minReadIndexes.get(read.context());
     if (from != null && read.index() < from) {
       violations.add(
           "stale read on "

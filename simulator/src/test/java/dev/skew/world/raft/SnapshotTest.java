@@ -35,7 +35,7 @@ class SnapshotTest {
       cluster.commit(N1, "x" + i);
     }
 
-    assertThat(cluster.seen(N1, RaftEffect.SnapshotDue.class))
+    assertThat(cluster.effects(N1, RaftEffect.SnapshotDue.class))
         .containsExactly(new RaftEffect.SnapshotDue(11));
   }
 
@@ -60,7 +60,7 @@ class SnapshotTest {
     cluster.run(3);
     cluster.commit(N1, "then");
 
-    assertThat(cluster.seen(N3, RestoreSnapshot.class))
+    assertThat(cluster.effects(N3, RestoreSnapshot.class))
         .singleElement()
         .satisfies(
             restore -> assertThat(restore.snapshot().image()).isEqualTo(new TextImage("image")));
@@ -70,9 +70,9 @@ class SnapshotTest {
   }
 
   @Test
-  void nothingElseIsSentWhileASnapshotIsUnderway() {
+  void nothingElseIsSentWhileASnapshotIsInFlight() {
     TestCluster cluster = clusterWithLaggard();
-    RaftState state = awaiting(cluster.state(N1));
+    RaftState state = withSnapshotInFlight(cluster.state(N1));
 
     RaftStep proposed = Fixtures.propose(state, "y");
     RaftStep answered = receive(state, N3, new RaftMessage.HeartbeatResponse(state.term(), 0, 0));
@@ -83,8 +83,8 @@ class SnapshotTest {
   }
 
   @Test
-  void snapshotThatArrivedIsFollowedUpAfterTheFollowersAnswer() {
-    RaftState state = awaiting(clusterWithLaggard().state(N1));
+  void replicationResumesWhenTheFollowerAcknowledgesTheSnapshot() {
+    RaftState state = withSnapshotInFlight(clusterWithLaggard().state(N1));
 
     RaftStep reported = RaftCore.step(state, new RaftInput.SnapshotSent(N3, true));
     RaftStep answered = receive(reported.state(), N3, AppendResponse.accepted(state.term(), 21));
@@ -96,7 +96,7 @@ class SnapshotTest {
 
   @Test
   void snapshotThatFailedIsTriedAgainAfterAHeartbeat() {
-    RaftState state = awaiting(clusterWithLaggard().state(N1));
+    RaftState state = withSnapshotInFlight(clusterWithLaggard().state(N1));
 
     RaftStep reported = RaftCore.step(state, new RaftInput.SnapshotSent(N3, false));
     RaftStep answered =
@@ -107,7 +107,7 @@ class SnapshotTest {
   }
 
   @Test
-  void snapshotIsNotSentToAMemberThatSeemsDead() {
+  void snapshotIsNotSentToAnInactiveMember() {
     RaftState state = clusterWithLaggard().state(N1);
     assertThat(progress(state, N3).recentActive()).isFalse();
 
@@ -138,7 +138,7 @@ class SnapshotTest {
   }
 
   @Test
-  void snapshotOfWhatIsCommittedIsIgnored() {
+  void snapshotBelowTheCommitIndexIsIgnored() {
     RaftState state = follower(RaftSettings.ETCD, THREE, new HardState(2, null, 3), 1, 1, 1);
     Snapshot old = new Snapshot(2, 1, Configuration.ofVoters(THREE), new TextImage("old"));
 
@@ -149,7 +149,7 @@ class SnapshotTest {
   }
 
   @Test
-  void snapshotOfWhatTheLogHoldsOnlyRaisesTheCommitIndex() {
+  void snapshotWithinTheLogOnlyRaisesTheCommitIndex() {
     RaftState state = follower(2, 1, 1, 1, 1);
     Snapshot held = new Snapshot(3, 1, Configuration.ofVoters(THREE), new TextImage("held"));
 
@@ -186,7 +186,7 @@ class SnapshotTest {
   }
 
   @Test
-  void snapshotBeyondWhatIsAppliedIsAMistake() {
+  void snapshotBeyondTheAppliedIndexIsRejected() {
     RaftState state = follower(2, 1, 1);
     Snapshot early = new Snapshot(2, 1, Configuration.ofVoters(THREE), new TextImage("early"));
 
@@ -207,10 +207,10 @@ class SnapshotTest {
     return cluster;
   }
 
-  /** The leader after n3 was heard again and rejected what does not follow on its log. */
-  private static RaftState awaiting(RaftState leader) {
+  /** The leader after n3 has responded again and a snapshot is in flight to it. */
+  private static RaftState withSnapshotInFlight(RaftState leader) {
     RaftState state = RaftCore.step(leader, new RaftInput.PeerUnreachable(N3)).state();
-    RaftMessage heard = new RaftMessage.HeartbeatResponse(leader.term(), 0, 0);
-    return receive(state, N3, heard).state();
+    RaftMessage response = new RaftMessage.HeartbeatResponse(leader.term(), 0, 0);
+    return receive(state, N3, response).state();
   }
 }

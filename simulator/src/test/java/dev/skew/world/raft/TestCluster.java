@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Members and what is on its way between them. Disks are instant; nothing moves by itself. */
+/** Members and the messages in flight between them, with instant disks and manual delivery. */
 final class TestCluster {
 
-  private static final int MOST_MESSAGES = 100_000;
+  private static final int MAX_MESSAGES = 100_000;
 
-  /** A message on its way. */
+  /** A message in flight. */
   record Envelope(NodeId from, NodeId to, RaftMessage message) {}
 
   private final SortedMap<NodeId, TestMember> members = new TreeMap<>();
@@ -39,7 +39,7 @@ final class TestCluster {
     return new TestCluster(Configuration.ofVoters(Fixtures.nodes(voters)), settings, 1);
   }
 
-  /** A node that begins with a snapshot; a stranger until a change adds it. */
+  /** Adds a node that starts from a snapshot, and is not a member until a change adds it. */
   void add(NodeId id, Snapshot start) {
     TestDisk disk = new TestDisk(HardState.EMPTY, start);
     members.put(
@@ -52,7 +52,7 @@ final class TestCluster {
             send -> inFlight.add(new Envelope(id, send.to(), send.message()))));
   }
 
-  /** Lets the monitor find what it finds, instead of failing at once. */
+  /** Collects violations instead of failing immediately. */
   void tolerateViolations() {
     tolerant = true;
   }
@@ -90,7 +90,7 @@ final class TestCluster {
     failOnViolation();
   }
 
-  /** Steps without serving the disk; for those that do so themselves. */
+  /** Steps a member without completing its disk writes. */
   RaftStep observe(TestMember member, RaftInput input) {
     RaftState before = member.state;
     RaftStep step = member.step(input);
@@ -111,7 +111,7 @@ final class TestCluster {
     }
   }
 
-  /** Every member that is up ticks and then all is delivered, so often. */
+  /** Repeatedly ticks every running member and delivers all messages. */
   void run(int ticks) {
     for (int i = 0; i < ticks; i++) {
       for (TestMember member : List.copyOf(members.values())) {
@@ -124,15 +124,15 @@ final class TestCluster {
   }
 
   void deliverAll() {
-    for (int i = 0; i < MOST_MESSAGES && !inFlight.isEmpty(); i++) {
+    for (int i = 0; i < MAX_MESSAGES && !inFlight.isEmpty(); i++) {
       deliver(0);
     }
     if (!inFlight.isEmpty()) {
-      throw new AssertionError("the members never stop talking: " + inFlight.get(0));
+      throw new AssertionError("message delivery does not terminate: " + inFlight.get(0));
     }
   }
 
-  /** Delivers one message, or loses it on a link that is cut. */
+  /** Delivers one message, or drops it if its link is cut. */
   void deliver(int position) {
     Envelope envelope = inFlight.remove(position);
     if (isConnected(envelope.from(), envelope.to())) {
@@ -149,7 +149,7 @@ final class TestCluster {
     return inFlight;
   }
 
-  /** Cuts these members off from all others, but not from each other. */
+  /** Partitions these members, as a group, from all others. */
   void isolate(NodeId... ids) {
     isolated.clear();
     isolated.addAll(List.of(ids));
@@ -159,7 +159,7 @@ final class TestCluster {
     isolated.clear();
   }
 
-  /** Makes a member leader, leases notwithstanding, and delivers all that follows. */
+  /** Makes a member leader, bypassing leases, and delivers all resulting messages. */
   void elect(NodeId id) {
     RaftState state = state(id);
     step(
@@ -177,7 +177,7 @@ final class TestCluster {
     step(id, RaftInput.Propose.of(new Fixtures.Text(text)));
   }
 
-  /** Proposes and delivers all that follows. */
+  /** Proposes a command and delivers all resulting messages. */
   void commit(NodeId id, String text) {
     propose(id, text);
     deliverAll();
@@ -185,25 +185,25 @@ final class TestCluster {
 
   long read(NodeId id) {
     long context = ++contexts;
-    monitor.onReadAsked(context);
+    monitor.onReadRequested(context);
     step(id, new RaftInput.ReadIndex(context));
     return context;
   }
 
-  /** Asks for a read without serving the disk. */
+  /** Requests a read without completing disk writes. */
   void beginRead(TestMember member) {
     long context = ++contexts;
-    monitor.onReadAsked(context);
+    monitor.onReadRequested(context);
     observe(member, new RaftInput.ReadIndex(context));
   }
 
-  /** Delivers what is on its way now, but serves no disk. */
+  /** Delivers the messages now in flight, without completing disk writes. */
   void deliverInFlight() {
     List<Envelope> now = List.copyOf(inFlight);
     inFlight.clear();
     for (Envelope envelope : now) {
       TestMember target = member(envelope.to());
-      if (isConnected(envelope.from(), envelope.to()) && target.takes(envelope.message())) {
+      if (isConnected(envelope.from(), envelope.to()) && target.accepts(envelope.message())) {
         observe(target, new RaftInput.Receive(envelope.from(), envelope.message()));
       }
     }
@@ -217,7 +217,7 @@ final class TestCluster {
     member(id).restart(monitor);
   }
 
-  /** The texts that a member has applied since it came up. */
+  /** The texts that a member has applied since its start. */
   List<String> applied(NodeId id) {
     List<String> texts = new ArrayList<>();
     for (Entry entry : member(id).applied) {
@@ -228,10 +228,10 @@ final class TestCluster {
     return texts;
   }
 
-  /** Whether a member has done something of this type so far. */
-  <T extends RaftEffect> List<T> seen(NodeId id, Class<T> type) {
+  /** A member's effects of the given type so far. */
+  <T extends RaftEffect> List<T> effects(NodeId id, Class<T> type) {
     List<T> found = new ArrayList<>();
-    for (RaftEffect effect : member(id).seen) {
+    for (RaftEffect effect : member(id).effects) {
       if (type.isInstance(effect)) {
         found.add(type.cast(effect));
       }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A write-ahead log: what was written after the last sync may be lost, from the end. */
+/** A write-ahead log that can lose a suffix of its unsynced writes. */
 final class TestDisk {
 
   private record Write(
@@ -57,8 +57,8 @@ final class TestDisk {
     for (Write write : writes) {
       Snapshot taken = write.snapshot();
       if (taken != null) {
-        boolean holdsIt = isWithin(entries, taken);
-        entries = holdsIt ? after(entries, taken.index()) : EntryList.EMPTY;
+        boolean containsSnapshot = isWithin(entries, taken);
+        entries = containsSnapshot ? after(entries, taken.index()) : EntryList.EMPTY;
         snapshot = taken;
       }
       long first = snapshot == null ? 0 : snapshot.index();

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A node of plain values: etcd's loop around the steps, a disk, a state machine that lists. */
+/** A member for tests: etcd's loop around the steps, a disk, and a list as its state machine. */
 final class TestMember {
 
   final NodeId id;
   final TestDisk disk;
   final List<Entry> applied = new ArrayList<>();
-  final List<RaftEffect> seen = new ArrayList<>();
+  final List<RaftEffect> effects = new ArrayList<>();
   RaftState state;
   boolean up = true;
 
@@ -22,7 +22,7 @@ final class TestMember {
   private final RandomSource random;
   private final Consumer<RaftEffect.Send> transport;
   private Ready ready = new Ready();
-  private Ready.@Nullable Batch underway;
+  private Ready.@Nullable Batch currentBatch;
   private long termBeforeWrite;
 
   TestMember(
@@ -43,17 +43,17 @@ final class TestMember {
     RaftStep step = RaftCore.step(state, input);
     state = step.state();
     ready.absorb(step);
-    seen.addAll(step.effects());
+    effects.addAll(step.effects());
     return step;
   }
 
   /** Begins the next batch if the disk is free. */
   void beginWrite() {
-    if (underway != null || ready.isEmpty()) {
+    if (currentBatch != null || ready.isEmpty()) {
       return;
     }
     Ready.Batch batch = ready.take();
-    underway = batch;
+    currentBatch = batch;
     termBeforeWrite =
         batch.entries().isEmpty() ? 0 : state.log().termAt(batch.entries().first().index() - 1);
     if (batch.sendsFirst()) {
@@ -65,17 +65,17 @@ final class TestMember {
   }
 
   boolean isWriting() {
-    return underway != null;
+    return currentBatch != null;
   }
 
-  /** Ends the batch underway; what it commits is applied now. */
+  /** Completes the current batch and applies its committed entries. */
   void endWrite(SafetyMonitor monitor) {
-    Ready.Batch batch = underway;
+    Ready.Batch batch = currentBatch;
     if (batch == null) {
       return;
     }
     monitor.onWritten(batch.entries(), termBeforeWrite);
-    underway = null;
+    currentBatch = null;
     if (batch.mustSync()) {
       disk.sync();
     }
@@ -101,8 +101,8 @@ final class TestMember {
     }
   }
 
-  /** Whether a message may be handed in: etcd queues proposals while no leader is known. */
-  boolean takes(RaftMessage message) {
+  /** Whether a message may be delivered: etcd queues proposals while no leader is known. */
+  boolean accepts(RaftMessage message) {
     return state.hasLeader() || !(message instanceof RaftMessage.ForwardProposal);
   }
 
@@ -113,15 +113,15 @@ final class TestMember {
     step(new RaftInput.Compact(snapshot));
   }
 
-  /** Loses everything but the synced writes and the first few of the others. */
+  /** Crashes, keeping only the synced writes and the first {@code survivors} unsynced ones. */
   void crash(int survivors) {
     up = false;
-    underway = null;
+    currentBatch = null;
     ready = new Ready();
     disk.lose(survivors);
   }
 
-  /** Comes up again, and gives its state machine what it has. */
+  /** Recovers from disk and applies the committed entries. */
   void restart(SafetyMonitor monitor) {
     up = true;
     RaftLog log = disk.log();

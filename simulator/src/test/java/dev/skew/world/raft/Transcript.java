@@ -12,9 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a script of commands and writes down what the members do. A script is lines: those that
- * begin with {@code #} are remarks, those that begin with {@code >} are commands, all others are
- * what came of the command before them and are written anew.
+ * Runs a script of commands and records what the members do. Lines that start with {@code #} are
+ * comments and those with {@code >} are commands; all others are output and are regenerated.
  */
 final class Transcript {
 
@@ -35,36 +34,36 @@ final class Transcript {
   }
 
   private void run(List<String> words) {
-    List<String> rest = words.subList(1, words.size());
+    List<String> args = words.subList(1, words.size());
     switch (words.get(0)) {
-      case "cluster" -> begin(rest);
-      case "campaign" -> step(node(rest.get(0)), new RaftInput.Campaign());
-      case "tick" -> tick(node(rest.get(0)), Integer.parseInt(rest.get(1)));
+      case "cluster" -> createCluster(args);
+      case "campaign" -> step(node(args.get(0)), new RaftInput.Campaign());
+      case "tick" -> tick(node(args.get(0)), Integer.parseInt(args.get(1)));
       case "propose" ->
-          step(node(rest.get(0)), RaftInput.Propose.of(new Fixtures.Text(rest.get(1))));
-      case "read" -> step(node(rest.get(0)), new RaftInput.ReadIndex(Long.parseLong(rest.get(1))));
+          step(node(args.get(0)), RaftInput.Propose.of(new Fixtures.Text(args.get(1))));
+      case "read" -> step(node(args.get(0)), new RaftInput.ReadIndex(Long.parseLong(args.get(1))));
       case "transfer" ->
-          step(node(rest.get(0)), new RaftInput.TransferLeadership(node(rest.get(1))));
-      case "change" -> step(node(rest.get(0)), change(rest.get(1), node(rest.get(2))));
+          step(node(args.get(0)), new RaftInput.TransferLeadership(node(args.get(1))));
+      case "change" -> step(node(args.get(0)), change(args.get(1), node(args.get(2))));
       case "unreachable" ->
-          step(node(rest.get(0)), new RaftInput.PeerUnreachable(node(rest.get(1))));
-      case "deliver" -> deliver(rest.isEmpty() ? Integer.MAX_VALUE : Integer.parseInt(rest.get(0)));
-      case "quietly" -> quietly(rest);
-      default -> disturb(words.get(0), rest);
+          step(node(args.get(0)), new RaftInput.PeerUnreachable(node(args.get(1))));
+      case "deliver" -> deliver(args.isEmpty() ? Integer.MAX_VALUE : Integer.parseInt(args.get(0)));
+      case "quietly" -> quietly(args);
+      default -> runClusterCommand(words.get(0), args);
     }
   }
 
-  private void disturb(String command, List<String> rest) {
+  private void runClusterCommand(String command, List<String> args) {
     TestCluster cluster = cluster();
     switch (command) {
-      case "isolate" -> cluster.isolate(rest.stream().map(this::node).toArray(NodeId[]::new));
+      case "isolate" -> cluster.isolate(args.stream().map(this::node).toArray(NodeId[]::new));
       case "heal" -> cluster.heal();
-      case "crash" -> cluster.crash(node(rest.get(0)));
-      case "restart" -> cluster.restart(node(rest.get(0)));
-      case "compact" -> cluster.member(node(rest.get(0))).compact(rest.get(1));
+      case "crash" -> cluster.crash(node(args.get(0)));
+      case "restart" -> cluster.restart(node(args.get(0)));
+      case "compact" -> cluster.member(node(args.get(0))).compact(args.get(1));
       case "add" ->
           cluster.add(
-              node(rest.get(0)), Fixtures.startOf(cluster.state(node("n1")).configuration()));
+              node(args.get(0)), Fixtures.startOf(cluster.state(node("n1")).configuration()));
       case "drop" -> cluster.inFlight().clear();
       case "status" -> cluster.ids().forEach(id -> lines.add(status(cluster.member(id))));
       default -> throw new IllegalArgumentException("there is no command " + command);
@@ -72,7 +71,7 @@ final class Transcript {
   }
 
   /** {@code cluster 3 voters 1 learners pre-vote 3.5 no-check-quorum volatile-votes}. */
-  private void begin(List<String> words) {
+  private void createCluster(List<String> words) {
     int voters = Integer.parseInt(words.get(0));
     int learners = words.contains("learners") ? Integer.parseInt(words.get(2)) : 0;
     List<NodeId> all = Fixtures.nodes(voters + learners);
@@ -83,16 +82,16 @@ final class Transcript {
             .withRelease(words.contains("3.5") ? EtcdRelease.V3_5 : EtcdRelease.V3_4)
             .withLimits(new RaftLimits(1 << 20, 512, 100_000, 1))
             .withUnsafe(new UnsafeOptions(false, words.contains("volatile-votes"), false));
-    TestCluster begun =
+    TestCluster created =
         new TestCluster(
             new Configuration(all.subList(0, voters), all.subList(voters, all.size())),
             settings,
             1);
-    begun.tolerateViolations();
-    cluster = begun;
+    created.tolerateViolations();
+    cluster = created;
   }
 
-  /** Runs a command without writing down what comes of it, deliveries included. */
+  /** Runs a command and its deliveries without recording their output. */
   private void quietly(List<String> words) {
     int kept = lines.size();
     if (words.get(0).equals("run")) {
@@ -112,9 +111,9 @@ final class Transcript {
     }
   }
 
-  private void deliver(int most) {
+  private void deliver(int maxMessages) {
     TestCluster cluster = cluster();
-    for (int i = 0; i < most && !cluster.inFlight().isEmpty(); i++) {
+    for (int i = 0; i < maxMessages && !cluster.inFlight().isEmpty(); i++) {
       TestCluster.Envelope envelope = cluster.inFlight().remove(0);
       boolean arrives = cluster.isConnected(envelope.from(), envelope.to());
       lines.add(
@@ -134,20 +133,20 @@ final class Transcript {
     if (!member.up) {
       return;
     }
-    int seen = member.seen.size();
+    int seen = member.effects.size();
     int violations = cluster().monitor().violations().size();
     cluster().step(id, input);
-    for (RaftEffect effect : member.seen.subList(seen, member.seen.size())) {
-      String said = describe(effect);
-      if (!said.isEmpty()) {
-        lines.add("  " + id + said);
+    for (RaftEffect effect : member.effects.subList(seen, member.effects.size())) {
+      String output = describe(effect);
+      if (!output.isEmpty()) {
+        lines.add("  " + id + output);
       }
     }
     List<String> all = cluster().monitor().violations();
     all.subList(violations, all.size()).forEach(violation -> lines.add("  VIOLATION " + violation));
   }
 
-  /** Messages are written down when they arrive. */
+  /** Messages are recorded when they arrive. */
   private static String describe(RaftEffect effect) {
     if (effect instanceof Send) {
       return "";
@@ -216,11 +215,11 @@ final class Transcript {
   }
 
   private TestCluster cluster() {
-    TestCluster begun = cluster;
-    if (begun == null) {
+    TestCluster created = cluster;
+    if (created == null) {
       throw new IllegalStateException("a transcript begins with a cluster");
     }
-    return begun;
+    return created;
   }
 
   private NodeId node(String name) {

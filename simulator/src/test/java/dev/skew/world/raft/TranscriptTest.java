@@ -12,22 +12,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Histories that people can read, under {@code src/test/resources/transcripts}. {@code -Dupdate}
- * writes them anew; what changed is for a reviewer to judge.
+ * Replays the golden transcripts in {@code src/test/resources/transcripts}. {@code -Dupdate}
+ * regenerates them, and the changes must be reviewed.
  */
 class TranscriptTest {
 
-  private static final Path FOLDER = Path.of("src", "test", "resources", "transcripts");
+  private static final Path DIRECTORY = Path.of("src", "test", "resources", "transcripts");
 
   static Stream<Path> transcripts() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
       return files.filter(file -> file.toString().endsWith(".txt")).sorted().toList().stream();
     }
   }
 
   @ParameterizedTest
   @MethodSource("transcripts")
-  void membersDoAsTheTranscriptSays(Path file) throws IOException {
+  void replayMatchesTheTranscript(Path file) throws IOException {
     List<String> written = Files.readAllLines(file);
 
     List<String> replayed = Transcript.replay(written);
@@ -40,7 +40,7 @@ class TranscriptTest {
   }
 
   @Test
-  void aTranscriptIsWrittenTheSameWayTwice() {
+  void replayIsIdempotent() {
     List<String> script = List.of("> cluster 3", "> campaign n1", "> deliver");
 
     List<String> once = Transcript.replay(script);

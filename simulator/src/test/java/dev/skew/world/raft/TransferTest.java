@@ -6,10 +6,10 @@ import static dev.skew.world.raft.Fixtures.N3;
 import static dev.skew.world.raft.Fixtures.N4;
 import static dev.skew.world.raft.Fixtures.THREE;
 import static dev.skew.world.raft.Fixtures.accepted;
+import static dev.skew.world.raft.Fixtures.afterHeartbeat;
 import static dev.skew.world.raft.Fixtures.all;
 import static dev.skew.world.raft.Fixtures.follower;
 import static dev.skew.world.raft.Fixtures.leader;
-import static dev.skew.world.raft.Fixtures.led;
 import static dev.skew.world.raft.Fixtures.propose;
 import static dev.skew.world.raft.Fixtures.receive;
 import static dev.skew.world.raft.Fixtures.sent;
@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 class TransferTest {
 
   @Test
-  void targetThatHoldsTheWholeLogIsToldAtOnce() {
-    RaftState state = inStep();
+  void caughtUpTargetGetsTimeoutNowImmediately() {
+    RaftState state = caughtUpLeader();
 
     RaftStep step = RaftCore.step(state, new TransferLeadership(N2));
 
@@ -42,20 +42,20 @@ class TransferTest {
   }
 
   @Test
-  void targetThatIsBehindIsToldWhenItHasCaughtUp() {
-    RaftState state = propose(inStep(), "x").state();
+  void laggingTargetGetsTimeoutNowAfterCatchingUp() {
+    RaftState state = propose(caughtUpLeader(), "x").state();
 
-    RaftStep asked = RaftCore.step(state, new TransferLeadership(N2));
-    RaftStep caughtUp = receive(asked.state(), N2, accepted(state, 2));
+    RaftStep requested = RaftCore.step(state, new TransferLeadership(N2));
+    RaftStep caughtUp = receive(requested.state(), N2, accepted(state, 2));
 
-    assertThat(sentTo(N2, asked)).hasOnlyElementsOfType(AppendEntries.class);
+    assertThat(sentTo(N2, requested)).hasOnlyElementsOfType(AppendEntries.class);
     assertThat(sentTo(N2, caughtUp)).contains(new TimeoutNow(2));
   }
 
   @Test
   void targetCampaignsAtOnceInSpiteOfLeasesAndPreVote() {
     RaftSettings settings = RaftSettings.ETCD.withPreVote(true);
-    RaftState state = led(follower(settings, THREE, new HardState(2, null, 0), 2), N3);
+    RaftState state = afterHeartbeat(follower(settings, THREE, new HardState(2, null, 0), 2), N3);
 
     RaftStep step = receive(state, N3, new TimeoutNow(2));
 
@@ -79,8 +79,8 @@ class TransferTest {
   }
 
   @Test
-  void proposalsAreDroppedMeanwhile() {
-    RaftState state = RaftCore.step(inStep(), new TransferLeadership(N2)).state();
+  void proposalsAreDroppedDuringATransfer() {
+    RaftState state = RaftCore.step(caughtUpLeader(), new TransferLeadership(N2)).state();
 
     RaftStep step = propose(state, "x");
 
@@ -91,22 +91,22 @@ class TransferTest {
   }
 
   @Test
-  void transferIsGivenUpAfterAnElectionTimeoutAndTheLeaderStays() {
-    RaftState state = RaftCore.step(inStep(), new TransferLeadership(N2)).state();
+  void transferIsAbortedAfterAnElectionTimeoutAndTheLeaderStays() {
+    RaftState state = RaftCore.step(caughtUpLeader(), new TransferLeadership(N2)).state();
     state = receive(state, N3, new RaftMessage.HeartbeatResponse(2, 0, 0)).state();
 
     RaftState waiting = ticked(state, 9);
-    RaftStep over = RaftCore.step(waiting, RaftInput.Tick.INSTANCE);
+    RaftStep aborted = RaftCore.step(waiting, RaftInput.Tick.INSTANCE);
 
     assertThat(waiting.transferTarget()).isEqualTo(N2);
-    assertThat(over.state().transferTarget()).isNull();
-    assertThat(over.state().isLeader()).isTrue();
-    assertThat(propose(over.state(), "x").state().lastIndex()).isEqualTo(2);
+    assertThat(aborted.state().transferTarget()).isNull();
+    assertThat(aborted.state().isLeader()).isTrue();
+    assertThat(propose(aborted.state(), "x").state().lastIndex()).isEqualTo(2);
   }
 
   @Test
   void theSameTargetTwiceChangesNothingAndAnotherReplacesIt() {
-    RaftState state = RaftCore.step(inStep(), new TransferLeadership(N2)).state();
+    RaftState state = RaftCore.step(caughtUpLeader(), new TransferLeadership(N2)).state();
 
     RaftStep same = RaftCore.step(state, new TransferLeadership(N2));
     RaftStep other = RaftCore.step(state, new TransferLeadership(N3));
@@ -117,8 +117,8 @@ class TransferTest {
   }
 
   @Test
-  void transferToItselfOrToAStrangerDoesNothing() {
-    RaftState state = inStep();
+  void transferToItselfOrToANonMemberDoesNothing() {
+    RaftState state = caughtUpLeader();
 
     for (RaftInput input : List.of(new TransferLeadership(N1), new TransferLeadership(N4))) {
       RaftStep step = RaftCore.step(state, input);
@@ -141,8 +141,8 @@ class TransferTest {
   }
 
   @Test
-  void followerPassesTheWishOnToTheLeader() {
-    RaftStep step = RaftCore.step(led(follower(2), N3), new TransferLeadership(N2));
+  void followerForwardsTheRequestToTheLeader() {
+    RaftStep step = RaftCore.step(afterHeartbeat(follower(2), N3), new TransferLeadership(N2));
 
     assertThat(sentTo(N3, step)).containsExactly(new ForwardTransfer(N2));
     assertThat(sent(RaftCore.step(follower(2), new TransferLeadership(N2)))).isEmpty();
@@ -150,7 +150,7 @@ class TransferTest {
 
   @Test
   void transferEndsWithTheTerm() {
-    RaftState state = RaftCore.step(inStep(), new TransferLeadership(N2)).state();
+    RaftState state = RaftCore.step(caughtUpLeader(), new TransferLeadership(N2)).state();
 
     RaftState next = receive(state, N2, new VoteRequest(3, 1, 2, true)).state();
 
@@ -173,7 +173,7 @@ class TransferTest {
   }
 
   /** A leader of term 2 whose followers hold its whole log. */
-  private static RaftState inStep() {
+  private static RaftState caughtUpLeader() {
     RaftState state = leader(2, THREE);
     state = receive(state, N2, accepted(state, 1)).state();
     return receive(state, N3, accepted(state, 1)).state();

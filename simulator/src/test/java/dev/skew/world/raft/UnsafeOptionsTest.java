@@ -10,18 +10,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.skew.world.raft.RaftEffect.ReadReady;
 import org.junit.jupiter.api.Test;
 
-/** Each option breaks what it says it breaks, and the same history is harmless without it. */
+/** Checks that each option violates its property, and that the same history is safe without it. */
 class UnsafeOptionsTest {
 
   private static final UnsafeOptions LEASES = new UnsafeOptions(true, false, false);
-  private static final UnsafeOptions FORGETS = new UnsafeOptions(false, true, false);
+  private static final UnsafeOptions VOLATILE_VOTES = new UnsafeOptions(false, true, false);
   private static final UnsafeOptions NO_SYNC = new UnsafeOptions(false, false, true);
 
   @Test
   void pausedLeaderServesAStaleReadFromItsLease() {
     TestCluster cluster = readAfterPause(LEASES);
 
-    assertThat(cluster.seen(N1, ReadReady.class)).hasSize(1);
+    assertThat(cluster.effects(N1, ReadReady.class)).hasSize(1);
     assertThat(cluster.monitor().violations())
         .singleElement()
         .asString()
@@ -32,7 +32,7 @@ class UnsafeOptionsTest {
   void pausedLeaderServesNothingWithoutAQuorum() {
     TestCluster cluster = readAfterPause(UnsafeOptions.NONE);
 
-    assertThat(cluster.seen(N1, ReadReady.class)).isEmpty();
+    assertThat(cluster.effects(N1, ReadReady.class)).isEmpty();
     assertThat(cluster.monitor().violations()).isEmpty();
   }
 
@@ -44,16 +44,16 @@ class UnsafeOptionsTest {
 
     RaftStep held = RaftCore.step(cluster.state(N1), new RaftInput.ReadIndex(1));
     RaftState later = Fixtures.ticked(cluster.state(N1), 9);
-    RaftStep over = RaftCore.step(later, new RaftInput.ReadIndex(2));
+    RaftStep expired = RaftCore.step(later, new RaftInput.ReadIndex(2));
 
     assertThat(held.effects()).containsExactly(new ReadReady(1, 1));
     assertThat(later.isLeader()).isTrue();
-    assertThat(all(ReadReady.class, over)).isEmpty();
-    assertThat(Fixtures.sent(over)).hasSize(2);
+    assertThat(all(ReadReady.class, expired)).isEmpty();
+    assertThat(Fixtures.sent(expired)).hasSize(2);
   }
 
   @Test
-  void leaderThatHandsOverHoldsNoLease() {
+  void leaderHoldsNoLeaseDuringATransfer() {
     TestCluster cluster = TestCluster.of(3, RaftSettings.ETCD.withUnsafe(LEASES));
     cluster.elect(N1);
     cluster.run(3);
@@ -73,13 +73,13 @@ class UnsafeOptionsTest {
   }
 
   @Test
-  void forgottenVoteMakesTwoLeadersInOneTerm() {
-    assertThat(votesTwice(FORGETS).monitor().violations())
+  void volatileVoteElectsTwoLeadersInOneTerm() {
+    assertThat(votesTwice(VOLATILE_VOTES).monitor().violations())
         .anyMatch(violation -> violation.startsWith("two leaders in term 1"));
   }
 
   @Test
-  void rememberedVoteMakesOne() {
+  void durableVoteElectsOneLeader() {
     assertThat(votesTwice(UnsafeOptions.NONE).monitor().violations()).isEmpty();
   }
 
@@ -100,14 +100,14 @@ class UnsafeOptionsTest {
     assertThat(cluster.applied(N2)).contains("acknowledged");
   }
 
-  /** n1 sleeps for two election timeouts, wakes, and is asked to read before anything else. */
+  /** n1 pauses for two election timeouts, and its first input afterwards is a read. */
   private static TestCluster readAfterPause(UnsafeOptions unsafe) {
     TestCluster cluster = TestCluster.of(3, RaftSettings.ETCD.withUnsafe(unsafe));
     cluster.tolerateViolations();
     cluster.elect(N1);
     cluster.run(3);
     cluster.isolate(N1);
-    for (int tick = 0; tick < 40 && !electedAmong(cluster); tick++) {
+    for (int tick = 0; tick < 40 && !hasNewLeader(cluster); tick++) {
       cluster.tick(N2, 1);
       cluster.tick(N3, 1);
       cluster.deliverAll();
@@ -119,19 +119,19 @@ class UnsafeOptionsTest {
     return cluster;
   }
 
-  private static boolean electedAmong(TestCluster cluster) {
+  private static boolean hasNewLeader(TestCluster cluster) {
     return cluster.state(N2).isLeader() || cluster.state(N3).isLeader();
   }
 
-  /** n2 votes for n1, loses its memory, and is asked by n3 for a vote in the same term. */
+  /** n2 votes for n1, restarts, and gets a vote request from n3 in the same term. */
   private static TestCluster votesTwice(UnsafeOptions unsafe) {
     TestCluster cluster = TestCluster.of(3, RaftSettings.ETCD.withUnsafe(unsafe));
     cluster.tolerateViolations();
     cluster.isolate(N3);
     cluster.step(N1, new RaftInput.Campaign());
     cluster.deliver(0); // n2 grants its vote
-    cluster.deliver(0); // n3 is cut off
-    cluster.deliver(0); // n1 has it and leads
+    cluster.deliver(0); // n3 is isolated
+    cluster.deliver(0); // n1 receives the vote and wins
     cluster.inFlight().clear();
     cluster.crash(N2);
     cluster.restart(N2);
@@ -141,7 +141,7 @@ class UnsafeOptionsTest {
     return cluster;
   }
 
-  /** Everyone acknowledges an entry; then n2 and n3 lose power, and n1 never comes back. */
+  /** All members acknowledge an entry; then n2 and n3 lose power, and n1 stays down. */
   private static TestCluster losesPower(UnsafeOptions unsafe) {
     TestCluster cluster = TestCluster.of(3, RaftSettings.ETCD.withUnsafe(unsafe));
     cluster.tolerateViolations();

@@ -61,7 +61,7 @@ class AdminWritesTest {
   }
 
   @Test
-  void aCommitThatFoundNoRoomIsTriedAgainWhenTheOneBeforeItIsDone() {
+  void commitBlockedByAFullDiskIsRetriedAfterThePreviousOne() {
     bench.administer(0, new ServerOrder.Execute(new Write(Verb.INSERT, "a", "", true, false)));
     bench.fillDisk(0, true);
     bench.administer(0, new WriteHeartbeat(1));

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a restart keeps, and what a channel needs. The results are those of MySQL 8.0.33. */
+/** Tests persisted settings and channel options against the behavior of MySQL 8.0.33. */
 class ConfigurationTest {
 
   private final ReplicationBench bench = ReplicationBench.unmanaged(3, false);
 
   @ParameterizedTest
   @CsvSource({"GLOBAL, 9, 151", "PERSIST, 9, 9", "PERSIST_ONLY, 151, 9"})
-  void theScopeSaysWhenAValueApplies(Scope scope, int before, int after) {
+  void scopeDeterminesWhenAValueApplies(Scope scope, int before, int after) {
     bench.administer(0, new SetVariable(MAX_CONNECTIONS, 9, scope));
     assertThat(bench.view(0).variable(MAX_CONNECTIONS)).isEqualTo(before);
 
@@ -92,7 +92,7 @@ class ConfigurationTest {
     }
   }
 
-  /** Nobody has logged in to mysql-1 yet, unlike to mysql-0. */
+  /** Unlike mysql-0, mysql-1 has had no login yet. */
   @ParameterizedTest
   @CsvSource({
     "1, repl, true, true, 0",
@@ -148,7 +148,7 @@ class ConfigurationTest {
   /** The source is silent for 10 s, each attempt lasts for 10 s, and the pause is 2 s. */
   @Test
   void attemptsToReachASilentSourceTimeOutAndAreCounted() {
-    bench.cut(0);
+    bench.isolate(0);
     bench.run(ofSeconds(15));
     assertThat(bench.view(1).progress().receiver()).isEqualTo(ServerThread.State.RECONNECTING);
     assertThat(bench.view(1).progress().ioError().code()).isZero();
@@ -162,7 +162,7 @@ class ConfigurationTest {
 
   @Test
   void aClientThatLeavesBeforeTheHandshakeSendsNoStatement() {
-    bench.cancel(0, bench.ask(0, new Operation.Put("a", "1"), ""));
+    bench.cancel(0, bench.submit(0, new Operation.Put("a", "1"), ""));
     bench.run(ofMillis(10));
 
     assertThat(bench.node(0).rows()).isEmpty();

@@ -10,7 +10,7 @@ class GtidSetTest {
   private static final GtidSet SET = GtidSet.parse("mysql-1:1-7,mysql-0:1-100");
 
   @Test
-  void isWrittenInTheOrderOfItsServers() {
+  void isFormattedInServerOrder() {
     assertThat(SET).hasToString("mysql-0:1-100,mysql-1:1-7").isEqualTo(GtidSet.parse("" + SET));
     assertThat(GtidSet.EMPTY).hasToString("").isEqualTo(GtidSet.parse(""));
     assertThatIllegalArgumentException().isThrownBy(() -> GtidSet.parse("mysql-0:7-2"));
@@ -40,7 +40,7 @@ class GtidSetTest {
   }
 
   @Test
-  void aUnionHasWhatIsInEither() {
+  void unionHasTheMembersOfEitherSet() {
     GtidSet other = GtidSet.parse("mysql-0:1-3,mysql-1:1-9,mysql-3:1-1");
 
     assertThat(SET.union(other)).hasToString("mysql-0:1-100,mysql-1:1-9,mysql-3:1-1");

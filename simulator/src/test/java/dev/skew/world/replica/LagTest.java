@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What {@code Seconds_Behind_Source} says, and when it is wrong (manual 13.7.7.35). */
+/**
+ * Tests {@code Seconds_Behind_Source}, including the cases in which it is wrong (manual 13.7.7.35).
+ */
 class LagTest {
 
   private final ReplicationBench bench = new ReplicationBench(2);
 
   @Test
-  void aReplicaThatHasExecutedAllIsNoSecondsBehind() {
+  void lagIsZeroWhenCaughtUp() {
     bench.put(0, "k", "v");
     bench.run(Duration.ofSeconds(5));
 
@@ -19,7 +21,7 @@ class LagTest {
   }
 
   @Test
-  void itIsTheAgeOfTheTransactionThatIsExecuted() {
+  void lagIsTheAgeOfTheCurrentTransaction() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofSeconds(30).toNanos()));
     bench.put(0, "k", "v");
     bench.run(Duration.ofSeconds(7));
@@ -28,7 +30,7 @@ class LagTest {
   }
 
   @Test
-  void itIsNullWhileTheApplierStands() {
+  void lagIsNullWhileTheApplierIsStopped() {
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.SQL));
     bench.put(0, "k", "v");
     bench.run(Duration.ofSeconds(7));
@@ -36,9 +38,9 @@ class LagTest {
     assertThat(bench.status(1).secondsBehindSource()).isNull();
   }
 
-  /** As the source has it since 5.6: nothing to do and nobody who would bring anything. */
+  /** As in MySQL since 5.6, for an idle applier without a connected receiver. */
   @Test
-  void itIsNullWhenTheReceiverStandsAndAllIsExecuted() {
+  void lagIsNullWithAStoppedReceiverAndAnEmptyRelayLog() {
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.IO));
     bench.put(0, "k", "v");
     bench.run(Duration.ofSeconds(7));
@@ -47,7 +49,7 @@ class LagTest {
   }
 
   @Test
-  void itCountsOnWhileTheReceiverStandsAndSomethingIsLeftToExecute() {
+  void lagGrowsWithAStoppedReceiverAndABacklog() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofSeconds(30).toNanos()));
     bench.put(0, "k", "v");
     bench.run(Duration.ofSeconds(1));
@@ -57,10 +59,10 @@ class LagTest {
     assertThat(bench.status(1).secondsBehindSource()).isEqualTo(7);
   }
 
-  /** A receiver that has not yet noticed is connected as far as it knows. */
+  /** The receiver reports a connection until it detects the partition. */
   @Test
-  void itIsZeroWhileNothingArrivesAndTheConnectionSeemsToStand() {
-    bench.cut(1);
+  void lagIsZeroDuringAnUndetectedPartition() {
+    bench.isolate(1);
     bench.put(0, "k", "v");
     bench.run(Duration.ofSeconds(9));
 
@@ -69,7 +71,7 @@ class LagTest {
   }
 
   @Test
-  void aClockThatWasWrongWhenTheConnectionBeganMakesNoDifference() {
+  void clockOffsetAtConnectionTimeIsCompensated() {
     bench.step(1, Duration.ofMinutes(5));
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.IO));
     bench.order(1, new ReplicaOrder.Start(ReplicaThread.IO));
@@ -83,7 +85,7 @@ class LagTest {
 
   /** {@code clock_diff_with_master} is taken once, when the receiver connects. */
   @Test
-  void aClockThatIsSetWhileTheConnectionStandsIsTakenForLag() {
+  void clockStepWhileConnectedIsReportedAsLag() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofHours(1).toNanos()));
     bench.put(0, "k", "v");
     bench.run(Duration.ofSeconds(1));

@@ -18,7 +18,7 @@ class LogFilesTest {
       new ReplicationBench(2, ReplicationBench.settings(ofDays(30), 1_000, true));
 
   @Test
-  void aReplicaReportsWhatItHasReadAndExecutedOfItsSourcesLog() {
+  void replicaReportsItsReadAndExecutedPositions() {
     write(2);
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.SQL));
     write(3);
@@ -54,7 +54,7 @@ class LogFilesTest {
   void writesThatAreNotSyncedHaveNoPosition() {
     write(3);
     bench.freezeDisk(0);
-    bench.ask(0, new Operation.Put("k", "v"), "");
+    bench.submit(0, new Operation.Put("k", "v"), "");
     assertThat(bench.view(0).logFiles()).containsExactly(new LogPosition(1, 950));
 
     bench.crash(0);
@@ -86,7 +86,7 @@ class LogFilesTest {
   }
 
   @Test
-  void emptyFilesDoNotChangeWhatIsPurged() {
+  void emptyFilesDoNotChangeThePurgedSet() {
     write(2);
     for (int round = 0; round < 2; round++) {
       bench.administer(0, new FlushLogs());
@@ -126,12 +126,12 @@ class LogFilesTest {
 
   @Test
   void aReplicaThatCannotReachItsSourceReportsError2003() {
-    bench.cut(1);
+    bench.isolate(1);
 
     bench.run(ofSeconds(15));
     assertThat(progress().ioError().code()).isEqualTo(2003);
 
-    bench.mend();
+    bench.heal();
     bench.run(ofSeconds(5));
     assertThat(progress().ioError()).isEqualTo(SqlError.NONE);
   }

@@ -27,7 +27,7 @@ class MetadataLockTest {
     assertThat(bench.put(0, "a", "1").outcome()).isEqualTo(Outcome.OK);
     bench.administer(0, new Execute(new AlterTable(0)));
     long read = read(0);
-    long write = bench.ask(0, new Operation.Put("a", "2"), "");
+    long write = bench.submit(0, new Operation.Put("a", "2"), "");
     bench.run(ofSeconds(100));
     assertThat(bench.view(0).threads())
         .filteredOn(each -> each.state() == ServerThread.State.METADATA_LOCK)
@@ -37,8 +37,8 @@ class MetadataLockTest {
     bench.run(ofMillis(10));
 
     assertThat(bench.view(0).adminResult(1).orElseThrow().error().code()).isEqualTo(code);
-    assertThat(bench.answer(read).outcome()).isEqualTo(Outcome.OK);
-    assertThat(bench.answer(write).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.response(read).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.response(write).outcome()).isEqualTo(Outcome.OK);
   }
 
   @Test
@@ -47,12 +47,12 @@ class MetadataLockTest {
     bench.administer(0, new Execute(new AlterTable(2 * SimTime.SECOND)));
     long read = read(0);
     bench.run(ofSeconds(1));
-    assertThat(bench.isAnswered(read)).isFalse();
+    assertThat(bench.hasResponse(read)).isFalse();
 
     bench.run(ofSeconds(2));
 
     assertThat(bench.view(0).adminResult(1).orElseThrow().error().code()).isEqualTo(1205);
-    assertThat(bench.answer(read).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.response(read).outcome()).isEqualTo(Outcome.OK);
   }
 
   @Test
@@ -64,16 +64,16 @@ class MetadataLockTest {
     bench.run(ofSeconds(100));
     assertThat(bench.view(1).progress().applier()).isEqualTo(ServerThread.State.METADATA_LOCK);
     assertThat(bench.status(1).secondsBehindSource()).isEqualTo(100);
-    assertThat(bench.isAnswered(read)).isFalse();
+    assertThat(bench.hasResponse(read)).isFalse();
 
     bench.administer(1, new ServerOrder.EndTransaction());
     bench.run(ofMillis(10));
 
-    assertThat(bench.isAnswered(read)).isTrue();
+    assertThat(bench.hasResponse(read)).isTrue();
     assertThat(bench.node(1).rows()).containsKey("a");
   }
 
   private long read(int server) {
-    return bench.ask(server, new Operation.Get("a", Consistency.ONE), "");
+    return bench.submit(server, new Operation.Get("a", Consistency.ONE), "");
   }
 }

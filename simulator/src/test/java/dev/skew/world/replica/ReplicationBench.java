@@ -17,7 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A few servers with links of one millisecond and disks of 100 µs; the first is the primary. */
+/** A test harness of servers with 1 ms links and 100 µs disks; the first is the primary. */
 final class ReplicationBench {
 
   static final NodeId CLIENT = new NodeId(99, "client-0");
@@ -25,13 +25,13 @@ final class ReplicationBench {
   private static final long LINK_NANOS = SimTime.MILLISECOND;
   private static final long DISK_NANOS = SimTime.MILLISECOND / 10;
 
-  /** A server with what is around it. */
+  /** A server with its clock and disk state. */
   private static final class Server {
 
     final NodeClock clock;
     MysqlNode node;
     long durable;
-    int life;
+    int incarnation;
 
     Server(NodeClock clock, MysqlNode node) {
       this.clock = clock;
@@ -44,8 +44,8 @@ final class ReplicationBench {
 
   private final List<NodeId> members = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
-  private final List<ClientResponse> answers = new ArrayList<>();
-  private final Set<NodeId> cutOff = new HashSet<>();
+  private final List<ClientResponse> responses = new ArrayList<>();
+  private final Set<NodeId> isolated = new HashSet<>();
   private final Set<NodeId> frozenDisks = new HashSet<>();
   private final Set<NodeId> fullDisks = new HashSet<>();
   private long requests;
@@ -103,7 +103,7 @@ final class ReplicationBench {
     return servers.get(server).node;
   }
 
-  /** Sets a server's clock ahead, or back. */
+  /** Steps a server's clock forward or back. */
   void step(int server, Duration by) {
     servers.get(server).clock.step(queue.nowNanos(), by.toNanos());
   }
@@ -131,14 +131,14 @@ final class ReplicationBench {
     return node(server).view(queue.nowNanos());
   }
 
-  /** Writes, and waits a moment. */
+  /** Writes a row and runs for 1 ms. */
   ClientResponse put(int server, String key, String value) {
-    long request = ask(server, new Operation.Put(key, value), "");
+    long request = submit(server, new Operation.Put(key, value), "");
     run(Duration.ofMillis(1));
-    return answer(request);
+    return response(request);
   }
 
-  long ask(int server, Operation operation, String context) {
+  long submit(int server, Operation operation, String context) {
     step(
         id(server),
         new ReplicaInput.Asked(CLIENT, new ClientRequest(++requests, operation, context, 100)));
@@ -150,15 +150,15 @@ final class ReplicationBench {
   }
 
   ClientResponse get(int server, String key) {
-    return answer(ask(server, new Operation.Get(key, Consistency.ONE), ""));
+    return response(submit(server, new Operation.Get(key, Consistency.ONE), ""));
   }
 
-  boolean isAnswered(long request) {
-    return answers.stream().anyMatch(each -> each.id() == request);
+  boolean hasResponse(long request) {
+    return responses.stream().anyMatch(each -> each.id() == request);
   }
 
-  ClientResponse answer(long request) {
-    return answers.stream().filter(each -> each.id() == request).findFirst().orElseThrow();
+  ClientResponse response(long request) {
+    return responses.stream().filter(each -> each.id() == request).findFirst().orElseThrow();
   }
 
   void run(Duration time) {
@@ -172,13 +172,13 @@ final class ReplicationBench {
     }
   }
 
-  /** Nothing gets to or from a server, and nobody is told. */
-  void cut(int server) {
-    cutOff.add(id(server));
+  /** Silently drops all messages to and from a server. */
+  void isolate(int server) {
+    isolated.add(id(server));
   }
 
-  void mend() {
-    cutOff.clear();
+  void heal() {
+    isolated.clear();
   }
 
   void freezeDisk(int server) {
@@ -193,11 +193,11 @@ final class ReplicationBench {
     }
   }
 
-  /** Power fails; what was not synced is gone. */
+  /** Simulates a power failure, which loses unsynced writes, and a restart. */
   void crash(int server) {
     NodeId id = id(server);
     Server crashed = servers.get(server);
-    crashed.life++;
+    crashed.incarnation++;
     crashed.node = crashed.node.afterCrash(crashed.durable);
     frozenDisks.remove(id);
     members.stream()
@@ -222,39 +222,41 @@ final class ReplicationBench {
 
   private void perform(NodeId id, ReplicaEffect effect) {
     if (effect instanceof ReplicaEffect.Send send) {
-      boolean isCut = cutOff.contains(id) || cutOff.contains(send.to());
+      boolean isCut = isolated.contains(id) || isolated.contains(send.to());
       if (!isCut) {
-        later(LINK_NANOS, send.to(), new ReplicaInput.Received(id, send.message()));
+        scheduleInput(LINK_NANOS, send.to(), new ReplicaInput.Received(id, send.message()));
       }
     } else if (effect instanceof ReplicaEffect.Respond respond) {
-      answers.add(respond.response());
+      responses.add(respond.response());
     } else if (effect instanceof ReplicaEffect.Append append && fullDisks.contains(id)) {
       step(id, new ReplicaInput.DiskFull(append.index()));
     } else if (effect instanceof ReplicaEffect.Append append && !frozenDisks.contains(id)) {
-      int life = server(id).life;
+      int incarnation = server(id).incarnation;
       queue.schedule(
-          queue.nowNanos() + DISK_NANOS, payload -> persisted(id, life, append.index()), null);
+          queue.nowNanos() + DISK_NANOS,
+          payload -> persisted(id, incarnation, append.index()),
+          null);
     } else if (effect instanceof ReplicaEffect.SetTimer timer) {
       long due = server(id).clock.virtualDelay(queue.nowNanos(), timer.localNanos());
-      later(due, id, new ReplicaInput.TimerFired(timer.timer()));
+      scheduleInput(due, id, new ReplicaInput.TimerFired(timer.timer()));
     } else if (effect instanceof ReplicaEffect.Note note) {
       events.add(note.event());
     }
   }
 
-  private void persisted(NodeId id, int life, long index) {
-    if (server(id).life == life) {
+  private void persisted(NodeId id, int incarnation, long index) {
+    if (server(id).incarnation == incarnation) {
       server(id).durable = index;
       step(id, new ReplicaInput.Persisted(index));
     }
   }
 
-  private void later(long delayNanos, NodeId id, ReplicaInput input) {
-    int life = server(id).life;
+  private void scheduleInput(long delayNanos, NodeId id, ReplicaInput input) {
+    int incarnation = server(id).incarnation;
     queue.schedule(
         queue.nowNanos() + delayNanos,
         payload -> {
-          if (server(id).life == life) {
+          if (server(id).incarnation == incarnation) {
             step(id, input);
           }
         },

@@ -10,19 +10,19 @@ import dev.skew.world.replica.ReplicaStatus.IoState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A primary, its log, and replicas that execute it (MySQL 8.0 manual, chapter 17). */
+/** Tests replication from a primary's log to its replicas (MySQL 8.0 manual, chapter 17). */
 class ReplicationTest {
 
-  private static final Duration MOMENT = Duration.ofMillis(20);
+  private static final Duration SETTLE_TIME = Duration.ofMillis(20);
 
   private final ReplicationBench bench = new ReplicationBench(3);
 
   @Test
-  void aReplicaExecutesWhatThePrimaryHasCommitted() {
+  void replicaExecutesCommittedTransactions() {
     bench.put(0, "k", "one");
     bench.put(0, "k", "two");
-    bench.ask(0, new Operation.Delete("gone"), "");
-    bench.run(MOMENT);
+    bench.submit(0, new Operation.Delete("gone"), "");
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.get(1, "k").values()).containsExactly("two");
     assertThat(bench.node(1).executed()).hasToString("mysql-0:1-2");
@@ -30,46 +30,46 @@ class ReplicationTest {
   }
 
   @Test
-  void toDeleteARowThatIsNotThereSucceedsAndIsNoTransaction() {
-    long request = bench.ask(0, new Operation.Delete("k"), "");
+  void deletingAMissingRowSucceedsWithoutATransaction() {
+    long request = bench.submit(0, new Operation.Delete("k"), "");
 
-    assertThat(bench.answer(request).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.response(request).outcome()).isEqualTo(Outcome.OK);
     assertThat(bench.node(0).executed().lastOf("mysql-0")).isZero();
   }
 
   @Test
-  void whoDeletesARowASecondTimeWaitsUntilItIsGoneForSure() {
+  void secondDeleteWaitsForTheFirstToCommit() {
     bench.put(0, "k", "v");
-    bench.ask(0, new Operation.Delete("k"), "");
+    bench.submit(0, new Operation.Delete("k"), "");
 
-    long second = bench.ask(0, new Operation.Delete("k"), "");
-    boolean isEarly = bench.isAnswered(second);
-    bench.run(MOMENT);
+    long second = bench.submit(0, new Operation.Delete("k"), "");
+    boolean isEarly = bench.hasResponse(second);
+    bench.run(SETTLE_TIME);
 
     assertThat(isEarly).isFalse();
-    assertThat(bench.answer(second).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.response(second).outcome()).isEqualTo(Outcome.OK);
   }
 
-  /** Asynchronous: no replica is waited for. */
+  /** Asynchronous replication does not wait for replicas. */
   @Test
-  void aWriteIsAcknowledgedThoughNoReplicaCanHear() {
-    bench.cut(1);
-    bench.cut(2);
+  void writeIsAcknowledgedWithoutReachableReplicas() {
+    bench.isolate(1);
+    bench.isolate(2);
 
-    ClientResponse answer = bench.put(0, "k", "v");
+    ClientResponse response = bench.put(0, "k", "v");
 
-    assertThat(answer.outcome()).isEqualTo(Outcome.OK);
+    assertThat(response.outcome()).isEqualTo(Outcome.OK);
     assertThat(bench.get(1, "k").values()).isEmpty();
   }
 
-  /** {@code sync_binlog = 1}: the dump thread sends what is synced. */
+  /** With {@code sync_binlog = 1}, the dump thread sends only synced transactions. */
   @Test
-  void whatIsNotSyncedIsNeitherAcknowledgedNorSentNorThereAfterACrash() {
+  void unsyncedWriteIsNotAcknowledgedReplicatedOrRecovered() {
     bench.freezeDisk(0);
 
-    long request = bench.ask(0, new Operation.Put("k", "v"), "");
-    bench.run(MOMENT);
-    boolean answered = bench.isAnswered(request);
+    long request = bench.submit(0, new Operation.Put("k", "v"), "");
+    bench.run(SETTLE_TIME);
+    boolean answered = bench.hasResponse(request);
     bench.crash(0);
     bench.run(Duration.ofSeconds(5));
 
@@ -79,73 +79,73 @@ class ReplicationTest {
   }
 
   @Test
-  void aServerWhoseDiskIsFullWaitsForRoomAndLosesNothing() {
+  void serverWithAFullDiskWaitsForSpaceAndLosesNothing() {
     ReplicationBench bench = new ReplicationBench(2);
     bench.fillDisk(0, true);
-    long first = bench.ask(0, new Operation.Put("a", "1"), "");
-    long second = bench.ask(0, new Operation.Put("b", "2"), "");
+    long first = bench.submit(0, new Operation.Put("a", "1"), "");
+    long second = bench.submit(0, new Operation.Put("b", "2"), "");
     bench.run(Duration.ofSeconds(90));
     bench.fillDisk(0, false);
 
     bench.run(Duration.ofSeconds(29));
-    boolean isEarly = bench.isAnswered(first);
+    boolean isEarly = bench.hasResponse(first);
     bench.run(Duration.ofSeconds(2));
 
     assertThat(isEarly).isFalse();
-    assertThat(bench.answer(first).outcome()).isEqualTo(Outcome.OK);
-    assertThat(bench.answer(second).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.response(first).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.response(second).outcome()).isEqualTo(Outcome.OK);
     assertThat(bench.events(ReplicaEvent.DiskFull.class)).hasSize(1);
     assertThat(bench.node(1).rows()).containsEntry("a", "1").containsEntry("b", "2");
   }
 
   @Test
-  void aReplicaTakesNoWrites() {
-    ClientResponse answer = bench.put(1, "k", "v");
+  void replicaRejectsWrites() {
+    ClientResponse response = bench.put(1, "k", "v");
 
-    assertThat(answer.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(answer.error()).contains("1290").contains("--super-read-only");
+    assertThat(response.outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(response.error()).contains("1290").contains("--super-read-only");
   }
 
   @Test
-  void aReplicaThatCrashedFetchesAnewWhatItHadOnlyReceived() {
+  void crashedReplicaRefetchesItsRelayLog() {
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.SQL));
     bench.put(0, "k", "v");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
     GtidSet retrieved = bench.status(1).retrieved();
 
     bench.crash(1);
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(retrieved).hasToString("mysql-0:1-1");
     assertThat(bench.get(1, "k").values()).containsExactly("v");
   }
 
   @Test
-  void aReceiverThatWasStoppedGoesOnWhereItWas() {
+  void stoppedReceiverResumesAtItsPosition() {
     bench.put(0, "k", "one");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.IO));
     bench.put(0, "k", "two");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
     ClientResponse meanwhile = bench.get(1, "k");
 
     bench.order(1, new ReplicaOrder.Start(ReplicaThread.IO));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(meanwhile.values()).containsExactly("one");
     assertThat(bench.get(1, "k").values()).containsExactly("two");
   }
 
-  /** {@code replica_net_timeout}: without a sign of life for so long, dial again. */
+  /** The silence is longer than {@code replica_net_timeout}. */
   @Test
-  void aReceiverDialsAgainWhenItsSourceHasBeenSilentForTooLong() {
-    bench.cut(1);
+  void receiverReconnectsWhenItsSourceIsSilent() {
+    bench.isolate(1);
     bench.put(0, "k", "v");
     bench.run(Duration.ofSeconds(9));
     IoState early = bench.status(1).ioRunning();
     bench.run(Duration.ofSeconds(6));
     IoState late = bench.status(1).ioRunning();
-    bench.mend();
+    bench.heal();
     bench.run(Duration.ofSeconds(3));
 
     assertThat(early).isEqualTo(IoState.YES);
@@ -163,19 +163,19 @@ class ReplicationTest {
   }
 
   @Test
-  void aPieceThatGotLostIsFetchedAgain() {
-    bench.cut(1);
+  void lostBatchIsFetchedAgain() {
+    bench.isolate(1);
     bench.put(0, "a", "lost on the way");
-    bench.mend();
+    bench.heal();
     bench.put(0, "b", "v");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.node(1).rows()).isEqualTo(bench.node(0).rows());
   }
 
   /** {@code SOURCE_DELAY} (manual 17.4.11). */
   @Test
-  void aDelayedReplicaExecutesNothingBeforeItIsSoOld() {
+  void delayedReplicaWaitsForTheDelay() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofSeconds(10).toNanos()));
     bench.put(0, "k", "v");
 
@@ -188,43 +188,43 @@ class ReplicationTest {
   }
 
   @Test
-  void aDelayThatIsTakenBackLetsGoAtOnce() {
+  void removingTheDelayTakesEffectImmediately() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofHours(1).toNanos()));
     bench.put(0, "k", "v");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     bench.order(1, new ReplicaOrder.Delay(0));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.get(1, "k").values()).containsExactly("v");
   }
 
   /** {@code WAIT_FOR_EXECUTED_GTID_SET} (manual 12.19.1). */
   @Test
-  void aReadThatSaysWhatItsSessionHasSeenWaitsForIt() {
+  void readWaitsForItsSessionsGtidSet() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofSeconds(1).toNanos()));
     String position = bench.put(0, "k", "v").context();
 
-    long read = bench.ask(1, new Operation.Get("k", Consistency.ONE), position);
+    long read = bench.submit(1, new Operation.Get("k", Consistency.ONE), position);
     bench.run(Duration.ofMillis(900));
-    boolean early = bench.isAnswered(read);
+    boolean early = bench.hasResponse(read);
     bench.run(Duration.ofMillis(200));
 
     assertThat(early).isFalse();
-    assertThat(bench.answer(read).values()).containsExactly("v");
+    assertThat(bench.response(read).values()).containsExactly("v");
   }
 
   @Test
-  void aReadThatItsClientGaveUpIsNotAnswered() {
+  void cancelledReadGetsNoResponse() {
     String position = "mysql-0:1-5";
-    long read = bench.ask(1, new Operation.Get("k", Consistency.ONE), position);
+    long read = bench.submit(1, new Operation.Get("k", Consistency.ONE), position);
 
     bench.cancel(1, read);
     for (int i = 0; i < 6; i++) {
       bench.put(0, "k" + i, "v");
     }
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
-    assertThat(bench.isAnswered(read)).isFalse();
+    assertThat(bench.hasResponse(read)).isFalse();
   }
 }

@@ -14,23 +14,23 @@ class SemiSyncTest {
 
   @Test
   void aCommitIsInvisibleUntilOneReplicaHasReceivedIt() {
-    bench.cut(2);
+    bench.isolate(2);
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.SQL));
     long write = write();
     bench.run(ofMillis(2));
-    assertThat(bench.isAnswered(write)).isFalse();
+    assertThat(bench.hasResponse(write)).isFalse();
     assertThat(bench.node(0).rows()).isEmpty();
 
     bench.run(ofMillis(1));
 
-    assertThat(bench.isAnswered(write)).isTrue();
+    assertThat(bench.hasResponse(write)).isTrue();
     assertThat(bench.status(1).retrieved()).isEqualTo(bench.node(0).executed());
     assertThat(bench.view(0).count(ServerCounter.SEMI_SYNC_YES_TX)).isOne();
   }
 
   @Test
   void itFallsBackAfterTheTimeoutAndReturnsWhenAReplicaHasCaughtUp() {
-    bench.cut(0);
+    bench.isolate(0);
     long first = write();
     bench.run(ofSeconds(9));
     long second = write();
@@ -38,29 +38,29 @@ class SemiSyncTest {
     assertThat(bench.view(0).threads())
         .extracting(ServerThread::state)
         .containsOnlyOnce(ServerThread.State.AWAITING_ACK, ServerThread.State.COMMITTING);
-    assertThat(bench.isAnswered(first)).isFalse();
+    assertThat(bench.hasResponse(first)).isFalse();
 
     bench.run(ofSeconds(1));
-    assertThat(bench.isAnswered(second)).isTrue();
+    assertThat(bench.hasResponse(second)).isTrue();
     bench.put(0, "b", "1");
     assertThat(bench.view(0).semiSync().isSourceOn()).isFalse();
     assertThat(bench.view(0).count(ServerCounter.SEMI_SYNC_NO_TIMES)).isOne();
     assertThat(bench.view(0).count(ServerCounter.SEMI_SYNC_NO_TX)).isEqualTo(3);
 
-    bench.mend();
+    bench.heal();
     bench.run(ofSeconds(15));
     assertThat(bench.view(0).semiSync()).isEqualTo(new SemiSyncStatus(true, false, 2, 0));
   }
 
   @Test
   void disablingItReleasesTheCommitsThatWait() {
-    bench.cut(0);
+    bench.isolate(0);
     long write = write();
     bench.run(ofSeconds(1));
 
     bench.administer(0, new SetVariable(ServerVariable.RPL_SEMI_SYNC_SOURCE_ENABLED, 0));
 
-    assertThat(bench.isAnswered(write)).isTrue();
+    assertThat(bench.hasResponse(write)).isTrue();
   }
 
   @Test
@@ -76,8 +76,8 @@ class SemiSyncTest {
   }
 
   @Test
-  void crashRecoveryCommitsWhatWasNotAcknowledged() {
-    bench.cut(0);
+  void crashRecoveryCommitsUnacknowledgedTransactions() {
+    bench.isolate(0);
     write();
     bench.run(ofSeconds(1));
 
@@ -97,6 +97,6 @@ class SemiSyncTest {
   }
 
   private long write() {
-    return bench.ask(0, new Operation.Put("a", "1"), "");
+    return bench.submit(0, new Operation.Put("a", "1"), "");
   }
 }

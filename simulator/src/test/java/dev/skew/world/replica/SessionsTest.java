@@ -120,17 +120,17 @@ class SessionsTest {
   }
 
   @Test
-  void aWriteToALockedRowFailsWith1205WhileReadsGoOn() {
+  void writeToALockedRowFailsWith1205WhileReadsContinue() {
     bench.put(0, "a", "1");
     administer(new BeginTransaction(1));
     long write = write("a", "2");
 
     bench.run(ofSeconds(49));
-    assertThat(bench.isAnswered(write)).isFalse();
+    assertThat(bench.hasResponse(write)).isFalse();
     assertThat(bench.get(0, "a").values()).containsExactly("1");
     bench.run(ofSeconds(2));
 
-    assertThat(bench.answer(write).error()).startsWith("ERROR 1205");
+    assertThat(bench.response(write).error()).startsWith("ERROR 1205");
     assertThat(count(ServerCounter.SLOW_QUERIES)).isEqualTo(1);
     assertThat(count(ServerCounter.LOCK_WAIT_MILLIS)).isEqualTo(50_000);
     assertThat(bench.node(0).rows()).containsEntry("a", "1");
@@ -160,8 +160,8 @@ class SessionsTest {
 
     administer(new Kill(holder, true));
     administer(new Kill(bench.view(0).lockWaits().get(0).thread(), true));
-    assertThat(bench.answer(first).error()).startsWith("ERROR 1317");
-    assertThat(bench.isAnswered(second)).isFalse();
+    assertThat(bench.response(first).error()).startsWith("ERROR 1317");
+    assertThat(bench.hasResponse(second)).isFalse();
 
     administer(new Kill(holder, false));
     bench.run(ofSeconds(1));
@@ -170,11 +170,11 @@ class SessionsTest {
 
   @Test
   void killInterruptsAReadThatWaitsForAPosition() {
-    long read = bench.ask(0, new Operation.Get("a", Consistency.ONE), "mysql-0:1-9");
+    long read = bench.submit(0, new Operation.Get("a", Consistency.ONE), "mysql-0:1-9");
 
     administer(new KillAll(Account.APP, false));
 
-    assertThat(bench.answer(read).error()).startsWith("ERROR 1317");
+    assertThat(bench.response(read).error()).startsWith("ERROR 1317");
     assertThat(bench.view(0).connections()).isEqualTo(1);
   }
 
@@ -186,7 +186,7 @@ class SessionsTest {
 
     bench.run(ofSeconds(6));
 
-    assertThat(bench.answer(write).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.response(write).outcome()).isEqualTo(Outcome.OK);
   }
 
   @Test
@@ -198,7 +198,7 @@ class SessionsTest {
 
     administer(new EndTransaction());
 
-    assertThat(bench.answer(write).error()).startsWith("ERROR 1290");
+    assertThat(bench.response(write).error()).startsWith("ERROR 1290");
   }
 
   @Test
@@ -237,7 +237,7 @@ class SessionsTest {
   }
 
   private long write(String key, String value) {
-    return bench.ask(0, new Operation.Put(key, value), "");
+    return bench.submit(0, new Operation.Put(key, value), "");
   }
 
   private void administer(ServerOrder order) {

@@ -7,15 +7,15 @@ import dev.skew.world.kv.Outcome;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How a replica becomes the primary, with its consent and without, and what comes of it. */
+/** Tests switchovers, forced failovers and their consequences. */
 class TakeoverTest {
 
-  private static final Duration MOMENT = Duration.ofMillis(50);
+  private static final Duration SETTLE_TIME = Duration.ofMillis(50);
 
   private final ReplicationBench bench = new ReplicationBench(3);
 
   @Test
-  void aSwitchoverWaitsForEverythingThatThePrimaryHas() {
+  void switchoverWaitsForAllTransactionsOfThePrimary() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofSeconds(2).toNanos()));
     bench.put(0, "k", "v");
 
@@ -35,9 +35,9 @@ class TakeoverTest {
     bench.put(0, "k", "v");
 
     bench.order(1, new ReplicaOrder.Promote(false));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
     bench.put(1, "new", "v");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.node(0).source()).contains(bench.id(1));
     assertThat(bench.put(0, "k", "w").outcome()).isEqualTo(Outcome.FAILED);
@@ -61,13 +61,13 @@ class TakeoverTest {
     assertThat(bench.node(1).source()).contains(bench.id(0));
   }
 
-  /** The lock comes after two questions, each of which takes a millisecond there and one back. */
+  /** The lock follows two round trips of 2 ms each. */
   @Test
   void aPrimaryThatIsLockedForTooLongTakesWritesAgain() {
     bench.order(1, new ReplicaOrder.Promote(false));
     bench.run(Duration.ofMillis(4));
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.SQL));
-    bench.ask(0, new Operation.Put("k", "v"), "");
+    bench.submit(0, new Operation.Put("k", "v"), "");
     bench.run(Duration.ofSeconds(5));
     Outcome during = bench.put(0, "k", "w").outcome();
     bench.run(Duration.ofSeconds(6));
@@ -78,41 +78,41 @@ class TakeoverTest {
     assertThat(bench.node(1).source()).contains(bench.id(0));
   }
 
-  /** A crash is over at once here; it must not matter that the primary hears of it first. */
+  /** The restart is instant here; it must not matter that the primary sees the disconnect first. */
   @Test
-  void aPrimaryWhoseCandidateBreaksDownTakesWritesAgain() {
+  void primaryAcceptsWritesAgainIfTheCandidateCrashes() {
     lockThePrimary();
 
     bench.crash(1);
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.put(0, "k", "x").outcome()).isEqualTo(Outcome.OK);
     assertThat(bench.node(1).source()).contains(bench.id(0));
   }
 
   @Test
-  void aPrimaryThatBreaksDownWhileItIsLockedTakesWritesAgain() {
+  void primaryThatCrashesWhileLockedAcceptsWritesAgain() {
     lockThePrimary();
 
     bench.crash(0);
-    bench.cut(0);
+    bench.isolate(0);
     bench.run(Duration.ofSeconds(15));
-    bench.mend();
+    bench.heal();
     bench.run(Duration.ofSeconds(15));
 
     assertThat(bench.put(0, "k", "x").outcome()).isEqualTo(Outcome.OK);
     assertThat(bench.node(1).source()).contains(bench.id(0));
   }
 
-  /** The candidate gets the last answer, but nobody hears that it has taken over. */
+  /** The candidate gets the final response, but the primary misses its announcement. */
   @Test
-  void aPrimaryThatDoesNotHearOfItsSuccessorTakesNoWrites() {
+  void primaryStaysReadOnlyWhileTheOutcomeIsUnknown() {
     bench.order(1, new ReplicaOrder.Promote(false));
     bench.run(Duration.ofNanos(7_500_000));
-    bench.cut(0);
+    bench.isolate(0);
     bench.run(Duration.ofSeconds(15));
     Outcome during = bench.put(0, "k", "x").outcome();
-    bench.mend();
+    bench.heal();
     bench.run(Duration.ofSeconds(15));
 
     assertThat(during).isEqualTo(Outcome.FAILED);
@@ -121,11 +121,11 @@ class TakeoverTest {
   }
 
   @Test
-  void aBrokenConnectionDoesNotProveThatNobodyHasTakenOver() {
+  void disconnectAfterTheFinalResponseDoesNotUnlockThePrimary() {
     bench.order(1, new ReplicaOrder.Promote(false));
     bench.run(Duration.ofNanos(7_500_000));
-    bench.cut(0);
-    bench.run(MOMENT);
+    bench.isolate(0);
+    bench.run(SETTLE_TIME);
 
     bench.crash(1);
 
@@ -134,38 +134,38 @@ class TakeoverTest {
   }
 
   @Test
-  void aPrimaryGivesUpOnACandidateThatFallsSilentWhileItCatchesUp() {
+  void primaryTimesOutACandidateThatIsSilentDuringCatchUp() {
     lockThePrimary();
 
-    bench.cut(1);
+    bench.isolate(1);
     bench.run(Duration.ofSeconds(6));
 
     assertThat(bench.put(0, "k", "x").outcome()).isEqualTo(Outcome.OK);
   }
 
   @Test
-  void ofTwoCandidatesAtOnceOneTakesOver() {
+  void onlyOneOfTwoConcurrentCandidatesTakesOver() {
     bench.order(1, new ReplicaOrder.Promote(false));
     bench.order(2, new ReplicaOrder.Promote(false));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.events(ReplicaEvent.Promoted.class)).hasSize(1);
     assertThat(bench.node(2).source()).contains(bench.id(1));
     assertThat(bench.put(1, "k", "v").outcome()).isEqualTo(Outcome.OK);
   }
 
-  /** The candidate cannot execute the last write, so that the primary is kept waiting. */
+  /** Keeps the primary read-only by stopping the candidate before the last write. */
   private void lockThePrimary() {
     bench.order(1, new ReplicaOrder.Promote(false));
     bench.run(Duration.ofMillis(4));
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.SQL));
-    bench.ask(0, new Operation.Put("k", "v"), "");
+    bench.submit(0, new Operation.Put("k", "v"), "");
     bench.run(Duration.ofSeconds(5));
     assertThat(bench.node(0).isReadOnly()).isTrue();
   }
 
   @Test
-  void aCandidateThatIsRebuiltIsNoCandidateAnyMore() {
+  void rebuildingTheCandidateAbortsThePromotion() {
     bench.order(1, new ReplicaOrder.Promote(false));
     bench.order(1, new ReplicaOrder.Rebuild());
     bench.order(1, new ReplicaOrder.Promote(true));
@@ -178,7 +178,7 @@ class TakeoverTest {
 
   @Test
   void aWriteThatComesBackToItsServerIsNotExecutedAgain() {
-    bench.ask(0, new Operation.Put("k", "v"), "");
+    bench.submit(0, new Operation.Put("k", "v"), "");
     bench.order(0, new ReplicaOrder.Follow(bench.id(1)));
     bench.run(Duration.ofSeconds(1));
 
@@ -188,10 +188,10 @@ class TakeoverTest {
   }
 
   @Test
-  void aForcedOneExecutesWhatItHasReceivedFirst() {
+  void forcedFailoverDrainsTheRelayLogFirst() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofSeconds(2).toNanos()));
     bench.put(0, "k", "v");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     bench.order(1, new ReplicaOrder.Promote(true));
     bench.run(Duration.ofSeconds(1));
@@ -204,15 +204,15 @@ class TakeoverTest {
   }
 
   @Test
-  void aForcedOneThatCannotExecuteWhatItHasReceivedFailsAndKeepsIt() {
+  void forcedFailoverFailsAndKeepsTheRelayLogIfItCannotDrainIt() {
     bench.order(1, new ReplicaOrder.Stop(ReplicaThread.SQL));
     bench.put(0, "k", "v");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     bench.order(1, new ReplicaOrder.Promote(true));
     bench.run(Duration.ofSeconds(11));
     bench.order(1, new ReplicaOrder.Start(ReplicaThread.SQL));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.events(ReplicaEvent.TakeoverFailed.class)).hasSize(1);
     assertThat(bench.node(1).source()).contains(bench.id(0));
@@ -220,10 +220,10 @@ class TakeoverTest {
   }
 
   @Test
-  void aCandidateThatIsToFollowSomebodyElseNoLongerWantsToLead() {
+  void changingTheCandidatesSourceAbortsThePromotion() {
     bench.order(1, new ReplicaOrder.Delay(Duration.ofSeconds(2).toNanos()));
     bench.put(0, "k", "v");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
     bench.order(1, new ReplicaOrder.Promote(true));
 
     bench.order(1, new ReplicaOrder.Follow(bench.id(2)));
@@ -234,15 +234,15 @@ class TakeoverTest {
   }
 
   @Test
-  void aForcedOneLeavesTheFormerPrimaryTakingWrites() {
-    failOverCarelessly();
+  void forcedFailoverLeavesTheOldPrimaryWritable() {
+    failOverWithoutFencing();
 
     assertThat(bench.put(0, "old", "v").outcome()).isEqualTo(Outcome.OK);
     assertThat(bench.put(1, "new", "v").outcome()).isEqualTo(Outcome.OK);
     assertThat(bench.node(2).source()).contains(bench.id(1));
   }
 
-  /** Its source is a replica as well, which the tool can tell. */
+  /** The tool can detect that the candidate's source is a replica too. */
   @Test
   void aForcedReplicaOfAReplicaLeavesThePrimaryAlone() {
     bench.order(2, new ReplicaOrder.Follow(bench.id(1)));
@@ -258,12 +258,12 @@ class TakeoverTest {
 
   @Test
   void aFormerPrimaryThatInsertedTheSameRowStopsWithError1062() {
-    failOverCarelessly();
+    failOverWithoutFencing();
     bench.put(0, "k", "by the old one");
     bench.put(1, "k", "by the new one");
 
     bench.order(0, new ReplicaOrder.Follow(bench.id(1)));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.status(0).lastSqlError().code()).isEqualTo(1062);
     assertThat(bench.status(0).sqlRunning()).isFalse();
@@ -273,29 +273,29 @@ class TakeoverTest {
   @Test
   void aFormerPrimaryThatDeletedTheRowStopsWithError1032() {
     bench.put(0, "k", "v");
-    bench.run(MOMENT);
-    failOverCarelessly();
-    bench.ask(0, new Operation.Delete("k"), "");
+    bench.run(SETTLE_TIME);
+    failOverWithoutFencing();
+    bench.submit(0, new Operation.Delete("k"), "");
     bench.put(1, "k", "w");
 
     bench.order(0, new ReplicaOrder.Follow(bench.id(1)));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.status(0).lastSqlError().code()).isEqualTo(1032);
   }
 
-  /** A row is found by its primary key: nobody looks what else stands in it. */
+  /** A row is found by its primary key, and its other columns are not compared. */
   @Test
-  void aRowThatBothUpdatedDivergesInSilence() {
+  void rowsUpdatedOnBothPrimariesDivergeSilently() {
     bench.put(0, "k", "v");
     bench.put(0, "other", "v");
-    bench.run(MOMENT);
-    failOverCarelessly();
+    bench.run(SETTLE_TIME);
+    failOverWithoutFencing();
     bench.put(0, "other", "by the old one");
     bench.put(1, "k", "by the new one");
 
     bench.order(0, new ReplicaOrder.Follow(bench.id(1)));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.status(0).lastSqlError()).isEqualTo(SqlError.NONE);
     assertThat(bench.node(0).rows())
@@ -304,21 +304,21 @@ class TakeoverTest {
     assertThat(bench.node(0).executed().countOutside(bench.node(1).executed())).isEqualTo(1);
   }
 
-  /** The old primary's transactions cannot be told from what it would have to send. */
+  /** After the rebuild, the new source lacks transactions that it once committed. */
   @Test
   void aReplicaThatIsAheadOfItsSourceIsRefused() {
-    failOverCarelessly();
+    failOverWithoutFencing();
     bench.put(1, "k", "v");
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
     bench.order(1, new ReplicaOrder.Rebuild());
     bench.order(1, new ReplicaOrder.Follow(bench.id(0)));
     bench.order(1, new ReplicaOrder.Rebuild());
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
     bench.order(1, new ReplicaOrder.Promote(true));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     bench.order(2, new ReplicaOrder.Follow(bench.id(1)));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.status(2).lastIoError().code()).isEqualTo(13114);
     assertThat(bench.status(2).lastIoError().text())
@@ -326,15 +326,15 @@ class TakeoverTest {
   }
 
   @Test
-  void aRebuiltServerHasForgottenItsErrantTransactions() {
-    failOverCarelessly();
+  void rebuildDiscardsErrantTransactions() {
+    failOverWithoutFencing();
     bench.put(0, "k", "by the old one");
     bench.put(1, "k", "by the new one");
     bench.order(0, new ReplicaOrder.Follow(bench.id(1)));
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     bench.order(0, new ReplicaOrder.Rebuild());
-    bench.run(MOMENT);
+    bench.run(SETTLE_TIME);
 
     assertThat(bench.node(0).rows()).isEqualTo(bench.node(1).rows());
     assertThat(bench.node(0).executed()).isEqualTo(bench.node(1).executed());
@@ -351,10 +351,10 @@ class TakeoverTest {
     assertThat(bench.put(0, "k", "v").outcome()).isEqualTo(Outcome.OK);
   }
 
-  private void failOverCarelessly() {
-    bench.cut(0);
+  private void failOverWithoutFencing() {
+    bench.isolate(0);
     bench.order(1, new ReplicaOrder.Promote(true));
-    bench.run(MOMENT);
-    bench.mend();
+    bench.run(SETTLE_TIME);
+    bench.heal();
   }
 }

@@ -8,7 +8,7 @@ import dev.skew.world.service.CircuitBreaker.Settings;
 import dev.skew.world.service.CircuitBreaker.State;
 import org.junit.jupiter.api.Test;
 
-/** A test for each sentence of resilience4j's description of its count-based circuit breaker. */
+/** Tests each statement in resilience4j's description of its count-based circuit breaker. */
 class CircuitBreakerTest {
 
   private static final Settings SETTINGS =
@@ -25,7 +25,7 @@ class CircuitBreakerTest {
   }
 
   @Test
-  void opensWhenTheShareOfFailuresIsReached() {
+  void opensAtTheFailureRateThreshold() {
     succeed(2);
 
     fail(2);
@@ -77,7 +77,7 @@ class CircuitBreakerTest {
   }
 
   @Test
-  void aTrialThatIsNeverAnsweredGivesItsPlaceBack() {
+  void abandonedTrialReleasesItsPermit() {
     fail(4);
     for (int i = 0; i < 3; i++) {
       breaker.tryAcquire(5 * SimTime.SECOND);
@@ -89,7 +89,7 @@ class CircuitBreakerTest {
   }
 
   @Test
-  void anOperatorsWordCountsUntilItIsTakenBack() {
+  void operatorOverrideAppliesUntilItIsRemoved() {
     breaker.configure(SETTINGS.withMode(Mode.FORCED_OPEN));
     boolean forced = breaker.tryAcquire(SimTime.MINUTE);
     breaker.configure(SETTINGS.withMode(Mode.DISABLED));

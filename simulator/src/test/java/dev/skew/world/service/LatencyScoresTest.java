@@ -20,47 +20,47 @@ class LatencyScoresTest {
   private final LatencyScores scores = new LatencyScores(new Seed(1).random());
 
   @Test
-  void whoeverIsNotKnownYetIsAskedFirst() {
-    scores.measured(FAST, MILLI);
+  void unmeasuredInstanceIsChosenFirst() {
+    scores.record(FAST, MILLI);
 
     assertThat(scores.choose(List.of(FAST, SLOW))).contains(SLOW);
   }
 
   @Test
-  void fastInstancesAreAskedMoreOften() {
-    scores.measured(FAST, 10 * MILLI);
-    scores.measured(SLOW, 100 * MILLI);
+  void fastInstancesAreChosenMoreOften() {
+    scores.record(FAST, 10 * MILLI);
+    scores.record(SLOW, 100 * MILLI);
 
-    Map<NodeId, Integer> asked = new HashMap<>();
+    Map<NodeId, Integer> chosen = new HashMap<>();
     for (int i = 0; i < 1_000; i++) {
-      asked.merge(scores.choose(List.of(FAST, SLOW)).orElseThrow(), 1, Integer::sum);
+      chosen.merge(scores.choose(List.of(FAST, SLOW)).orElseThrow(), 1, Integer::sum);
     }
 
-    assertThat(asked.get(FAST)).isGreaterThan(950);
+    assertThat(chosen.get(FAST)).isGreaterThan(950);
   }
 
   @Test
   void oneNegativeLatencyAmongOthersDoesNoHarm() {
-    scores.measured(FAST, 10 * MILLI - SECOND);
-    scores.measured(SLOW, 100 * MILLI);
+    scores.record(FAST, 10 * MILLI - SECOND);
+    scores.record(SLOW, 100 * MILLI);
 
     assertThat(scores.choose(List.of(FAST, SLOW))).isPresent();
   }
 
   @Test
-  void theChoicePanicsWhereEveryLatencyIsNegative() {
-    scores.measured(FAST, 10 * MILLI);
-    scores.measured(FAST, 10 * MILLI - SECOND);
+  void selectionPanicsIfAllLatenciesAreNegative() {
+    scores.record(FAST, 10 * MILLI);
+    scores.record(FAST, 10 * MILLI - SECOND);
 
     assertThat(scores.choose(List.of(FAST))).isEqualTo(Optional.empty());
   }
 
   @Test
-  void measuresThatAreRightAgainMendWhatOneHadSpoilt() {
-    scores.measured(FAST, 10 * MILLI);
-    scores.measured(FAST, 10 * MILLI - SECOND);
+  void validMeasurementsRepairANegativeLatency() {
+    scores.record(FAST, 10 * MILLI);
+    scores.record(FAST, 10 * MILLI - SECOND);
     for (int i = 0; i < 30; i++) {
-      scores.measured(FAST, 10 * MILLI);
+      scores.record(FAST, 10 * MILLI);
     }
 
     assertThat(scores.choose(List.of(FAST))).contains(FAST);

@@ -14,8 +14,8 @@ class OutlierDetectorTest {
   private static final NodeId C = new NodeId(2, "c");
   private static final List<NodeId> ALL = List.of(A, B, C);
 
-  private static OutlierDetector detector(double maxShare) {
-    return new OutlierDetector(new OutlierDetector.Settings(true, 2, 30 * SECOND, maxShare));
+  private static OutlierDetector detector(double maxFraction) {
+    return new OutlierDetector(new OutlierDetector.Settings(true, 2, 30 * SECOND, maxFraction));
   }
 
   private static void failTwice(OutlierDetector detector, NodeId instance, int second) {
@@ -49,7 +49,7 @@ class OutlierDetectorTest {
   }
 
   @Test
-  void theMaximumShareLimitsEjectionsAfterTheFirst() {
+  void maximumFractionLimitsEjectionsAfterTheFirst() {
     OutlierDetector detector = detector(0.1);
 
     ALL.forEach(each -> failTwice(detector, each, 1));

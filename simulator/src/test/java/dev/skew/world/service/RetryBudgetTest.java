@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.SimTime;
 import org.junit.jupiter.api.Test;
 
-/** What Finagle's RetryBudget promises. */
+/** Tests the documented behavior of Finagle's RetryBudget. */
 class RetryBudgetTest {
 
   @Test
-  void aShareOfTheRequestsMayBeRetried() {
+  void fractionOfTheRequestsMayBeRetried() {
     RetryBudget budget = new RetryBudget(settings(0.25, 0));
 
     deposit(budget, 0, 100);
@@ -18,14 +18,14 @@ class RetryBudgetTest {
   }
 
   @Test
-  void aReserveIsThereForThoseWithFewRequests() {
+  void reserveAllowsRetriesAtLowTraffic() {
     RetryBudget budget = new RetryBudget(settings(0.25, 2));
 
     assertThat(withdrawals(budget, 0, 100)).isEqualTo(20);
   }
 
   @Test
-  void whatWasPaidInExpires() {
+  void depositsExpire() {
     RetryBudget budget = new RetryBudget(settings(0.25, 0));
     deposit(budget, 0, 100);
 
@@ -43,8 +43,8 @@ class RetryBudgetTest {
     assertThat(withdrawals(budget, 0, 1_000)).isEqualTo(1_000);
   }
 
-  private static RetryBudget.Settings settings(double share, double minPerSecond) {
-    return new RetryBudget.Settings(true, share, minPerSecond, 10 * SimTime.SECOND);
+  private static RetryBudget.Settings settings(double fraction, double minPerSecond) {
+    return new RetryBudget.Settings(true, fraction, minPerSecond, 10 * SimTime.SECOND);
   }
 
   private static void deposit(RetryBudget budget, long nowNanos, int times) {

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** An instance on timers of the test, between a user and a dependency that the test plays. */
+/**
+ * A test harness for one instance, in which the test drives the timers, the user and the
+ * dependency.
+ */
 final class ServiceBench {
 
   static final NodeId FRONT = new NodeId(0, "front-0");
@@ -23,8 +26,8 @@ final class ServiceBench {
   static final EdgeName EDGE = new EdgeName("front", "back");
   static final long MILLI = 1_000_000L;
 
-  final List<ServiceMessage.Reply> answers = new ArrayList<>();
-  final List<ServiceMessage> asked = new ArrayList<>();
+  final List<ServiceMessage.Reply> replies = new ArrayList<>();
+  final List<ServiceMessage> sent = new ArrayList<>();
   final List<ServiceEvent> events = new ArrayList<>();
 
   private final TreeMap<Long, List<ServiceTimer>> timers = new TreeMap<>();
@@ -42,12 +45,12 @@ final class ServiceBench {
     this.node = boot();
   }
 
-  /** An instance that has one dependency, and works 10 ms on each request, two at a time. */
+  /** An instance with one dependency, 10 ms of work per request and a concurrency of two. */
   static ServiceBench front(UnaryOperator<EdgeSettings> change) {
     return new ServiceBench(FRONT, graph().withEdge(EDGE, change));
   }
 
-  /** An instance in which writes take effect. */
+  /** A stateful instance. */
   static ServiceBench back(UnaryOperator<ServiceSettings> change) {
     return new ServiceBench(BACK, graph().withService("back", change));
   }
@@ -90,7 +93,7 @@ final class ServiceBench {
     step(new ServiceInput.Configured(graph));
   }
 
-  /** The process ends and starts again; timers die with it. */
+  /** Restarts the process, which discards its timers. */
   void restart() {
     timers.clear();
     node = boot();
@@ -114,8 +117,8 @@ final class ServiceBench {
     receive(USER, new ServiceMessage.Call(id, request(id, true), 1, 0));
   }
 
-  /** Another attempt of a write that was asked before. */
-  void writeAgain(long id, long request) {
+  /** Retries an earlier write. */
+  void retryWrite(long id, long request) {
     receive(USER, new ServiceMessage.Call(id, request(request, true), 2, 0));
   }
 
@@ -127,17 +130,17 @@ final class ServiceBench {
     step(new ServiceInput.Received(from, message));
   }
 
-  /** The dependency answers what it was asked last. */
-  void backAnswers(Status status) {
-    receive(BACK, new ServiceMessage.Reply(asked.get(asked.size() - 1).id(), status));
+  /** Responds to the latest call to the dependency. */
+  void replyFromBack(Status status) {
+    receive(BACK, new ServiceMessage.Reply(sent.get(sent.size() - 1).id(), status));
   }
 
   void step(ServiceInput input) {
     for (ServiceEffect effect : node.on(nowNanos, input)) {
       if (effect instanceof ServiceEffect.Answer answer) {
-        answers.add(answer.reply());
+        replies.add(answer.reply());
       } else if (effect instanceof ServiceEffect.Ask ask) {
-        asked.add(ask.message());
+        sent.add(ask.message());
       } else if (effect instanceof ServiceEffect.SetTimer timer) {
         timers
             .computeIfAbsent(nowNanos + timer.localNanos(), due -> new ArrayList<>())
@@ -161,7 +164,7 @@ final class ServiceBench {
   }
 
   List<Status> statuses() {
-    return answers.stream().map(ServiceMessage.Reply::status).toList();
+    return replies.stream().map(ServiceMessage.Reply::status).toList();
   }
 
   <E extends ServiceEvent> List<E> events(Class<E> kind) {

@@ -14,26 +14,26 @@ import dev.skew.world.service.ServiceEvent.EffectApplied;
 import dev.skew.world.service.ServiceEvent.WorkDone;
 import org.junit.jupiter.api.Test;
 
-/** One instance: what it takes in, what it asks, and what it answers. */
+/** Tests the admission, calls and responses of one instance. */
 class ServiceNodeTest {
 
   @Test
-  void worksAsksItsDependencyAndAnswers() {
+  void worksThenCallsItsDependencyThenResponds() {
     ServiceBench bench = ServiceBench.front(edge -> edge);
     bench.read(1);
     bench.runFor(9);
-    int early = bench.asked.size();
+    int early = bench.sent.size();
     bench.runFor(1);
 
-    bench.backAnswers(Status.OK);
+    bench.replyFromBack(Status.OK);
 
     assertThat(early).isZero();
-    assertThat(bench.asked).hasSize(1);
+    assertThat(bench.sent).hasSize(1);
     assertThat(bench.statuses()).containsExactly(Status.OK);
   }
 
   @Test
-  void requestsWaitForAPlaceAndAreRefusedWhenTheQueueIsFull() {
+  void requestsQueueForASlotAndAreRejectedWhenTheQueueIsFull() {
     ServiceBench bench = ServiceBench.front(edge -> edge);
 
     for (int i = 1; i <= 6; i++) {
@@ -42,14 +42,14 @@ class ServiceNodeTest {
 
     assertThat(bench.node().inHand()).isEqualTo(2);
     assertThat(bench.node().queueLength()).isEqualTo(3);
-    assertThat(bench.answers).containsExactly(new ServiceMessage.Reply(6, Status.OVERLOADED));
+    assertThat(bench.replies).containsExactly(new ServiceMessage.Reply(6, Status.OVERLOADED));
     assertThat(bench.events(CallRefused.class))
         .extracting(CallRefused::reason)
         .containsExactly("queue-full");
   }
 
   @Test
-  void whatFindsNoRoomOnTheDiskFailsWithoutAnEffect() {
+  void writeToAFullDiskFailsWithoutAnEffect() {
     ServiceBench bench = ServiceBench.back(service -> service);
     bench.isDiskFull = true;
 
@@ -62,7 +62,7 @@ class ServiceNodeTest {
   }
 
   @Test
-  void aRequestThatWaitsForItsDependencyKeepsItsPlace() {
+  void requestHoldsItsSlotWhileWaitingForADependency() {
     ServiceBench bench = ServiceBench.front(edge -> edge);
     bench.read(1);
     bench.read(2);
@@ -70,20 +70,20 @@ class ServiceNodeTest {
 
     bench.runFor(50);
     int whileWaiting = bench.node().inHand();
-    bench.backAnswers(Status.OK);
+    bench.replyFromBack(Status.OK);
 
     assertThat(whileWaiting).isEqualTo(2);
     assertThat(bench.node().queueLength()).isZero();
   }
 
   @Test
-  void anAttemptThatTakesTooLongIsGivenUpAndTriedAgain() {
+  void timedOutAttemptIsRetried() {
     ServiceBench bench = ServiceBench.front(edge -> edge);
     bench.read(1);
 
     bench.runFor(1_000);
 
-    assertThat(bench.asked).hasSize(3);
+    assertThat(bench.sent).hasSize(3);
     assertThat(bench.events(AttemptEnded.class))
         .extracting(ended -> ended.attempt() + " " + ended.outcome())
         .containsExactly("1 timeout", "2 timeout", "3 timeout");
@@ -96,21 +96,21 @@ class ServiceNodeTest {
     bench.read(1);
     bench.runFor(200);
 
-    bench.backAnswers(Status.OK);
+    bench.replyFromBack(Status.OK);
 
     assertThat(bench.statuses()).containsExactly(Status.ERROR);
   }
 
   @Test
-  void whatCannotBeUsedIsNotTriedAgain() {
+  void invalidResponseIsNotRetried() {
     ServiceBench bench = ServiceBench.front(edge -> edge);
     bench.read(1);
     bench.runFor(10);
 
-    bench.backAnswers(Status.INVALID);
+    bench.replyFromBack(Status.INVALID);
     bench.runFor(1_000);
 
-    assertThat(bench.asked).hasSize(1);
+    assertThat(bench.sent).hasSize(1);
     assertThat(bench.statuses()).containsExactly(Status.ERROR);
   }
 
@@ -123,14 +123,14 @@ class ServiceNodeTest {
 
     bench.runFor(1_000);
 
-    assertThat(bench.asked).hasSize(2);
+    assertThat(bench.sent).hasSize(2);
     assertThat(bench.events(CallWithheld.class))
         .extracting(CallWithheld::reason)
         .containsExactly("budget");
   }
 
   @Test
-  void anOpenBreakerFailsWithoutAsking() {
+  void openBreakerFailsWithoutACall() {
     ServiceBench bench =
         ServiceBench.front(
             edge -> edge.withBreaker(CircuitBreaker.Settings.OFF.withMode(Mode.FORCED_OPEN)));
@@ -138,13 +138,13 @@ class ServiceNodeTest {
 
     bench.runFor(10);
 
-    assertThat(bench.asked).isEmpty();
+    assertThat(bench.sent).isEmpty();
     assertThat(bench.statuses()).containsExactly(Status.ERROR);
     assertThat(bench.node().breakers()).containsEntry(EDGE, CircuitBreaker.State.OPEN);
   }
 
   @Test
-  void aBrokenConnectionFailsWhatWasAskedOverIt() {
+  void brokenConnectionFailsItsCalls() {
     ServiceBench bench = ServiceBench.front(edge -> edge.withRetry(new Backoff(0, 0, 0, false)));
     bench.read(1);
     bench.runFor(10);
@@ -155,7 +155,7 @@ class ServiceNodeTest {
   }
 
   @Test
-  void workGoesOnForACallerWhoHasGivenUp() {
+  void workContinuesAfterTheCallerGivesUp() {
     ServiceBench bench = ServiceBench.back(service -> service);
     bench.write(1);
 
@@ -167,7 +167,7 @@ class ServiceNodeTest {
   }
 
   @Test
-  void aCancelledRequestThatWaitsIsNeverBegun() {
+  void cancelledQueuedRequestIsNeverStarted() {
     ServiceBench bench = ServiceBench.front(edge -> edge);
     bench.configure(ServiceNodeTest::withCancellation);
     bench.read(1);
@@ -180,7 +180,7 @@ class ServiceNodeTest {
   }
 
   @Test
-  void aCancelledRequestCancelsWhatItAsked() {
+  void cancellationPropagatesToDependencies() {
     ServiceBench bench = ServiceBench.front(edge -> edge);
     bench.configure(ServiceNodeTest::withCancellation);
     bench.read(1);
@@ -189,14 +189,14 @@ class ServiceNodeTest {
     bench.receive(USER, new ServiceMessage.Cancel(1));
     bench.runFor(1_000);
 
-    assertThat(bench.asked).hasSize(2);
-    assertThat(bench.asked.get(1)).isEqualTo(new ServiceMessage.Cancel(bench.asked.get(0).id()));
-    assertThat(bench.answers).isEmpty();
+    assertThat(bench.sent).hasSize(2);
+    assertThat(bench.sent.get(1)).isEqualTo(new ServiceMessage.Cancel(bench.sent.get(0).id()));
+    assertThat(bench.replies).isEmpty();
     assertThat(bench.node().inHand()).isZero();
   }
 
   @Test
-  void nobodyBeginsWithWhatNobodyWaitsFor() {
+  void expiredRequestIsNotStarted() {
     ServiceBench bench = ServiceBench.back(service -> service);
     for (int i = 1; i <= 3; i++) {
       ServiceRequest request = ServiceBench.request(i, true);
@@ -212,26 +212,26 @@ class ServiceNodeTest {
   }
 
   @Test
-  void aDeadlineTravelsAlong() {
+  void deadlineIsPropagated() {
     ServiceBench bench = ServiceBench.front(edge -> edge);
     bench.configure(graph -> graph.withPropagation(new ServiceGraph.Propagation(true, false)));
     bench.receive(USER, new ServiceMessage.Call(1, ServiceBench.request(1, false), 1, 40 * MILLI));
 
     bench.runFor(10);
 
-    assertThat(bench.asked.get(0))
+    assertThat(bench.sent.get(0))
         .isInstanceOfSatisfying(
             ServiceMessage.Call.class,
             call -> assertThat(call.remainingNanos()).isEqualTo(30 * MILLI));
   }
 
   @Test
-  void aWriteThatIsTriedAgainTakesEffectTwice() {
+  void retriedWriteTakesEffectTwice() {
     ServiceBench bench = ServiceBench.back(service -> service);
     bench.write(1);
     bench.runFor(10);
 
-    bench.writeAgain(2, 1);
+    bench.retryWrite(2, 1);
     bench.runFor(10);
 
     assertThat(bench.events(EffectApplied.class)).hasSize(2);
@@ -241,11 +241,11 @@ class ServiceNodeTest {
   void withAnIdempotencyKeyItTakesEffectOnceAndIsAnsweredTwice() {
     ServiceBench bench = ServiceBench.back(service -> service.withIdempotency(true));
     bench.write(1);
-    bench.writeAgain(2, 1);
+    bench.retryWrite(2, 1);
     bench.runFor(10);
     bench.restart();
 
-    bench.writeAgain(3, 1);
+    bench.retryWrite(3, 1);
     bench.runFor(10);
 
     assertThat(bench.events(EffectApplied.class)).hasSize(1);
@@ -253,7 +253,7 @@ class ServiceNodeTest {
   }
 
   @Test
-  void controlledDelayDropsWhatHasWaitedTooLong() {
+  void codelDropsRequestsThatWaitedTooLong() {
     ServiceBench bench =
         ServiceBench.back(
             service ->
@@ -265,11 +265,11 @@ class ServiceNodeTest {
     }
     bench.runFor(10);
 
-    assertThat(bench.answers).contains(new ServiceMessage.Reply(3, Status.OVERLOADED));
+    assertThat(bench.replies).contains(new ServiceMessage.Reply(3, Status.OVERLOADED));
   }
 
   @Test
-  void loadFromSomewhereElseTakesPlacesUntilItEnds() {
+  void externalLoadOccupiesSlotsUntilItEnds() {
     ServiceBench bench = ServiceBench.back(service -> service);
     bench.configure(
         graph ->
@@ -286,7 +286,7 @@ class ServiceNodeTest {
 
     assertThat(during).isBetween(60, 140);
     assertThat(bench.events(WorkDone.class)).hasSize(atEnd);
-    assertThat(bench.answers).isEmpty();
+    assertThat(bench.replies).isEmpty();
   }
 
   private static ServiceGraph withCancellation(ServiceGraph graph) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Backoff, shedding, gate and cache, each by itself. */
+/** Tests backoff, load shedding, the admission gate and the cache in isolation. */
 class ServiceRulesTest {
 
   private static final long MILLI = 1_000_000L;
@@ -54,33 +54,33 @@ class ServiceRulesTest {
   }
 
   @Test
-  void aLongQueueTurnsAwayWhatIsNotCritical() {
+  void longQueueRejectsNonCriticalRequests() {
     LoadShedding shedding = new LoadShedding(Policy.QUEUE_LENGTH, 5, 1, 1);
 
-    assertThat(shedding.refuses(READ, 4)).isFalse();
-    assertThat(shedding.refuses(READ, 5)).isTrue();
-    assertThat(shedding.refuses(CRITICAL, 500)).isFalse();
+    assertThat(shedding.rejects(READ, 4)).isFalse();
+    assertThat(shedding.rejects(READ, 5)).isTrue();
+    assertThat(shedding.rejects(CRITICAL, 500)).isFalse();
   }
 
   @Test
   void sheddingByImportanceNeedsNoQueue() {
     LoadShedding shedding = new LoadShedding(Policy.NON_CRITICAL, 5, 1, 1);
 
-    assertThat(shedding.refuses(READ, 0)).isTrue();
-    assertThat(shedding.refuses(CRITICAL, 0)).isFalse();
+    assertThat(shedding.rejects(READ, 0)).isTrue();
+    assertThat(shedding.rejects(CRITICAL, 0)).isFalse();
   }
 
   @Test
-  void controlledDelayHasLittlePatienceWhileAQueueStands() {
+  void codelShortensTheWaitDuringAStandingQueue() {
     LoadShedding shedding = new LoadShedding(Policy.CODEL, 5, 5 * MILLI, 100 * MILLI);
 
-    assertThat(shedding.patienceNanos(100 * MILLI)).isEqualTo(100 * MILLI);
-    assertThat(shedding.patienceNanos(101 * MILLI)).isEqualTo(5 * MILLI);
-    assertThat(LoadShedding.OFF.patienceNanos(SimTime.MINUTE)).isEqualTo(Long.MAX_VALUE);
+    assertThat(shedding.maxWaitNanos(100 * MILLI)).isEqualTo(100 * MILLI);
+    assertThat(shedding.maxWaitNanos(101 * MILLI)).isEqualTo(5 * MILLI);
+    assertThat(LoadShedding.OFF.maxWaitNanos(SimTime.MINUTE)).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
-  void theGateLetsItsShareInAndNobodyOutAsItGrows() {
+  void gateAdmitsItsFractionAndKeepsUsersAsItGrows() {
     int tenth = 0;
     for (int user = 0; user < 10_000; user++) {
       boolean early = AdmissionGate.admits(0.1, "user-" + user);
@@ -93,9 +93,9 @@ class ServiceRulesTest {
   }
 
   @Test
-  void aCacheAnswersWhileItsEntriesLive() {
+  void cacheHitsUntilTheEntryExpires() {
     ReadCache cache = cache(ReadCache.Mode.READ_THROUGH, false);
-    cache.learn(0, READ, true);
+    cache.onResult(0, READ, true);
 
     assertThat(cache.hits(SimTime.SECOND - 1, READ)).isTrue();
     assertThat(cache.hits(SimTime.SECOND, READ)).isFalse();
@@ -105,42 +105,42 @@ class ServiceRulesTest {
   @Test
   void aWriteDeletesTheEntry() {
     ReadCache cache = cache(ReadCache.Mode.READ_THROUGH, false);
-    cache.learn(0, READ, true);
+    cache.onResult(0, READ, true);
 
-    cache.learn(1, WRITE, true);
+    cache.onResult(1, WRITE, true);
 
     assertThat(cache.hits(2, READ)).isFalse();
   }
 
   @Test
-  void aFailedReadDeletesTheEntryOnlyWhereThatIsTheRule() {
+  void failedReadDeletesTheEntryOnlyWithDeleteOnError() {
     ReadCache keeping = cache(ReadCache.Mode.READ_THROUGH, false);
     ReadCache deleting = cache(ReadCache.Mode.READ_THROUGH, true);
-    keeping.learn(0, READ, true);
-    deleting.learn(0, READ, true);
+    keeping.onResult(0, READ, true);
+    deleting.onResult(0, READ, true);
 
-    keeping.learn(1, READ, false);
-    deleting.learn(1, READ, false);
+    keeping.onResult(1, READ, false);
+    deleting.onResult(1, READ, false);
 
     assertThat(keeping.hits(2, READ)).isTrue();
     assertThat(deleting.hits(2, READ)).isFalse();
   }
 
   @Test
-  void aCacheThatServesStaleAnswersWhateverTheAge() {
+  void serveStaleHitsAtAnyAge() {
     ReadCache cache = cache(ReadCache.Mode.SERVE_STALE, false);
-    cache.learn(0, READ, true);
+    cache.onResult(0, READ, true);
 
     assertThat(cache.hits(SimTime.MINUTE, READ)).isTrue();
   }
 
   @Test
-  void theOldestEntryMakesRoom() {
+  void oldestEntryIsEvicted() {
     ReadCache cache =
         new ReadCache(new ReadCache.Settings(ReadCache.Mode.SERVE_STALE, 1, 1, false));
-    cache.learn(0, READ, true);
+    cache.onResult(0, READ, true);
 
-    cache.learn(1, new ServiceRequest(2, "u", "other", false, false), true);
+    cache.onResult(1, new ServiceRequest(2, "u", "other", false, false), true);
 
     assertThat(cache.hits(2, READ)).isFalse();
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What a node knows of what is to run, and in what releases differ. */
+/** Tests revisions, rollout state and release properties. */
 class RolloutTest {
 
   private static final Version OLD = new Version(2, 1, 0);
@@ -18,25 +18,25 @@ class RolloutTest {
   private static final Revision ROLLED_BACK = new Revision(2, OLD);
 
   @Test
-  void aDeploysNumberOrdersRevisionsAndNotTheVersion() {
+  void revisionsAreOrderedByDeployAndNotByVersion() {
     assertThat(new TreeSet<>(List.of(ROLLED_BACK, FIRST, DEPLOYED)))
         .containsExactly(FIRST, DEPLOYED, ROLLED_BACK);
   }
 
   @Test
-  void ofTwoVersionsInOneDeployAllTakeTheLater() {
+  void laterVersionWinsWithinOneDeploy() {
     assertThat(new Revision(2, NEW).isNewerThan(ROLLED_BACK)).isTrue();
     assertThat(ROLLED_BACK.isNewerThan(new Revision(2, NEW))).isFalse();
   }
 
   @Test
-  void whatIsNewerIsRememberedAndWhatIsOlderIsNot() {
-    Rollout heard = Rollout.of(FIRST).heard(ROLLED_BACK);
+  void mergeKeepsOnlyTheNewerRevision() {
+    Rollout merged = Rollout.of(FIRST).merge(ROLLED_BACK);
 
-    assertThat(heard.newest()).isEqualTo(ROLLED_BACK);
-    assertThat(heard.heard(DEPLOYED)).isEqualTo(heard);
-    assertThat(heard.knowsMoreThan(DEPLOYED)).isTrue();
-    assertThat(heard.knowsMoreThan(ROLLED_BACK)).isFalse();
+    assertThat(merged.newest()).isEqualTo(ROLLED_BACK);
+    assertThat(merged.merge(DEPLOYED)).isEqualTo(merged);
+    assertThat(merged.isAheadOf(DEPLOYED)).isTrue();
+    assertThat(merged.isAheadOf(ROLLED_BACK)).isFalse();
   }
 
   @Test
@@ -44,12 +44,12 @@ class RolloutTest {
     Rollout rollout = Rollout.of(FIRST);
 
     assertThat(rollout.isBehind()).isFalse();
-    assertThat(rollout.heard(DEPLOYED).isBehind()).isTrue();
-    assertThat(rollout.heard(DEPLOYED).heard(ROLLED_BACK).isBehind()).isFalse();
+    assertThat(rollout.merge(DEPLOYED).isBehind()).isTrue();
+    assertThat(rollout.merge(DEPLOYED).merge(ROLLED_BACK).isBehind()).isFalse();
   }
 
   @Test
-  void nobodyRunsWhatItHasNotHeardOf() {
+  void runningRevisionCannotBeNewerThanTheNewest() {
     assertThatThrownBy(() -> new Rollout(DEPLOYED, FIRST))
         .hasMessage(
             "cannot run v2.2.0 of deploy 1 and have heard of no more than v2.1.0 of deploy 0");
@@ -63,7 +63,7 @@ class RolloutTest {
   }
 
   @Test
-  void aTableHoldsAllThereAre() {
+  void tableRestrictsTheKnownReleases() {
     Release odd = new Release(new Version(3, 0, 0), RowHash.XXHASH64, 2);
     Releases releases = new Releases(List.of(odd, Release.plain(OLD)));
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Versions in their order, and deploys in theirs. */
+/** Tests the ordering of versions and the steps of deploy plans. */
 class VersionTest {
 
   private static final Version NEW = new Version(2, 2, 0);
@@ -20,13 +20,13 @@ class VersionTest {
   private static final Change THIRD = new Change(new NodeId(2, "store-2"), NEW);
 
   @Test
-  void theLetterMayBeLeftOutAndIsWrittenAlways() {
+  void prefixIsOptionalButAlwaysPrinted() {
     assertThat(Version.parse("2.1.0")).isEqualTo(Version.parse("v2.1.0")).hasToString("v2.1.0");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "2", "v2.1", "2.1.0.0", "v2.1.x", "V2.1.0", "2.1.10000", "-1.0.0"})
-  void whatIsNoVersionIsRefused(String text) {
+  void malformedVersionIsRejected(String text) {
     assertThatThrownBy(() -> Version.parse(text))
         .hasMessageStartingWith("must be a version such as v2.1.0, got ");
   }
@@ -56,7 +56,7 @@ class VersionTest {
   }
 
   @Test
-  void whoChangesNothingHasNoSteps() {
+  void emptyDeployHasNoSteps() {
     assertThat(DeployPlan.canary(List.of(), 0).steps()).isEmpty();
     assertThat(DeployPlan.atOnce(List.of()).steps()).isEmpty();
   }

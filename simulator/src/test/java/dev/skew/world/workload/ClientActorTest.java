@@ -6,7 +6,7 @@ import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.Trace;
-import dev.skew.kernel.pekko.CommandWalk;
+import dev.skew.kernel.pekko.MessageCoverage;
 import dev.skew.kernel.pekko.VirtualActorSystem;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
@@ -43,9 +43,9 @@ class ClientActorTest {
             PendingOperation.class, new PendingOperation(invocation, ""));
 
     List<String> unhandled =
-        CommandWalk.unhandled(actors, client, ClientActor.Command.class, values);
+        MessageCoverage.unhandled(actors, client, ClientActor.Command.class, values);
 
-    assertThat(CommandWalk.kindsOf(ClientActor.Command.class)).hasSizeGreaterThanOrEqualTo(7);
+    assertThat(MessageCoverage.kindsOf(ClientActor.Command.class)).hasSizeGreaterThanOrEqualTo(7);
     assertThat(unhandled).isEmpty();
   }
 
@@ -63,7 +63,7 @@ class ClientActorTest {
   }
 
   @Test
-  void anAnswerEndsItsOperation() {
+  void responseCompletesItsOperation() {
     client.tell(new ClientActor.Start());
     actors.runUntil(SimTime.SECOND / 10);
 

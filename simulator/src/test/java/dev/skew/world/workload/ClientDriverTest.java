@@ -17,16 +17,17 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** When a client begins operations, and what it makes of answers and of silence. */
+/** Tests a client's arrivals and its handling of responses and timeouts. */
 class ClientDriverTest {
 
-  private static final RequestPolicy PATIENT = RequestPolicy.withTimeout(SECOND);
+  private static final RequestPolicy LONG_TIMEOUT = RequestPolicy.withTimeout(SECOND);
 
   @Test
   void openLoopBeginsOperationsAsAPoissonProcess() {
     Arrival arrival = new Arrival.OpenLoop(500, 7);
     LoadRig rig =
-        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT), r -> Reply.ok(MILLI));
+        new LoadRig(
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
     rig.driver().start();
     rig.runFor(20 * SECOND);
@@ -51,45 +52,47 @@ class ClientDriverTest {
   void openLoopDoesNotSlowDownWithItsStore() {
     Arrival arrival = new Arrival.OpenLoop(500, 7);
     LoadRig rig =
-        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT), request -> null);
+        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), request -> null);
 
     rig.driver().start();
     rig.runFor(10 * SECOND);
 
     assertThat(rig.invocations.size()).isCloseTo(5_000, within(250));
-    assertThat(rig.mostUnderWay).isGreaterThan(400);
+    assertThat(rig.maxInFlight).isGreaterThan(400);
   }
 
   @Test
-  void whoIsSilencedBeforeItsStartBeginsWhenItMaySpeak() {
+  void clientSuspendedBeforeItsStartBeginsOnResume() {
     Arrival arrival = new Arrival.OpenLoop(500, 7);
     LoadRig rig =
-        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT), r -> Reply.ok(MILLI));
+        new LoadRig(
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
-    rig.driver().silence(true);
+    rig.driver().setSuspended(true);
     rig.driver().start();
     rig.runFor(5 * SECOND);
-    int silent = rig.invocations.size();
-    rig.driver().silence(false);
+    int whileSuspended = rig.invocations.size();
+    rig.driver().setSuspended(false);
     rig.runFor(5 * SECOND);
 
-    assertThat(silent).isZero();
+    assertThat(whileSuspended).isZero();
     assertThat(rig.invocations).hasSizeGreaterThan(2_000);
   }
 
   @Test
-  void whoMaySpeakAgainAfterItsStopOrBeforeItsStartDoesNot() {
+  void resumeDoesNotStartAStoppedOrUnstartedClient() {
     Arrival arrival = new Arrival.OpenLoop(500, 7);
     LoadRig rig =
-        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT), r -> Reply.ok(MILLI));
+        new LoadRig(
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
-    rig.driver().silence(false);
+    rig.driver().setSuspended(false);
     rig.runFor(5 * SECOND);
     int early = rig.invocations.size();
     rig.driver().start();
-    rig.driver().silence(true);
+    rig.driver().setSuspended(true);
     rig.driver().stop();
-    rig.driver().silence(false);
+    rig.driver().setSuspended(false);
     rig.runFor(5 * SECOND);
 
     assertThat(early).isZero();
@@ -100,7 +103,8 @@ class ClientDriverTest {
   void loadFactorMultipliesTheRateAndOneRestoresIt() {
     Arrival arrival = new Arrival.OpenLoop(200, 3);
     LoadRig rig =
-        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT), r -> Reply.ok(MILLI));
+        new LoadRig(
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
     rig.driver().start();
 
     rig.driver().scaleLoad(5);
@@ -114,17 +118,17 @@ class ClientDriverTest {
   }
 
   @Test
-  void closedLoopNeverHasMoreUnderWayThanSessions() {
+  void closedLoopHasAtMostOneOperationInFlightPerSession() {
     Arrival arrival = new Arrival.ClosedLoop(8, 5 * MILLI, 0);
     LoadRig rig =
         new LoadRig(
-            LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT),
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT),
             request -> request.id() % 10 == 0 ? null : Reply.ok(request.id() % 7 * MILLI));
 
     rig.driver().start();
     rig.runFor(30 * SECOND);
 
-    assertThat(rig.mostUnderWay).isEqualTo(8);
+    assertThat(rig.maxInFlight).isEqualTo(8);
     assertThat(rig.invocations.size()).isGreaterThan(1_000);
   }
 
@@ -132,7 +136,8 @@ class ClientDriverTest {
   void closedLoopKeepsItsPace() {
     Arrival arrival = new Arrival.ClosedLoop(1, 0, 100 * MILLI);
     LoadRig rig =
-        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT), r -> Reply.ok(MILLI));
+        new LoadRig(
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
     rig.driver().start();
     rig.runFor(10 * SECOND);
@@ -141,29 +146,30 @@ class ClientDriverTest {
   }
 
   @Test
-  void stoppedClientBeginsNothingMoreAndFinishesWhatItBegan() {
+  void stoppedClientOnlyFinishesOperationsInFlight() {
     Arrival arrival = new Arrival.OpenLoop(1_000, 3);
     LoadRig rig =
         new LoadRig(
-            LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT), r -> Reply.ok(200 * MILLI));
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT),
+            r -> Reply.ok(200 * MILLI));
     rig.driver().start();
     rig.runFor(SECOND);
 
     rig.driver().stop();
-    int begun = rig.invocations.size();
+    int started = rig.invocations.size();
     rig.runFor(5 * SECOND);
 
-    assertThat(rig.invocations).hasSize(begun);
-    assertThat(rig.completions).hasSize(begun);
+    assertThat(rig.invocations).hasSize(started);
+    assertThat(rig.completions).hasSize(started);
   }
 
   @Test
-  void silenceIsUnknownAfterTheTimeoutAndALateAnswerIsKeptApart() {
+  void timeoutIsUnknownAndALateResponseIsRecordedSeparately() {
     Arrival arrival = new Arrival.ClosedLoop(1, 0, 0);
-    RequestPolicy hasty = RequestPolicy.withTimeout(50 * MILLI);
+    RequestPolicy shortTimeout = RequestPolicy.withTimeout(50 * MILLI);
     LoadRig rig =
         new LoadRig(
-            LoadRig.profile(arrival, LoadRig.halfReads(), hasty),
+            LoadRig.profile(arrival, LoadRig.halfReads(), shortTimeout),
             request -> request.id() == 1 ? Reply.ok(80 * MILLI) : null);
 
     rig.driver().start();
@@ -179,11 +185,11 @@ class ClientDriverTest {
   }
 
   @Test
-  void observersHearOfEachRetryBeforeTheEnd() {
-    RequestPolicy stubborn = new RequestPolicy(50 * MILLI, 2, 10 * MILLI, 10, 0);
+  void observersSeeEachRetryBeforeCompletion() {
+    RequestPolicy retrying = new RequestPolicy(50 * MILLI, 2, 10 * MILLI, 10, 0);
     Arrival arrival = new Arrival.ClosedLoop(1, 0, 0);
     LoadRig rig =
-        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), stubborn), request -> null);
+        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), retrying), request -> null);
 
     rig.driver().start();
     rig.runFor(170 * MILLI);
@@ -195,10 +201,10 @@ class ClientDriverTest {
   @Test
   void refusalAfterAnUnansweredAttemptStaysUnknown() {
     Arrival arrival = new Arrival.ClosedLoop(1, 0, SECOND);
-    RequestPolicy stubborn = new RequestPolicy(50 * MILLI, 1, MILLI, 10, 0);
+    RequestPolicy retrying = new RequestPolicy(50 * MILLI, 1, MILLI, 10, 0);
     LoadRig rig =
         new LoadRig(
-            LoadRig.profile(arrival, LoadRig.halfReads(), stubborn),
+            LoadRig.profile(arrival, LoadRig.halfReads(), retrying),
             request -> request.id() == 1 ? null : new Reply(MILLI, Outcome.FAILED, List.of()));
 
     rig.driver().start();
@@ -209,10 +215,11 @@ class ClientDriverTest {
   }
 
   @Test
-  void everyWriteHasAValueOfItsOwn() {
+  void everyWriteHasAUniqueValue() {
     Arrival arrival = new Arrival.OpenLoop(1_000, 3);
     LoadRig rig =
-        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), PATIENT), r -> Reply.ok(MILLI));
+        new LoadRig(
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
     rig.driver().start();
     rig.runFor(10 * SECOND);
@@ -230,19 +237,19 @@ class ClientDriverTest {
   }
 
   @Test
-  void aWriteThatIsTriedAgainSaysWhatItsValueWasMadeOfAndNotWhatWasSeenSince() {
+  void retriedWriteKeepsItsOriginalContext() {
     Arrival arrival = new Arrival.OpenLoop(500, 1);
     OperationMix writes = OperationMix.readsAndWrites(Consistency.QUORUM, 0);
-    RequestPolicy patient = new RequestPolicy(100 * MILLI, 1, MILLI, 10, 0);
+    RequestPolicy retrying = new RequestPolicy(100 * MILLI, 1, MILLI, 10, 0);
     Map<String, List<String>> contexts = new HashMap<>();
     LoadRig rig =
         new LoadRig(
-            LoadRig.profile(arrival, writes, patient),
+            LoadRig.profile(arrival, writes, retrying),
             request -> {
               String value = ((Operation.Put) request.operation()).value();
-              List<String> told = contexts.computeIfAbsent(value, v -> new ArrayList<>());
-              told.add(request.context());
-              boolean isLost = told.size() == 1 && request.id() % 3 == 0;
+              List<String> sentContexts = contexts.computeIfAbsent(value, v -> new ArrayList<>());
+              sentContexts.add(request.context());
+              boolean isLost = sentContexts.size() == 1 && request.id() % 3 == 0;
               String seen = "after-" + request.id();
               return isLost ? null : new Reply(MILLI, Outcome.OK, List.of(), seen);
             });
@@ -252,6 +259,7 @@ class ClientDriverTest {
 
     List<List<String>> twice = contexts.values().stream().filter(c -> c.size() == 2).toList();
     assertThat(twice).hasSizeGreaterThan(50);
-    assertThat(twice).allSatisfy(told -> assertThat(told.get(1)).isEqualTo(told.get(0)));
+    assertThat(twice)
+        .allSatisfy(sentContexts -> assertThat(sentContexts.get(1)).isEqualTo(sentContexts.get(0)));
   }
 }

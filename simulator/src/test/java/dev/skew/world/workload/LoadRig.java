@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** A client driver on timers of its own, before a store that does what a test tells it to. */
+/** A test harness that runs a client driver on its own timers against a scripted store. */
 final class LoadRig implements HistoryObserver {
 
-  /** What the store does with a request. */
+  /** The scripted store. */
   interface Store {
 
-    /** Answers after a while, or never when null. */
-    @Nullable Reply answer(ClientRequest request);
+    /** Returns a delayed reply, or null for none. */
+    @Nullable Reply reply(ClientRequest request);
   }
 
   record Reply(long afterNanos, Outcome outcome, List<String> values, String context) {
@@ -33,7 +33,7 @@ final class LoadRig implements HistoryObserver {
     }
   }
 
-  private record Due(long atNanos, long order, Runnable action) {}
+  private record ScheduledAction(long atNanos, long order, Runnable action) {}
 
   static final long MILLI = 1_000_000L;
   static final long SECOND = 1_000_000_000L;
@@ -45,9 +45,9 @@ final class LoadRig implements HistoryObserver {
   final List<Entry> completions = new ArrayList<>();
   final List<Entry> late = new ArrayList<>();
   final List<String> retries = new ArrayList<>();
-  int mostUnderWay;
+  int maxInFlight;
 
-  private final PriorityQueue<Due> queue =
+  private final PriorityQueue<ScheduledAction> queue =
       new PriorityQueue<>(
           (x, y) ->
               x.atNanos == y.atNanos
@@ -59,7 +59,7 @@ final class LoadRig implements HistoryObserver {
   private ClientDriver driver;
   private long nowNanos;
   private long order;
-  private int underWay;
+  private int inFlight;
 
   LoadRig(WorkloadProfile profile, Store store) {
     this.store = store;
@@ -101,7 +101,7 @@ final class LoadRig implements HistoryObserver {
   void runFor(long nanos) {
     long end = nowNanos + nanos;
     while (!queue.isEmpty() && queue.peek().atNanos <= end) {
-      Due due = queue.remove();
+      ScheduledAction due = queue.remove();
       nowNanos = due.atNanos;
       if (!cancelled.remove(due.order)) {
         due.action.run();
@@ -113,7 +113,7 @@ final class LoadRig implements HistoryObserver {
   @Override
   public void onInvoked(Invocation invocation) {
     invocations.add(invocation);
-    mostUnderWay = Math.max(mostUnderWay, ++underWay);
+    maxInFlight = Math.max(maxInFlight, ++inFlight);
   }
 
   @Override
@@ -124,7 +124,7 @@ final class LoadRig implements HistoryObserver {
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
     completions.add(new Entry(invocation, completion));
-    underWay--;
+    inFlight--;
   }
 
   @Override
@@ -133,7 +133,7 @@ final class LoadRig implements HistoryObserver {
   }
 
   private void send(ClientRequest request) {
-    Reply reply = store.answer(request);
+    Reply reply = store.reply(request);
     if (reply != null) {
       ClientResponse response =
           new ClientResponse(request.id(), reply.outcome, reply.values, reply.context, 0, "");
@@ -142,7 +142,7 @@ final class LoadRig implements HistoryObserver {
   }
 
   private long schedule(long atNanos, Runnable action) {
-    queue.add(new Due(atNanos, ++order, action));
+    queue.add(new ScheduledAction(atNanos, ++order, action));
     return order;
   }
 
@@ -159,8 +159,8 @@ final class LoadRig implements HistoryObserver {
     }
 
     @Override
-    public long giveUpAt(long dueNanos, long requestId) {
-      return schedule(dueNanos, () -> driver.onGiveUp(requestId));
+    public long timeOutAt(long dueNanos, long requestId) {
+      return schedule(dueNanos, () -> driver.onTimeout(requestId));
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What clients ask for. */
+/** Tests the generated operations and key distributions. */
 class OperationGeneratorTest {
 
   private static OperationGenerator generator(OperationMix mix, int keys) {
@@ -35,7 +35,7 @@ class OperationGeneratorTest {
   }
 
   @Test
-  void operationsComeInTheSharesOfTheMix() {
+  void operationsFollowTheWeightsOfTheMix() {
     OperationMix mix =
         new OperationMix(
             Map.of(Consistency.LINEARIZABLE, 4.0, Consistency.SERIALIZABLE, 1.0), 2, 1, 1, 1);
@@ -58,28 +58,28 @@ class OperationGeneratorTest {
       }
     }
 
-    double[] shares = {0.4, 0.1, 0.2, 0.1, 0.1, 0.1};
-    for (int i = 0; i < shares.length; i++) {
-      assertThat(counts[i] / 50_000.0).isCloseTo(shares[i], within(0.01));
+    double[] fractions = {0.4, 0.1, 0.2, 0.1, 0.1, 0.1};
+    for (int i = 0; i < fractions.length; i++) {
+      assertThat(counts[i] / 50_000.0).isCloseTo(fractions[i], within(0.01));
     }
   }
 
   @Test
-  void compareAndSetExpectsWhatTheClientSawLast() {
+  void compareAndSetExpectsTheLastSeenValue() {
     OperationGenerator generator = generator(new OperationMix(Map.of(), 0, 1, 0, 0), 1);
     Operation.Get read = new Operation.Get("k0", Consistency.LINEARIZABLE);
     List<String> expected = new ArrayList<>();
 
     expected.add(((Operation.CompareAndSet) generator.next()).expected());
-    generator.learn(read, done(Outcome.OK, "seen"));
+    generator.onCompleted(read, done(Outcome.OK, "seen"));
     expected.add(((Operation.CompareAndSet) generator.next()).expected());
-    generator.learn(new Operation.Put("k0", "own"), done(Outcome.UNKNOWN));
+    generator.onCompleted(new Operation.Put("k0", "own"), done(Outcome.UNKNOWN));
     expected.add(((Operation.CompareAndSet) generator.next()).expected());
-    generator.learn(new Operation.Put("k0", "own"), done(Outcome.OK));
+    generator.onCompleted(new Operation.Put("k0", "own"), done(Outcome.OK));
     expected.add(((Operation.CompareAndSet) generator.next()).expected());
-    generator.learn(new Operation.CompareAndSet("k0", "x", "y"), done(Outcome.FAILED, "way"));
+    generator.onCompleted(new Operation.CompareAndSet("k0", "x", "y"), done(Outcome.FAILED, "way"));
     expected.add(((Operation.CompareAndSet) generator.next()).expected());
-    generator.learn(new Operation.Delete("k0"), done(Outcome.OK));
+    generator.onCompleted(new Operation.Delete("k0"), done(Outcome.OK));
     expected.add(((Operation.CompareAndSet) generator.next()).expected());
 
     assertThat(expected).containsExactly(null, "seen", "seen", "own", "way", null);
@@ -103,15 +103,15 @@ class OperationGeneratorTest {
         norm += StrictMath.pow(rank, -theta);
       }
       for (int rank : new int[] {1, 2, 3, 10, 50, 100}) {
-        double share = StrictMath.pow(rank, -theta) / norm;
-        double noise = 5 * StrictMath.sqrt(share / draws);
-        assertThat((double) drawn[rank] / draws).isCloseTo(share, within(noise));
+        double probability = StrictMath.pow(rank, -theta) / norm;
+        double noise = 5 * StrictMath.sqrt(probability / draws);
+        assertThat((double) drawn[rank] / draws).isCloseTo(probability, within(noise));
       }
     }
   }
 
   @Test
-  void hotspotTakesItsShareOfTheOperations() {
+  void hotspotGetsItsFractionOfTheOperations() {
     KeyPicker picker = KeyPicker.of(new KeySpace("k", 1_000, new KeySkew.Hotspot(0.1, 0.8)));
     RandomSource random = new Seed(3).random();
     int hot = 0;

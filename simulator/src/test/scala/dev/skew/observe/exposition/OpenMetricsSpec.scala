@@ -7,7 +7,7 @@ import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.jdk.CollectionConverters._
 
-/** What is written of a store reads back as the same store. */
+/** Checks that a store survives a round trip through OpenMetrics. */
 class OpenMetricsSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
@@ -47,7 +47,7 @@ class OpenMetricsSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
         (samples.millisAt(i), java.lang.Double.doubleToLongBits(samples.valueAt(i))))
     }
 
-  property("a dump reads back as what was kept") {
+  property("a dump reads back as the original store") {
     forAll(stores) { store =>
       val dump = new java.lang.StringBuilder
       OpenMetricsDump.write(store, dump)

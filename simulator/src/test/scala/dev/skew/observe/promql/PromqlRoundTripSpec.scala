@@ -4,14 +4,14 @@ import org.scalacheck.{Gen, Shrink}
 import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
-/** What is printed of an expression reads back as the same expression. */
+/** Checks that a printed expression parses back to an equal one. */
 class PromqlRoundTripSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 500)
 
-  /** A piece of an expression is none, or another. */
-  implicit private val whole: Shrink[String] = Shrink.shrinkAny
+  /** Disables shrinking, because a substring is invalid or a different expression. */
+  implicit private val noShrink: Shrink[String] = Shrink.shrinkAny
 
   private val label = Gen.oneOf("job", "instance", "le", "by", "sum", "_x1")
   private val text = Gen.stringOfN(4, Gen.oneOf('a', '"', '\'', '\\', '\n', '\u00e9', '`', '$'))
@@ -99,7 +99,7 @@ class PromqlRoundTripSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private val expression: Gen[String] = Gen.choose(0, 4).flatMap(vector)
 
-  property("printing and reading change nothing") {
+  property("printing and parsing round-trip") {
     forAll(expression, Gen.oneOf(Mode.V2, Mode.V3)) { (written, mode) =>
       val read = Parser.parse(written, mode)
       val printed = Printer.print(read)
@@ -108,7 +108,7 @@ class PromqlRoundTripSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("no text makes the reader fail in any way but its own") {
+  property("the parser throws only parse exceptions") {
     val words = Gen.oneOf("(", ")", "{", "}", "[", "]", ",", "sum", "by", "up", "5m", "1", "+", "^", "@", "'a", "\"b\"", ":", "offset", "=", "\\", "\u20ac")
     forAll(Gen.listOf(words).map(_.mkString(" "))) { soup =>
       try Parser.parse(soup, Mode.V3)
@@ -116,14 +116,14 @@ class PromqlRoundTripSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("numbers read back as they were") {
+  property("numbers round-trip") {
     forAll { (value: Double) =>
       val written = Numbers.format(value)
       assert(Numbers.parseSigned(written).getAsDouble.equals(value) || value.isNaN)
     }
   }
 
-  property("durations read back as they were") {
+  property("durations round-trip") {
     forAll(Gen.choose(1L, 100L * 365 * 24 * 3600 * 1000)) { millis =>
       assert(Durations.parse(Durations.format(millis)) == millis)
     }

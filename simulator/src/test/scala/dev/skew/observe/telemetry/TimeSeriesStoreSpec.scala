@@ -4,7 +4,7 @@ import org.scalacheck.Gen
 import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
-/** Whatever goes into a store comes out of it bit by bit. */
+/** Checks that a store returns samples with exactly the bits that were written. */
 class TimeSeriesStoreSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
@@ -12,23 +12,23 @@ class TimeSeriesStoreSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private val series = Labels.of(Labels.NAME, "x", "job", "a")
 
-  private val oddities = Gen.oneOf(
+  private val specialValues = Gen.oneOf(
     Samples.STALE, Double.NaN, 0.0, -0.0, Double.PositiveInfinity, Double.NegativeInfinity,
     Double.MinPositiveValue, Double.MaxValue, -Double.MaxValue, 9007199254740992.0,
     9007199254740993e3, 0.1 + 0.2, 1e22, 1e23)
 
-  /** How telemetry moves: counters, clocks, decimals, noise, and what nobody expects. */
+  /** Typical changes in telemetry: counters, clocks, decimals, noise and special values. */
   private val steps: Gen[Double => Double] = Gen.frequency(
     6 -> Gen.const((value: Double) => value),
     4 -> Gen.choose(0, 1000).map(more => (value: Double) => value + more),
     2 -> Gen.choose(-999999999L, 999999999L).map(nanos => (_: Double) => nanos / 1e9),
     1 -> Gen.choose(-1e300, 1e300).map(other => (_: Double) => other),
     1 -> Gen.choose(0.0, 1.0).map(other => (value: Double) => value + other),
-    1 -> oddities.map(odd => (_: Double) => odd))
+    1 -> specialValues.map(odd => (_: Double) => odd))
 
   private val values: Gen[Seq[Double]] =
     for {
-      first <- Gen.oneOf(Gen.const(0.0), Gen.choose(0L, 1L << 40).map(_.toDouble), oddities)
+      first <- Gen.oneOf(Gen.const(0.0), Gen.choose(0L, 1L << 40).map(_.toDouble), specialValues)
       kinds <- Gen.listOfN(3, steps)
       count <- Gen.choose(0, 700)
       chosen <- Gen.listOfN(count, Gen.frequency(20 -> Gen.const(0), 2 -> Gen.const(1), 1 -> Gen.const(2)))
@@ -51,7 +51,7 @@ class TimeSeriesStoreSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       (into.millisAt(i), java.lang.Double.doubleToRawLongBits(into.valueAt(i))))
   }
 
-  property("samples are read as they were written, in every span of time") {
+  property("samples round-trip for every time range") {
     forAll(values, gaps, Gen.choose(-1L << 41, 1L << 41), Gen.choose(0.0, 1.0), Gen.choose(0.0, 1.0)) {
       (values, gap, startMillis, one, other) =>
         val written = samples(values, gap, startMillis)
@@ -69,7 +69,7 @@ class TimeSeriesStoreSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("what is older than the retention is forgotten, and nothing else") {
+  property("samples within the retention are kept") {
     forAll(Gen.choose(1, 3000), Gen.choose(1L, 20000000L)) { (count, retentionMillis) =>
       val store = new TimeSeriesStore(retentionMillis)
       (0 until count).foreach(i => store.add(series, i * 15000L, i.toDouble))

@@ -9,21 +9,21 @@ import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import org.snakeyaml.engine.v2.api.{Load, LoadSettings}
 import scala.jdk.CollectionConverters._
 
-/** Whatever somebody does to a file, the reader reads it or says what is wrong with it. */
+/** The reader either parses a randomly corrupted file or reports its problems. */
 class ScenarioReaderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 400)
   implicit private val noShrink: Shrink[String] = Shrink.shrinkAny
 
-  private val folder: Path = Iterator
+  private val directory: Path = Iterator
     .iterate(Path.of("").toAbsolutePath)(_.getParent)
     .dropWhile(path => !Files.exists(path.resolve("scenarios/schema")))
     .next()
     .resolve("scenarios")
 
-  private val shipped: Seq[String] = {
-    val files = Files.list(folder)
+  private val builtIn: Seq[String] = {
+    val files = Files.list(directory)
     try files.iterator.asScala.filter(_.toString.endsWith(".yaml")).toSeq.sorted.map(Files.readString(_))
     finally files.close()
   }
@@ -37,7 +37,7 @@ class ScenarioReaderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     "'", "*a", "&a x", "!!int 3", "name: b", "  ", "\t", "\u0000", "\ud83d", "- ", "? ", "...", "|",
     "chaos clear", "1.5", "2026-11-01T09:00:00Z", "2.4.5", "0x10", "<<: {a: b}")
 
-  /** Replaces a word, repeats or drops a line, cuts the text or puts something in. */
+  /** Replaces a word, repeats or drops a line, truncates the text or inserts a token. */
   private def damage(text: String): Gen[String] = {
     val words = "[A-Za-z0-9%:./-]+".r.findAllMatchIn(text).toIndexedSeq
     val lines = text.split("\n", -1).toIndexedSeq
@@ -53,12 +53,12 @@ class ScenarioReaderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private val damaged: Gen[String] =
     for {
-      text <- Gen.oneOf(shipped)
+      text <- Gen.oneOf(builtIn)
       once <- damage(text)
       twice <- Gen.oneOf(Gen.const(once), damage(once + "\nname: x"))
     } yield twice
 
-  property("a damaged file is read or explained, and what is read fits the schema") {
+  property("a damaged file is either rejected with positions or valid against the schema") {
     forAll(damaged) { text =>
       try {
         ScenarioReader.read("damaged.yaml", text)
@@ -67,9 +67,9 @@ class ScenarioReaderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
         val errors = schema.validate(node)
         assert(errors.isEmpty, errors.toString + " in\n" + text)
       } catch {
-        case wrong: ScenarioException =>
-          assert(!wrong.problems.isEmpty, text)
-          wrong.problems.forEach(problem => assert(problem.line >= 1 && problem.column >= 1, text))
+        case error: ScenarioException =>
+          assert(!error.problems.isEmpty, text)
+          error.problems.forEach(problem => assert(problem.line >= 1 && problem.column >= 1, text))
       }
     }
   }

@@ -8,8 +8,8 @@ import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.jdk.CollectionConverters._
 
 /**
- * Whole runs under faults and acts that nobody would think of putting together. As long as nothing
- * is forced, each layer keeps its promises; the invariants that are always judged are among them.
+ * Runs random combinations of faults and operator actions. Unless an action is forced, each system
+ * meets its expectations and the core invariants.
  */
 class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
@@ -17,7 +17,7 @@ class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     PropertyCheckConfiguration(PosInt.ensuringValid(Integer.getInteger("skew.schedules", 15)))
 
   property("switchovers leave one primary, which has every transaction") {
-    keepsItsPromises(
+    holdsInvariants(
       """topology: { nodes: [{ role: mysql, count: 3 }, { role: client }] }
         |replication: { heartbeat: 2s, netTimeout: 5s, connectRetry: 2s, takeoverTimeout: 10s }
         |expect:
@@ -27,7 +27,7 @@ class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
         |  - { measure: diverged-replicas, comparator: equal, value: 0 }""",
       workload = "target: replicas, mix: { one: 2, write: 4, delete: 1 }",
       nodes = Seq.tabulate(3)(i => s"mysql-$i"),
-      acts = node =>
+      actions = node =>
         Seq.fill(3)(s"replication promote --node $node") ++ Seq(
           s"replication rebuild --nodes $node",
           s"replication stop --nodes $node --duration 3s",
@@ -35,14 +35,14 @@ class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   }
 
   for (versioning <- Seq("hlc", "vector-clock")) {
-    property(s"a store under $versioning loses nothing, and accuses nobody who is honest") {
-      keepsItsPromises(
+    property(s"a store under $versioning loses no write and accuses no honest node") {
+      holdsInvariants(
         s"""topology: { nodes: [{ role: store, count: 5 }, { role: client }] }
            |store: { keyspaces: [{ name: carts, versioning: $versioning }] }
            |expect: [{ measure: false-accusations, comparator: equal, value: 0 }]""",
         workload = "target: store, mix: { quorum: 3, write: 4, delete: 1 }",
         nodes = Seq.tabulate(5)(i => s"store-$i"),
-        acts = _ =>
+        actions = _ =>
           Seq(
             "deploy --version v3.0.0 --pace 1s",
             "deploy --rollback",
@@ -52,7 +52,7 @@ class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   }
 
   property("a service with idempotency keys does nothing twice") {
-    keepsItsPromises(
+    holdsInvariants(
       """topology:
         |  nodes:
         |    - { role: service, service: front, count: 2 }
@@ -64,7 +64,7 @@ class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
         |expect: [{ measure: duplicate-effects, comparator: equal, value: 0 }]""",
       workload = "target: services, mix: { read: 1, write: 1 }, requests: { retries: 2 }",
       nodes = Seq("front-0", "front-1", "back-0", "back-1"),
-      acts = _ =>
+      actions = _ =>
         Seq(
           "slow --service back --factor 100",
           "fail --service back --share 50%",
@@ -74,13 +74,13 @@ class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
           "shed --by codel").map(act => s"service $act --duration 5s"))
   }
 
-  /** A failure shows the whole scenario, with as few entries as still do it. */
-  private def keepsItsPromises(
+  /** A failure prints the scenario, shrunk to the fewest entries that still fail. */
+  private def holdsInvariants(
       layer: String,
       workload: String,
       nodes: Seq[String],
-      acts: String => Seq[String]): Assertion =
-    forAll(schedule(nodes, acts)) { entries =>
+      actions: String => Seq[String]): Assertion =
+    forAll(schedule(nodes, actions)) { entries =>
       val scenario =
         s"""name: schedule
            |duration: 3m
@@ -90,7 +90,7 @@ class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
            |timeline: ${entries.mkString("[\n  ", ",\n  ", "]")}
            |""".stripMargin
 
-      val report = Plays.play(scenario)
+      val report = TestScenarios.simulate(scenario)
 
       val unmet = report.expectations.asScala.filter(_.failsTheRun)
       assert(report.verdict == Report.Verdict.PASSED, s"$unmet ${report.violations}\n$scenario")
@@ -100,10 +100,10 @@ class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     override def toString: String = s"{ at: ${atMillis}ms, fault: chaos $command }"
   }
 
-  /** Many pauses are shorter than a round trip, so that one thing falls into another. */
-  private def schedule(nodes: Seq[String], acts: String => Seq[String]): Gen[List[Entry]] = {
+  /** Many pauses are shorter than a round trip, so that events overlap. */
+  private def schedule(nodes: Seq[String], actions: String => Seq[String]): Gen[List[Entry]] = {
     val pause = Gen.oneOf(60, 400, 4000).flatMap(Gen.choose(1, _))
-    val command = Gen.oneOf(nodes).flatMap(node => Gen.oneOf(fault(node), Gen.oneOf(acts(node))))
+    val command = Gen.oneOf(nodes).flatMap(node => Gen.oneOf(fault(node), Gen.oneOf(actions(node))))
     for {
       pauses <- Gen.listOfN(12, pause)
       commands <- Gen.listOfN(12, command)

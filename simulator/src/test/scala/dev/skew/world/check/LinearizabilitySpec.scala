@@ -5,7 +5,7 @@ import org.scalacheck.{Gen, Shrink}
 import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
-/** The search for an order, compared with trying every order. */
+/** Compares the linearizability checker with a brute-force search. */
 class LinearizabilitySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
@@ -21,21 +21,21 @@ class LinearizabilitySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     truth
   }
 
-  property("small histories of unique values are judged as by trying every order") {
+  property("small histories of unique values match brute force") {
     forAll(seeds, minSuccessful(4000))(seed => agrees(seed, uniqueValues = true, 4))
   }
 
-  property("small histories in which values recur are judged as by trying every order") {
+  property("small histories with repeated values match brute force") {
     forAll(seeds, minSuccessful(4000))(seed => agrees(seed, uniqueValues = false, 4))
   }
 
-  property("small histories in which nearly everything overlaps are judged as by every order") {
+  property("small histories with high concurrency match brute force") {
     forAll(seeds, Gen.oneOf(true, false), minSuccessful(4000))((seed, uniqueValues) =>
       agrees(seed, uniqueValues, 12)
     )
   }
 
-  property("a register with latencies, unanswered writes and late answers is linearizable") {
+  property("a register with latencies, indeterminate writes and late responses is linearizable") {
     forAll(seeds, minSuccessful(300)) { seed =>
       val register = new NoisyRegister(seed, NoisyRegister.Fault.NONE)
       register.run(400)
@@ -44,7 +44,7 @@ class LinearizabilitySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   }
 
   for (fault <- NoisyRegister.Fault.values() if fault != NoisyRegister.Fault.NONE) {
-    property(s"a register with a planted $fault is caught by the checks that are named after it") {
+    property(s"a register with an injected $fault is caught by the expected check") {
       forAll(seeds, minSuccessful(100)) { seed =>
         val register = new NoisyRegister(seed, fault)
         register.run(400)

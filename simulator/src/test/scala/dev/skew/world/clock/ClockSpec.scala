@@ -5,7 +5,7 @@ import org.scalacheck.{Gen, Shrink}
 import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
-/** What holds of physical clocks and of the daemon that disciplines them, whatever happens. */
+/** Properties of physical clocks and of the daemon that disciplines them. */
 class ClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
@@ -21,24 +21,24 @@ class ClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   }
 
   property("how often a clock is read changes nothing") {
-    val instants = Gen.listOf(Gen.choose(0L, 1000 * second)).map(_.sorted)
-    forAll(seeds, drifts, instants) { (seed, drift, instants) =>
+    val times = Gen.listOf(Gen.choose(0L, 1000 * second)).map(_.sorted)
+    forAll(seeds, drifts, times) { (seed, drift, times) =>
       val read = clock(seed, drift)
-      val alone = clock(seed, drift)
+      val control = clock(seed, drift)
 
-      instants.foreach(at => read.wallNanos(at))
+      times.foreach(at => read.wallNanos(at))
 
       val end = 1001 * second
-      assert(read.wallNanos(end) == alone.wallNanos(end))
-      assert(read.monotonicNanos(end) == alone.monotonicNanos(end))
+      assert(read.wallNanos(end) == control.wallNanos(end))
+      assert(read.monotonicNanos(end) == control.monotonicNanos(end))
     }
   }
 
-  property("a monotonic reading never goes back, and steps do not touch it") {
+  property("a monotonic reading never goes back, and steps do not affect it") {
     val steps = Gen.listOf(Gen.zip(Gen.choose(0L, 100 * second), Gen.choose(-second, second)))
     forAll(seeds, drifts, steps) { (seed, drift, steps) =>
       val stepped = clock(seed, drift)
-      val alone = clock(seed, drift)
+      val control = clock(seed, drift)
       var last = 0L
 
       steps.sortBy(_._1).foreach { case (at, delta) =>
@@ -47,11 +47,11 @@ class ClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
         last = stepped.monotonicNanos(at)
       }
 
-      assert(stepped.monotonicNanos(100 * second) == alone.monotonicNanos(100 * second))
+      assert(stepped.monotonicNanos(100 * second) == control.monotonicNanos(100 * second))
     }
   }
 
-  property("a timer runs out when the node's own clock says so, to the nanosecond") {
+  property("a timer expires by the node's own clock, to the nanosecond") {
     forAll(seeds, drifts, Gen.choose(0L, 50 * second), Gen.choose(0L, 10000 * second)) {
       (seed, drift, now, local) =>
         val profile = new ClockProfile(0, drift, ClockProfile.Walk.NONE)
@@ -66,10 +66,10 @@ class ClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("ntpd brings any clock it can hold to the truth, by slewing within its limit") {
+  property("ntpd slews any clock within its frequency range to true time") {
     val offsets = Gen.choose(-120000000L, 120000000L)
-    val held = Gen.choose(-300000L, 300000L)
-    forAll(seeds, offsets, held, minSuccessful(40)) { (seed, offset, drift) =>
+    val correctable = Gen.choose(-300000L, 300000L)
+    forAll(seeds, offsets, correctable, minSuccessful(40)) { (seed, offset, drift) =>
       val profile = new ClockProfile(offset, drift, ClockProfile.Walk.NONE)
       val bench = new NtpBench(seed, profile, NtpBench.servers(1), 2000000L)
 
@@ -82,7 +82,7 @@ class ClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("the bound that ntpd gives holds the truth while drift keeps to what is assumed") {
+  property("ntpd's error bound contains true time while drift is within the assumed bound") {
     val offsets = Gen.choose(-100000000L, 100000000L)
     forAll(seeds, offsets, Gen.choose(-100000L, 100000L), minSuccessful(40)) {
       (seed, offset, drift) =>

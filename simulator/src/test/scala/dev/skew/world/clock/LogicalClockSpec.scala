@@ -44,18 +44,18 @@ class LogicalClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("an event of an actor comes after all it knew") {
+  property("incrementing a clock advances it") {
     forAll(clocks, Gen.choose(0, 4)) { (a, actor) =>
       assert(a.compare(a.increment(actor)) == Order.BEFORE)
     }
   }
 
-  property("what is written is read back") {
+  property("formatting and parsing round-trip") {
     forAll(clocks)(a => assert(VectorClock.parse(a.toString) == a))
   }
 
-  property("hybrid clocks keep causality and stay within the bound of the physical clocks") {
-    // Each node's clock is off by its own amount and moves on unevenly; messages arrive in any order.
+  property("hybrid clocks respect causality and stay within the bound of the physical clocks") {
+    // Each clock has its own offset and advances unevenly; messages arrive in any order.
     val events = Gen.listOfN(200, Gen.zip(Gen.choose(0, 2), Gen.choose(0, 2), Gen.choose(0L, 40L)))
     val offsets = Gen.listOfN(3, Gen.choose(-100L, 100L))
     forAll(offsets, events) { (offsets, events) =>
@@ -71,8 +71,8 @@ class LogicalClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
         val after = nodes(to).tick(now + offsets(to))
 
         assert(after.compareTo(sent) > 0, "an effect has its cause's timestamp or an earlier one")
-        assert(after.wallNanos <= now + offsets.max, "ahead of every clock there is")
-        assert(after.wallNanos >= now + offsets(to), "behind the own clock")
+        assert(after.wallNanos <= now + offsets.max, "ahead of all physical clocks")
+        assert(after.wallNanos >= now + offsets(to), "behind the local clock")
       }
     }
   }

@@ -9,14 +9,14 @@ import java.time.Duration
 import java.util.{List => JList}
 import scala.jdk.CollectionConverters._
 
-/** Whatever a link does, a stream delivers in order and at most once, and the books balance. */
+/** On any link, a stream delivers in order and at most once, and its counters add up. */
 class StreamOrderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private val Second = SimTime.SECOND
 
   private case class Cut(atSecond: Int, millis: Int, oneWay: Boolean)
 
-  private case class Weather(
+  private case class Conditions(
       seed: Long,
       latencyMillis: Int,
       jitterMillis: Int,
@@ -26,7 +26,7 @@ class StreamOrderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       paceMillis: Int,
       cuts: List[Cut])
 
-  private def weathers(longestCutMillis: Int): Gen[Weather] =
+  private def anyConditions(longestCutMillis: Int): Gen[Conditions] =
     for {
       seed <- Gen.choose(0L, Long.MaxValue)
       latency <- Gen.oneOf(0, 1, 5, 50)
@@ -42,29 +42,29 @@ class StreamOrderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
           millis <- Gen.choose(1, longestCutMillis)
           oneWay <- Gen.oneOf(true, false)
         } yield Cut(at, millis, oneWay))
-    } yield Weather(seed, latency, jitter, loss, impairment, limited, pace, cuts)
+    } yield Conditions(seed, latency, jitter, loss, impairment, limited, pace, cuts)
 
-  private def profile(weather: Weather): LinkProfile = {
-    val chance = Chance.of(weather.impairment)
+  private def profile(conditions: Conditions): LinkProfile = {
+    val probability = Chance.of(conditions.impairment)
     LinkProfile
       .of(
         Latency.uniform(
-          Duration.ofMillis(weather.latencyMillis.toLong + weather.jitterMillis),
-          Duration.ofMillis(weather.jitterMillis)))
-      .withLoss(weather.loss)
-      .withDuplication(chance)
-      .withCorruption(chance)
-      .withReordering(new Reordering(chance, 1))
-      .withBandwidth(if (weather.limited) Bandwidth.of(2000000L) else Bandwidth.UNLIMITED)
+          Duration.ofMillis(conditions.latencyMillis.toLong + conditions.jitterMillis),
+          Duration.ofMillis(conditions.jitterMillis)))
+      .withLoss(conditions.loss)
+      .withDuplication(probability)
+      .withCorruption(probability)
+      .withReordering(new Reordering(probability, 1))
+      .withBandwidth(if (conditions.limited) Bandwidth.of(2000000L) else Bandwidth.UNLIMITED)
   }
 
-  /** Sends numbered messages at a steady pace through cuts that come and go, then lets it settle. */
-  private def run(weather: Weather, channel: Channel, count: Int): TestNetwork = {
-    val net = new TestNetwork(weather.seed, 2, profile(weather))
+  /** Sends numbered messages at a steady rate through temporary partitions, then drains. */
+  private def run(conditions: Conditions, channel: Channel, count: Int): TestNetwork = {
+    val net = new TestNetwork(conditions.seed, 2, profile(conditions))
     (0 until count).foreach { i =>
-      net.at(i * weather.paceMillis * SimTime.MILLISECOND, () => net.send(0, 1, channel, i.toLong))
+      net.at(i * conditions.paceMillis * SimTime.MILLISECOND, () => net.send(0, 1, channel, i.toLong))
     }
-    weather.cuts.foreach { cut =>
+    conditions.cuts.foreach { cut =>
       net.at(
         cut.atSecond * Second,
         () => {
@@ -87,10 +87,10 @@ class StreamOrderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       assert(a < b, s"$b after $a")
     }
 
-  property("a connection that lives delivers every message once and in order") {
-    forAll(weathers(longestCutMillis = 8000), minSuccessful(60)) { weather =>
+  property("a surviving connection delivers every message once and in order") {
+    forAll(anyConditions(longestCutMillis = 8000), minSuccessful(60)) { conditions =>
       val count = 400
-      val net = run(weather, Channel.STORE, count)
+      val net = run(conditions, Channel.STORE, count)
       val received = net.received(1).asScala.map(_.longValue).toSeq
       val counters = net.counters(0, 1)
 
@@ -99,16 +99,16 @@ class StreamOrderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       assert(counters.receivedMessages() == received.size)
       assert(counters.messagesInFlight() == 0)
       assert(received.size + counters.droppedMessages() == count)
-      // Only a dial that failed may have cost messages: those are reported, and none else is lost.
-      val refused = net.news(0, "unreachable").asScala.map(_.number).toSet
+      // Only a failed dial may lose messages, and those are reported.
+      val refused = net.notifications(0, "unreachable").asScala.map(_.number).toSet
       val missing = (0L until count.toLong).toSet -- received.toSet
       assert(missing == refused)
     }
   }
 
-  property("streams that are redialled deliver at most once and in order") {
-    forAll(weathers(longestCutMillis = 15000), minSuccessful(60)) { weather =>
-      val net = run(weather, Channel.REPLICATION, 400)
+  property("streams that are redialed deliver at most once and in order") {
+    forAll(anyConditions(longestCutMillis = 15000), minSuccessful(60)) { conditions =>
+      val net = run(conditions, Channel.REPLICATION, 400)
       val received = net.received(1).asScala.map(_.longValue).toSeq
       val counters = net.counters(0, 1)
 
@@ -122,9 +122,9 @@ class StreamOrderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("nothing that is sent across a cut arrives while it lasts") {
-    forAll(weathers(longestCutMillis = 1), minSuccessful(30)) { weather =>
-      val net = new TestNetwork(weather.seed, 2, profile(weather))
+  property("nothing that is sent across a partition arrives while it lasts") {
+    forAll(anyConditions(longestCutMillis = 1), minSuccessful(30)) { conditions =>
+      val net = new TestNetwork(conditions.seed, 2, profile(conditions))
       val channels = Seq(Channel.STORE, Channel.RAFT_MESSAGE, Channel.GOSSIP)
       (0 until 300).foreach { i =>
         net.at(
@@ -135,7 +135,7 @@ class StreamOrderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       net.runUntil(cutAt)
       val before = net.counters(0, 1).receivedMessages()
       net.network.partition(Partition.isolate("cut", JList.of(net.nodes.get(0))))
-      // What is under way may still arrive; two seconds are more than any latency here.
+      // Packets in flight may still arrive; two seconds exceed any latency here.
       net.runUntil(cutAt + 2 * Second)
       val atRest = net.counters(0, 1).receivedMessages()
       net.runUntil(cutAt + 30 * Second)

@@ -5,16 +5,16 @@ import org.scalacheck.{Gen, Shrink}
 import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
-/** How fast a revision gets everywhere, and that it is the newest one that stays. */
+/** Checks how fast a revision spreads, and that the newest one wins. */
 class BeaconSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
-  // A smaller seed is not a simpler history.
-  private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
+  // Shrinking a seed does not simplify the run.
+  private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny
 
   private val second = 1000000000L
   private val seeds = Gen.choose(0L, Long.MaxValue)
 
-  /** Beacons alone: heartbeats of a thousand nodes would cost more than what is looked at. */
+  /** Beacons only, because gossip among 1,000 nodes would dominate the run time. */
   private def settings(fanout: Int, adoptWithin: Long): StoreSettings =
     StoreSettings
       .of(KeyspaceSettings.of("main", Versioning.LAST_WRITE_WINS))
@@ -28,14 +28,14 @@ class BeaconSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       )
 
   /**
-   * Rounds in which a rumour that q of its messages a round and node get through reaches everyone:
-   * log n to the base 1 + q until most know it, ln n / q until the last does (Pittel 1987 for q = 1;
-   * pulling only shortens it), and a few for bad luck and for rounds that are not in step.
+   * The rounds for a rumor to reach all nodes, with q messages delivered per node and round: log n
+   * to the base 1 + q to reach most, ln n / q to reach the last (Pittel 1987 for q = 1; pulling
+   * only shortens it), and a margin for variance and unsynchronized rounds.
    */
   private def bound(nodes: Int, q: Double): Double =
     math.log(nodes) / math.log(1 + q) + math.log(nodes) / q + 8
 
-  property("all of n nodes have heard of a revision after O(log n) rounds, whatever is lost") {
+  property("a revision reaches all n nodes in O(log n) rounds despite message loss") {
     val sizes = Gen.frequency(3 -> Gen.choose(2, 1000), 1 -> Gen.const(1000))
     forAll(seeds, sizes, Gen.choose(1, 3), Gen.choose(0.0, 0.3), minSuccessful(25)) {
       (seed, nodes, fanout, loss) =>
@@ -57,7 +57,7 @@ class BeaconSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  /** A deploy of one of three versions to some nodes, and how long until the next one. */
+  /** A deploy of one of three versions to some nodes, and the pause before the next. */
   private case class Deploy(version: Version, nodes: Set[Int], pauseSeconds: Int)
 
   private val deploys: Gen[List[Deploy]] = Gen.choose(1, 6).flatMap { count =>
@@ -72,7 +72,7 @@ class BeaconSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     )
   }
 
-  property("after any deploys, rollbacks and crashes all run what the last one wanted") {
+  property("after any deploys, rollbacks and crashes, all nodes run the last version") {
     forAll(seeds, deploys, Gen.choose(0.0, 0.5), Gen.choose(0, 4), minSuccessful(60)) {
       (seed, deploys, loss, victim) =>
         val bench = new StoreBench(seed, 5, settings(1, 10 * second))

@@ -7,7 +7,10 @@ import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.jdk.CollectionConverters._
 
-/** Whatever is lost, doubled or late: f liars make no client read what nobody wrote. */
+/**
+ * Checks that f Byzantine nodes cannot make a client read a forged value, despite lost, duplicated
+ * or delayed messages.
+ */
 class MaskingSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
@@ -24,39 +27,39 @@ class MaskingSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       pause <- Gen.oneOf(0, 1, 5, 100)
     } yield Act(by, key, isWrite, consistency, pause)
 
-  private def settings(versioning: Versioning, liars: Int, spare: Int): StoreSettings = {
-    val copies = 2 * liars + 1 + spare
-    val quorum = Math.max(liars + 1, copies / 2 + 1)
+  private def settings(versioning: Versioning, faulty: Int, spare: Int): StoreSettings = {
+    val copies = 2 * faulty + 1 + spare
+    val quorum = Math.max(faulty + 1, copies / 2 + 1)
     StoreSettings
       .of(
         KeyspaceSettings
           .of("main", versioning)
           .`with`(new KeyspaceSettings.Replication(copies, quorum, copies / 2 + 1)))
-      .`with`(new StoreSettings.Byzantine(true, liars))
+      .`with`(new StoreSettings.Byzantine(true, faulty))
   }
 
-  property("no client reads what nobody wrote") {
+  property("no client reads a forged value") {
     val setting =
       for {
         versioning <- Gen.oneOf(Versioning.HLC, Versioning.VECTOR_CLOCK, Versioning.LAST_WRITE_WINS)
-        liars <- Gen.choose(1, 2)
+        faulty <- Gen.choose(1, 2)
         spare <- Gen.choose(0, 1)
-      } yield (versioning, liars, spare)
+      } yield (versioning, faulty, spare)
     forAll(Gen.choose(0L, 1L << 40), setting, Gen.choose(0.0, 0.3), Gen.listOfN(150, act)) {
       (seed, setting, loss, acts) =>
-        val (versioning, liars, spare) = setting
-        val bench = new StoreBench(seed, 7, settings(versioning, liars, spare))
+        val (versioning, faulty, spare) = setting
+        val bench = new StoreBench(seed, 7, settings(versioning, faulty, spare))
         bench.jitterNanos = 5 * SimTime.MILLISECOND
         bench.lossRatio = loss
         bench.duplicateRatio = loss
-        (0 until liars).foreach(bench.lie(_, new StoreLies(0.5, true, true, true)))
+        (0 until faulty).foreach(bench.makeByzantine(_, new StoreLies(0.5, true, true, true)))
 
         acts.zipWithIndex.foreach { case (one, i) =>
           val key = s"k${one.key}"
           val operation =
             if (one.isWrite) new Operation.Put(key, s"$key-$i")
             else new Operation.Get(key, one.consistency)
-          bench.ask(one.by, operation, "")
+          bench.submit(one.by, operation, "")
           bench.runFor(one.pause * SimTime.MILLISECOND)
         }
         bench.heal()

@@ -7,7 +7,10 @@ import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.collection.mutable
 import scala.jdk.CollectionConverters._
 
-/** Whatever is lost, doubled or late, and whoever crashes: no two nodes know different decrees. */
+/**
+ * Checks that nodes agree on quarantine decisions despite crashes and lost, duplicated or delayed
+ * messages.
+ */
 class QuarantineSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
@@ -31,20 +34,20 @@ class QuarantineSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       crash <- Gen.prob(0.2)
     } yield Act(by, about, lift, crash)
 
-  property("an epoch has one decree, and all come to know the last") {
+  property("each epoch has one decision, and all nodes learn the last one") {
     forAll(Gen.choose(0L, 1L << 40), Gen.choose(0.0, 0.3), Gen.listOfN(8, act)) {
       (seed, loss, acts) =>
         val bench = new StoreBench(seed, 5, settings)
-        val decrees = mutable.Map[Long, List[Integer]]()
+        val decisions = mutable.Map[Long, List[Integer]]()
         bench.jitterNanos = 50 * SimTime.MILLISECOND
         bench.lossRatio = loss
         bench.duplicateRatio = loss
 
         acts.foreach { one =>
-          bench.startOrder(one.by, one.about, one.lift, true)
+          bench.submitQuarantine(one.by, one.about, one.lift, true)
           (0 until 20).foreach { _ =>
             bench.runFor(40 * SimTime.MILLISECOND)
-            note(bench, decrees)
+            note(bench, decisions)
           }
           if (one.crash) {
             bench.crash(one.by)
@@ -53,18 +56,18 @@ class QuarantineSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
         }
         bench.heal()
         bench.runFor(2 * SimTime.MINUTE)
-        note(bench, decrees)
+        note(bench, decisions)
 
         val last = (0 until 5).map(bench.store(_).quarantineEpoch()).toSet
         assert(last.size == 1)
-        assert(decrees.values.forall(_.size <= 2))
+        assert(decisions.values.forall(_.size <= 2))
     }
   }
 
-  private def note(bench: StoreBench, decrees: mutable.Map[Long, List[Integer]]): Unit =
+  private def note(bench: StoreBench, decisions: mutable.Map[Long, List[Integer]]): Unit =
     (0 until 5).foreach { node =>
       val out = bench.quarantinedAt(node).asScala.toList
       val epoch = bench.store(node).quarantineEpoch()
-      assert(decrees.getOrElseUpdate(epoch, out) == out, s"two decrees of epoch $epoch")
+      assert(decisions.getOrElseUpdate(epoch, out) == out, s"two decisions in epoch $epoch")
     }
 }

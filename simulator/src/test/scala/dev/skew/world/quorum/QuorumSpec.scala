@@ -8,28 +8,28 @@ import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.collection.mutable
 import scala.jdk.CollectionConverters._
 
-/** What a store promises, held to it over seeds, faults and policies. */
+/** Checks the store's guarantees across seeds, faults and policies. */
 class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
-  // A smaller seed is not a simpler history.
-  private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
+  // Shrinking a seed does not simplify the run.
+  private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny
 
   private val ms = 1000000L
   private val second = 1000 * ms
   private val seeds = Gen.choose(0L, Long.MaxValue)
   private val keys = Vector("a", "b", "c")
 
-  /** What a client does: which node it asks, for which key, and whether the session's context goes along. */
-  private case class Act(node: Int, key: String, informed: Boolean, pauseMillis: Int)
+  /** A client operation: its coordinator, its key, and whether it carries the session's context. */
+  private case class Act(node: Int, key: String, withContext: Boolean, pauseMillis: Int)
 
   private val acts: Gen[List[Act]] = Gen.listOfN(
     60,
     for {
       node <- Gen.choose(0, 4)
       key <- Gen.oneOf(keys)
-      informed <- Gen.oneOf(true, false)
+      withContext <- Gen.oneOf(true, false)
       pause <- Gen.oneOf(0, 0, 1, 5, 400)
-    } yield Act(node, key, informed, pause)
+    } yield Act(node, key, withContext, pause)
   )
 
   private def settings(versioning: Versioning, w: Int, r: Int, sloppy: Boolean): StoreSettings = {
@@ -44,7 +44,7 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       .`with`(repair)
   }
 
-  private def rough(seed: Long, settings: StoreSettings): StoreBench = {
+  private def lossyBench(seed: Long, settings: StoreSettings): StoreBench = {
     val bench = new StoreBench(seed, 5, settings)
     bench.lossRatio = 0.1
     bench.duplicateRatio = 0.1
@@ -67,7 +67,7 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     forAll(seeds, versionings, levels, sides, acts, minSuccessful(60)) {
       (seed, versioning, levels, side, acts) =>
         val (w, r, sloppy) = levels
-        val bench = rough(seed, settings(versioning, w, r, sloppy))
+        val bench = lossyBench(seed, settings(versioning, w, r, sloppy))
 
         acts.zipWithIndex.foreach { case (act, i) =>
           if (i == 15) bench.split(side.map(Int.box).asJava)
@@ -77,7 +77,7 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
           val operation =
             if (i % 9 == 8) new Operation.Delete(act.key)
             else new Operation.Put(act.key, s"v$i")
-          if (!down) bench.ask(act.node, operation, "")
+          if (!down) bench.submit(act.node, operation, "")
           bench.runFor(act.pauseMillis * ms)
         }
         settle(bench)
@@ -91,7 +91,7 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     val levels = Gen.oneOf((1, 3), (2, 2), (3, 1), (2, 3))
     forAll(seeds, levels, acts, minSuccessful(60)) { (seed, levels, acts) =>
       val (w, r) = levels
-      val bench = rough(seed, settings(Versioning.VECTOR_CLOCK, w, r, sloppy = false))
+      val bench = lossyBench(seed, settings(Versioning.VECTOR_CLOCK, w, r, sloppy = false))
       val contexts = mutable.Map.empty[String, String].withDefaultValue("")
       val seen = mutable.Map.empty[String, Set[String]].withDefaultValue(Set.empty)
       val acknowledged = mutable.Map.empty[Long, (String, String)]
@@ -106,9 +106,9 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
             seen(act.key) = seen(act.key) ++ read.values.asScala
           }
         } else {
-          val context = if (act.informed) contexts(act.key) else ""
-          if (act.informed) overwritten ++= seen(act.key)
-          val id = bench.ask(act.node, new Operation.Put(act.key, s"v$i"), context)
+          val context = if (act.withContext) contexts(act.key) else ""
+          if (act.withContext) overwritten ++= seen(act.key)
+          val id = bench.submit(act.node, new Operation.Put(act.key, s"v$i"), context)
           acknowledged(id) = (act.key, s"v$i")
         }
         bench.runFor(act.pauseMillis * ms)
@@ -134,7 +134,7 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   property("a quorum read sees every write acknowledged before it began") {
     forAll(seeds, acts, minSuccessful(40)) { (seed, acts) =>
-      val bench = rough(seed, settings(Versioning.VECTOR_CLOCK, 2, 2, sloppy = false))
+      val bench = lossyBench(seed, settings(Versioning.VECTOR_CLOCK, 2, 2, sloppy = false))
 
       acts.zipWithIndex.foreach { case (act, i) =>
         val written = bench.put(act.node, act.key, s"v$i")
@@ -145,14 +145,14 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("quorum reads never go back while they mend before they answer") {
+  property("quorum reads are monotonic with blocking read repair") {
     forAll(seeds, acts, minSuccessful(40)) { (seed, acts) =>
-      val bench = rough(seed, settings(Versioning.LAST_WRITE_WINS, 1, 2, sloppy = false))
+      val bench = lossyBench(seed, settings(Versioning.LAST_WRITE_WINS, 1, 2, sloppy = false))
       val newest = mutable.Map.empty[String, Int].withDefaultValue(-1)
 
       // One coordinator, so that timestamps are in the order of the writes.
       acts.zipWithIndex.foreach { case (act, i) =>
-        bench.ask(0, new Operation.Put(act.key, s"$i"), "")
+        bench.submit(0, new Operation.Put(act.key, s"$i"), "")
         bench.runFor(act.pauseMillis * ms)
         val read = bench.get(act.node, act.key)
         if (read.outcome == Outcome.OK && !read.values.isEmpty) {
@@ -164,23 +164,23 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("counters are exact: every acknowledged count is in, none twice") {
+  property("counters are exact: every acknowledged update is applied once") {
     forAll(seeds, acts, Gen.oneOf(true, false), minSuccessful(40)) { (seed, acts, crash) =>
-      val bench = rough(seed, settings(Versioning.CRDT, 2, 2, sloppy = false))
-      val asked = acts.zipWithIndex.map { case (act, i) =>
+      val bench = lossyBench(seed, settings(Versioning.CRDT, 2, 2, sloppy = false))
+      val requests = acts.zipWithIndex.map { case (act, i) =>
         if (crash && i == 20) bench.crash(act.node)
         if (crash && i == 40) bench.restart(acts(20).node)
         val amount = if (i % 3 == 0) -i else i
         val node = if (crash && i >= 20 && i < 40 && act.node == acts(20).node) -1 else act.node
         val id =
-          if (node < 0) -1L else bench.ask(node, new Operation.Put(act.key, f"$amount%+d"), "")
+          if (node < 0) -1L else bench.submit(node, new Operation.Put(act.key, f"$amount%+d"), "")
         bench.runFor(act.pauseMillis * ms)
         (id, act.key, amount)
       }
       settle(bench)
 
       keys.foreach { key =>
-        val own = asked.filter(ask => ask._2 == key && ask._1 >= 0)
+        val own = requests.filter(r => r._2 == key && r._1 >= 0)
         def sum(outcomes: Set[Option[Outcome]], sign: Int): Int = own.collect {
           case (id, _, amount)
               if outcomes(bench.responses.asScala.get(id).map(_.outcome))
@@ -201,7 +201,7 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("with commit-wait no write is lost while every clock keeps to its bound") {
+  property("with commit-wait no write is lost while every clock is within its bound") {
     val offsets = Gen.listOfN(5, Gen.choose(-9 * ms, 9 * ms))
     forAll(seeds, offsets, acts, minSuccessful(40)) { (seed, offsets, acts) =>
       val keyspace =
@@ -222,7 +222,7 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("under hybrid time no write is lost, whatever the clocks say") {
+  property("under hybrid time no write is lost at any clock offset") {
     val offsets = Gen.listOfN(5, Gen.choose(-3600 * second, 3600 * second))
     forAll(seeds, offsets, acts, minSuccessful(40)) { (seed, offsets, acts) =>
       val settings = StoreSettings.of(KeyspaceSettings.of("main", Versioning.HLC))
@@ -242,9 +242,9 @@ class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   property("the same seed gives the same history") {
     forAll(seeds, acts, minSuccessful(10)) { (seed, acts) =>
       def history(): (Seq[StoreEvent], Seq[String]) = {
-        val bench = rough(seed, settings(Versioning.VECTOR_CLOCK, 2, 2, sloppy = true))
+        val bench = lossyBench(seed, settings(Versioning.VECTOR_CLOCK, 2, 2, sloppy = true))
         acts.zipWithIndex.foreach { case (act, i) =>
-          bench.ask(act.node, new Operation.Put(act.key, s"v$i"), "")
+          bench.submit(act.node, new Operation.Put(act.key, s"v$i"), "")
           bench.runFor(act.pauseMillis * ms)
         }
         settle(bench)

@@ -5,7 +5,9 @@ import org.scalacheck.Gen
 import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
-/** Rows are semilattices: in whatever order and however often versions meet, the end is the same. */
+/**
+ * Checks that rows are semilattices: the order and repetition of merges do not affect the result.
+ */
 class RowSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private val stamped: Gen[Row] =
@@ -21,7 +23,7 @@ class RowSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       10
     )
 
-  /** Three rows as three replicas of one key reach them: own writes, and rows of others merged in. */
+  /** Generates the rows of three replicas of one key from local writes and merges. */
   private def histories(empty: Row)(act: (Row, Int, Int, Boolean) => Row): Gen[List[Row]] = {
     val moves = Gen.listOfN(
       12,
@@ -29,9 +31,9 @@ class RowSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     )
     moves.map { moves =>
       val rows = Array.fill(3)(empty)
-      moves.zipWithIndex.foreach { case ((replica, writes, other, informed), i) =>
+      moves.zipWithIndex.foreach { case ((replica, writes, other, hasSeen), i) =>
         rows(replica) =
-          if (writes) act(rows(replica), replica, i, informed)
+          if (writes) act(rows(replica), replica, i, hasSeen)
           else rows(replica).merge(rows(other))
       }
       rows.toList
@@ -39,17 +41,17 @@ class RowSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   }
 
   private val siblings: Gen[List[Row]] = histories(SiblingRow.EMPTY) {
-    (row, replica, i, informed) =>
-      val standing = row.asInstanceOf[SiblingRow]
+    (row, replica, i, hasSeen) =>
+      val current = row.asInstanceOf[SiblingRow]
       val seen =
-        if (informed) CausalContext.withClock("", "k", standing.context) else ""
+        if (hasSeen) CausalContext.withClock("", "k", current.context) else ""
       val mutation = new Mutation("k", if (i % 5 == 4) null else s"v$i", 10, seen)
-      mutation.siblings(standing, replica, i + 1L, i.toLong)
+      mutation.siblings(current, replica, i + 1L, i.toLong)
   }
 
-  private val mergeable: Gen[List[Row]] = histories(CrdtRow.EMPTY) { (row, replica, i, informed) =>
+  private val mergeable: Gen[List[Row]] = histories(CrdtRow.EMPTY) { (row, replica, i, hasSeen) =>
     val value =
-      if (informed) s"+$i" else if (i % 3 == 0) s"remove v${i % 4}" else s"add v${i % 4}"
+      if (hasSeen) s"+$i" else if (i % 3 == 0) s"remove v${i % 4}" else s"add v${i % 4}"
     new Mutation("k", value, 10, "").merged(row.asInstanceOf[CrdtRow], replica, i + 1L, i.toLong)
   }
 
@@ -73,7 +75,7 @@ class RowSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     forAll(siblings)(rows => laws(rows(0), rows(1), rows(2)))
   }
 
-  property("rows that merge by themselves") {
+  property("CRDT rows") {
     forAll(mergeable)(rows => laws(rows(0), rows(1), rows(2)))
   }
 }

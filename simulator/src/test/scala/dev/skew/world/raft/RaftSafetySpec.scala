@@ -7,8 +7,8 @@ import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 /** The five properties of the paper's figure 3, and linearizable reads, under arbitrary faults. */
 class RaftSafetySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
-  // A smaller seed is not a simpler history.
-  private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
+  // Shrinking a seed does not simplify the run.
+  private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny
 
   private val limits = new RaftLimits(100, 4, 20, 3)
 
@@ -35,7 +35,7 @@ class RaftSafetySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private val seeds: Gen[Long] = Gen.choose(0L, Long.MaxValue)
 
-  property("whatever happens, no property of Raft is broken and no read is stale") {
+  property("no fault violates a Raft property or causes a stale read") {
     forAll(seeds, Gen.choose(1, 5), settings, faults, minSuccessful(400)) {
       (seed, voters, settings, faults) =>
         val run = new ChaosRun(seed, voters, settings, faults)
@@ -49,7 +49,7 @@ class RaftSafetySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   property("once everything is repaired, all members agree") {
     forAll(seeds, Gen.choose(1, 5), settings, faults, minSuccessful(150)) {
       (seed, voters, settings, faults) =>
-        // Removing one of two members can leave a group that elects nobody, in etcd too.
+        // Removing one of two members can leave a group that cannot elect a leader, as in etcd.
         val run = new ChaosRun(seed, voters, settings, faults.withoutChanges)
 
         run.run(2000)
@@ -90,7 +90,7 @@ class RaftSafetySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     assert(someSeedBreaks(new UnsafeOptions(true, false, false), split, "stale read"))
   }
 
-  property("forgotten votes make two leaders in one term for some seed") {
+  property("volatile votes elect two leaders in one term for some seed") {
     assert(someSeedBreaks(new UnsafeOptions(false, true, false), crashing, "two leaders in term"))
   }
 

@@ -4,7 +4,7 @@ import org.scalacheck.Gen
 import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
-/** Sets of transactions are sets, and what is written of them can be read. */
+/** Checks the set laws of GTID sets, and that their text can be parsed. */
 class GtidSetSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   private val set: Gen[GtidSet] =
@@ -14,11 +14,11 @@ class GtidSetSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   private val gtid: Gen[Gtid] =
     Gen.zip(Gen.choose(0, 4).map("mysql-" + _), Gen.choose(1L, 60L)).map { case (s, n) => new Gtid(s, n) }
 
-  property("what is written can be read back") {
+  property("parsing inverts formatting") {
     forAll(set)(one => assert(GtidSet.parse(one.toString) == one))
   }
 
-  property("a union holds what is in either and nothing else") {
+  property("a union holds exactly the members of either set") {
     forAll(set, set, gtid) { (one, other, each) =>
       assert(one.union(other).contains(each) == (one.contains(each) || other.contains(each)))
       assert(one.union(other) == other.union(one))

@@ -4,7 +4,7 @@ import dev.skew.rehearse.incident.Timeline;
 import java.util.function.LongUnaryOperator;
 
 /**
- * A published incident that ships with Skew.
+ * A published incident that is bundled with Skew.
  *
  * @param scenarioText the YAML of its scenario
  * @param toVirtualNanos maps a row's offset to the scenario's virtual time, which can be compressed

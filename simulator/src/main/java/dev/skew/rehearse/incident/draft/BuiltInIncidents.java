@@ -25,7 +25,7 @@ public final class BuiltInIncidents {
 
   /**
    * For each incident, pairs of an offset and its virtual time, in seconds. Times between two pairs
-   * are interpolated. The last pair keeps what the scenario does not model inside its run.
+   * are interpolated. The last pair keeps rows that the scenario does not model inside its run.
    */
   private static final SortedMap<String, List<Integer>> ANCHORS =
       new TreeMap<>(

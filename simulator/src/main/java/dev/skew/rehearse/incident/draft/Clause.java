@@ -7,26 +7,26 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** A part of a sentence that can state one event. */
-record Clause(List<Token> tokens, Mood mood) {
+record Clause(List<RowToken> tokens, Mood mood) {
 
-  /** How a clause relates to what happened at the time of its row. */
+  /** How a clause relates to the events at the time of its row. */
   enum Mood {
     EVENT(""),
-    /** Something that was found, or given as a cause. It began earlier. */
+    /** A discovery or a stated cause, which started earlier. */
     FINDING(""),
     HYPOTHESIS("a hypothesis, question or plan"),
     ALERT("an alert or status update"),
     ONGOING("a status update on something that began earlier");
 
-    private final String objection;
+    private final String skipReason;
 
-    Mood(String objection) {
-      this.objection = objection;
+    Mood(String skipReason) {
+      this.skipReason = skipReason;
     }
 
-    /** Why it suggests no command; empty if it can. */
-    String objection() {
-      return objection;
+    /** The reason why it suggests no command; empty if it can suggest one. */
+    String skipReason() {
+      return skipReason;
     }
   }
 
@@ -79,11 +79,11 @@ record Clause(List<Token> tokens, Mood mood) {
   /** Splits a row. A hypothesis or an alert extends to the end of its sentence, or to "but". */
   static List<Clause> split(String text) {
     List<Clause> clauses = new ArrayList<>();
-    List<Token> tokens = Tokenizer.tokens(text);
+    List<RowToken> tokens = Tokenizer.tokens(text);
     int start = 0;
     for (int i = 0; i <= tokens.size(); i++) {
       if (i == tokens.size() || SENTENCE_ENDS.contains(tokens.get(i).word())) {
-        List<Token> sentence = tokens.subList(start, i);
+        List<RowToken> sentence = tokens.subList(start, i);
         boolean isQuestion = i < tokens.size() && tokens.get(i).is("?");
         boolean isDoubted = isQuestion || contains(sentence, DISMISSIVE);
         splitSentence(sentence, isDoubted ? Mood.HYPOTHESIS : Mood.EVENT, clauses);
@@ -93,27 +93,27 @@ record Clause(List<Token> tokens, Mood mood) {
     return clauses;
   }
 
-  private static void splitSentence(List<Token> sentence, Mood initial, List<Clause> clauses) {
+  private static void splitSentence(List<RowToken> sentence, Mood initial, List<Clause> clauses) {
     Mood inherited = initial;
     int start = 0;
     for (int i = 0; i <= sentence.size(); i++) {
       if (i < sentence.size() && !isBoundary(sentence, i)) {
         continue;
       }
-      List<Token> part = sentence.subList(start, i);
+      List<RowToken> part = sentence.subList(start, i);
       String opener = start == 0 ? "" : sentence.get(start - 1).word();
       inherited = opener.equals("but") ? initial : inherited;
       Mood mood = mood(part, opener, inherited);
       if (!part.isEmpty()) {
         clauses.add(new Clause(List.copyOf(part), mood));
       }
-      boolean extendsOn = mood != Mood.ONGOING && !CAUSAL.contains(opener);
-      inherited = extendsOn ? mood : inherited;
+      boolean carriesOver = mood != Mood.ONGOING && !CAUSAL.contains(opener);
+      inherited = carriesOver ? mood : inherited;
       start = i + 1;
     }
   }
 
-  private static boolean isBoundary(List<Token> sentence, int index) {
+  private static boolean isBoundary(List<RowToken> sentence, int index) {
     String word = sentence.get(index).word();
     if (word.equals("and") || word.equals(",")) {
       return !joinsHosts(sentence, index)
@@ -122,19 +122,19 @@ record Clause(List<Token> tokens, Mood mood) {
     return CONJUNCTIONS.contains(word) || CAUSAL.contains(word) || CONDITIONAL.contains(word);
   }
 
-  private static boolean joinsHosts(List<Token> sentence, int index) {
+  private static boolean joinsHosts(List<RowToken> sentence, int index) {
     int before = index > 1 && sentence.get(index - 1).is(",") ? index - 2 : index - 1;
     int after =
         index + 2 < sentence.size() && sentence.get(index + 1).is("and") ? index + 2 : index + 1;
     return before >= 0
         && after < sentence.size()
-        && sentence.get(before).is(Token.HOST)
-        && sentence.get(after).is(Token.HOST)
+        && sentence.get(before).is(RowToken.HOST)
+        && sentence.get(after).is(RowToken.HOST)
         && !startsNewStatement(sentence, before, after);
   }
 
   /** In "a switch isolates db-1, db-2 takes over", the list has a verb on both sides. */
-  private static boolean startsNewStatement(List<Token> sentence, int before, int after) {
+  private static boolean startsNewStatement(List<RowToken> sentence, int before, int after) {
     return before > 1
         && sentence.get(before + 1).is(",")
         && !sentence.get(before - 1).is(",")
@@ -142,11 +142,11 @@ record Clause(List<Token> tokens, Mood mood) {
         && !CONJUNCTIONS.contains(sentence.get(after + 1).word());
   }
 
-  private static boolean followsBetween(List<Token> sentence, int index) {
+  private static boolean followsBetween(List<RowToken> sentence, int index) {
     return contains(sentence.subList(Math.max(0, index - 7), index), Set.of("between"));
   }
 
-  private static Mood mood(List<Token> part, String opener, Mood inherited) {
+  private static Mood mood(List<RowToken> part, String opener, Mood inherited) {
     if (inherited == Mood.HYPOTHESIS
         || CONDITIONAL.contains(opener)
         || contains(part, HYPOTHETICAL)) {
@@ -161,8 +161,8 @@ record Clause(List<Token> tokens, Mood mood) {
     return CAUSAL.contains(opener) || contains(part, FOUND) ? Mood.FINDING : inherited;
   }
 
-  private static boolean contains(List<Token> tokens, Set<String> words) {
-    for (Token token : tokens) {
+  private static boolean contains(List<RowToken> tokens, Set<String> words) {
+    for (RowToken token : tokens) {
       if (words.contains(token.word())) {
         return true;
       }
@@ -194,7 +194,7 @@ record Clause(List<Token> tokens, Mood mood) {
   List<String> values(String tokenClass) {
     return tokens.stream()
         .filter(token -> token.is(tokenClass))
-        .map(Token::value)
+        .map(RowToken::value)
         .distinct()
         .toList();
   }

@@ -25,10 +25,10 @@ final class ClusterText {
   private static final List<Duration> HEARTBEATS =
       LongStream.of(100, 250, 500, 1_000, 2_500, 5_000).mapToObj(Duration::ofMillis).toList();
 
-  private final Inventory inventory;
+  private final DraftInventory inventory;
   private final Duration duration;
 
-  ClusterText(Inventory inventory, Duration duration) {
+  ClusterText(DraftInventory inventory, Duration duration) {
     this.inventory = inventory;
     this.duration = duration;
   }
@@ -70,7 +70,7 @@ final class ClusterText {
         .orElse(HEARTBEATS.get(HEARTBEATS.size() - 1));
   }
 
-  void write(Yaml yaml) {
+  void write(YamlWriter yaml) {
     topology(yaml);
     if (isHeartbeatSlowed()) {
       String interval = Quantities.duration(heartbeat());
@@ -90,7 +90,7 @@ final class ClusterText {
     workload(yaml, !inventory.services().isEmpty(), "services", "read");
   }
 
-  private void topology(Yaml yaml) {
+  private void topology(YamlWriter yaml) {
     yaml.line("").line("topology:").line("  nodes:");
     inventory
         .sizes()
@@ -102,7 +102,9 @@ final class ClusterText {
                     .forEach(host -> yaml.comment("    ", node + " is your " + host.getKey()));
               }
               String role =
-                  HostNames.isRole(group) ? group : "service, service: " + Yaml.quote(group, 63);
+                  HostNames.isRole(group)
+                      ? group
+                      : "service, service: " + YamlWriter.quote(group, 63);
               yaml.line(
                   "    - { role: %s, count: %d }%s"
                       .formatted(
@@ -111,15 +113,16 @@ final class ClusterText {
                           group.equals(HostNames.MYSQL) ? " # mysql-0 starts as the primary" : ""));
             });
     if (!inventory.services().isEmpty()) {
-      yaml.line("    - { role: service, service: %s }".formatted(Inventory.ENTRY_SERVICE));
+      yaml.line("    - { role: service, service: %s }".formatted(DraftInventory.ENTRY_SERVICE));
     }
     yaml.line("    - { role: client }");
   }
 
-  private void services(Yaml yaml) {
-    List<String> names = inventory.services().stream().map(name -> Yaml.quote(name, 63)).toList();
+  private void services(YamlWriter yaml) {
+    List<String> names =
+        inventory.services().stream().map(name -> YamlWriter.quote(name, 63)).toList();
     yaml.line("").line("services:").line("  graph:");
-    yaml.line("    - { name: %s }".formatted(Inventory.ENTRY_SERVICE));
+    yaml.line("    - { name: %s }".formatted(DraftInventory.ENTRY_SERVICE));
     names.forEach(
         name ->
             yaml.line(
@@ -130,10 +133,10 @@ final class ClusterText {
         name ->
             yaml.line(
                 "    - { from: %s, to: %s, timeout: 1s }"
-                    .formatted(Inventory.ENTRY_SERVICE, name)));
+                    .formatted(DraftInventory.ENTRY_SERVICE, name)));
   }
 
-  private void workload(Yaml yaml, boolean isPresent, String target, String read) {
+  private void workload(YamlWriter yaml, boolean isPresent, String target, String read) {
     if (isPresent) {
       Duration firstElection =
           isHeartbeatSlowed() ? heartbeat().multipliedBy(21) : Duration.ofSeconds(5);

@@ -55,10 +55,10 @@ final class Commands {
     }
   }
 
-  /** Whether it stays in force until something ends it. */
+  /** Whether a command stays active until it is ended. */
   static boolean canEnd(String command) {
     try {
-      FaultGrammar.parse(command, new FaultGrammar.Given(null, Duration.ofSeconds(1)));
+      FaultGrammar.parse(command, new FaultGrammar.LineContext(null, Duration.ofSeconds(1)));
       return !command.contains("--duration");
     } catch (FaultSyntaxException e) {
       return false;

@@ -24,34 +24,34 @@ public final class Draft {
 
   private static final Pattern ENTRY_PATH = Pattern.compile("timeline\\[(\\d+)].*");
 
-  /** Where a row's command comes from. */
+  /** The origin of a row's command. */
   public enum Origin {
     /** The row's {@code fault} field. */
     GIVEN,
     SUGGESTED,
     /** Confirmed, changed or removed by the user. */
     CONFIRMED,
-    /** The metrics show what the row describes, and give its time and size. */
+    /** The metrics confirm the row, and give its time and size. */
     METRICS
   }
 
   /**
-   * What becomes of one row.
+   * The result for one row.
    *
    * @param row its index in the timeline
    * @param command empty for an annotation; {@code end row-3} for a recovery. Several are joined by
    *     semicolons.
-   * @param reason what was assumed, or why there is no command; can be empty
-   * @param isAction whether responders did it
+   * @param reason the assumptions, or why there is no command; can be empty
+   * @param isAction whether it is a responder's action
    */
   public record Step(int row, String command, Origin origin, String reason, boolean isAction) {}
 
-  private final Inputs inputs;
-  private final Plan plan;
+  private final DraftInputs inputs;
+  private final DraftPlan plan;
   private final String yaml;
   private final Scenario scenario;
 
-  private Draft(Inputs inputs, Plan plan, String yaml, Scenario scenario) {
+  private Draft(DraftInputs inputs, DraftPlan plan, String yaml, Scenario scenario) {
     this.inputs = inputs;
     this.plan = plan;
     this.yaml = yaml;
@@ -59,7 +59,7 @@ public final class Draft {
   }
 
   public static Draft of(Timeline timeline) {
-    return build(Inputs.of(timeline));
+    return build(DraftInputs.of(timeline));
   }
 
   /** The ID of the timeline entry for a row's first command. */
@@ -76,7 +76,7 @@ public final class Draft {
    * The virtual time of a timeline's offset 0 in a scenario that was drafted from it; 0 in any
    * other. A draft is recognized by its description or by the IDs of its entries.
    */
-  public static long beginsNanos(Timeline timeline, Scenario scenario) {
+  public static long incidentStartNanos(Timeline timeline, Scenario scenario) {
     Map<String, Long> entries = new HashMap<>();
     scenario.timeline().forEach(entry -> entries.put(entry.id(), entry.window().from().toNanos()));
     OptionalLong byEntry =
@@ -138,13 +138,13 @@ public final class Draft {
   /** Also replaces the commands of findings that no row describes, by index. Empty removes one. */
   public Draft withMetrics(
       Analysis analysis, List<Finding> findings, Map<Integer, String> commands) {
-    return build(inputs.with(Metrics.of(analysis, findings, commands, inputs.timeline())));
+    return build(inputs.with(AlignedMetrics.of(analysis, findings, commands, inputs.timeline())));
   }
 
-  private static Draft build(Inputs inputs) {
+  private static Draft build(DraftInputs inputs) {
     Planner planner = new Planner(inputs);
     while (true) {
-      Plan plan = planner.plan();
+      DraftPlan plan = planner.plan();
       String yaml = ScenarioText.of(plan);
       try {
         return new Draft(inputs, plan, yaml, ScenarioReader.read(plan.name() + ".yaml", yaml));
@@ -154,7 +154,7 @@ public final class Draft {
     }
   }
 
-  private static void reject(Problem problem, Plan plan, Planner planner) {
+  private static void reject(Problem problem, DraftPlan plan, Planner planner) {
     Matcher path = ENTRY_PATH.matcher(problem.path());
     int index = path.matches() ? Integer.parseInt(path.group(1)) - plan.setup().size() : -1;
     int row = index < 0 ? -1 : ScenarioText.inOrder(plan).get(index).row();
@@ -177,7 +177,7 @@ public final class Draft {
   }
 
   private Step step(int row) {
-    Decision decision = plan.decisions().get(row);
+    RowDecision decision = plan.decisions().get(row);
     return new Step(
         row, decision.command(), decision.origin(), decision.reason(), decision.isAction());
   }
@@ -197,10 +197,13 @@ public final class Draft {
 
   /** The faults and actions that only the metrics show, as commands. */
   public List<String> commandsWithoutRow() {
-    return plan.entries().stream().filter(entry -> entry.row() < 0).map(Entry::command).toList();
+    return plan.entries().stream()
+        .filter(entry -> entry.row() < 0)
+        .map(DraftEntry::command)
+        .toList();
   }
 
-  /** What the draft as a whole assumes. Each step has its own assumptions. */
+  /** The assumptions of the draft as a whole. Each step also has its own. */
   public List<String> warnings() {
     return plan.assumptions();
   }
@@ -213,12 +216,12 @@ public final class Draft {
   public boolean hasActions() {
     return plan.decisions().stream()
         .flatMap(each -> each.parts().stream())
-        .anyMatch(Decision.Part::isAction);
+        .anyMatch(RowDecision.Part::isAction);
   }
 
   /**
    * A drill with the first five distinct faults, at most two minutes apart. They last until they
-   * are repaired, and what the trainee sees does not name them.
+   * are repaired, and the text shown to the trainee does not name them.
    *
    * @throws IllegalArgumentException if the draft has no fault
    */

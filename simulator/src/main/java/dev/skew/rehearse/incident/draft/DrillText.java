@@ -23,7 +23,7 @@ final class DrillText {
   private DrillText() {}
 
   /** The first of each distinct fault. */
-  static List<Entry> faults(Plan plan) {
+  static List<DraftEntry> faults(DraftPlan plan) {
     Set<String> seen = new HashSet<>();
     return ScenarioText.inOrder(plan).stream()
         .filter(entry -> !entry.part().isAction())
@@ -32,18 +32,18 @@ final class DrillText {
         .toList();
   }
 
-  static String of(Plan plan) {
-    List<Entry> faults = faults(plan);
+  static String of(DraftPlan plan) {
+    List<DraftEntry> faults = faults(plan);
     if (faults.isEmpty()) {
       throw new IllegalArgumentException(
           "a drill needs a fault; give at least one row a fault command");
     }
-    Yaml timeline = new Yaml().line("").line("timeline:");
+    YamlWriter timeline = new YamlWriter().line("").line("timeline:");
     Duration at = FIRST_FAULT;
-    for (Plan.Setup setup : plan.setup().stream().limit(1).toList()) {
+    for (DraftPlan.Setup setup : plan.setup().stream().limit(1).toList()) {
       timeline
           .line("  - at: " + Quantities.duration(FIRST_FAULT.dividedBy(4)))
-          .line("    fault: " + Yaml.command(setup.command()));
+          .line("    fault: " + YamlWriter.command(setup.command()));
     }
     for (int i = 0; i < faults.size(); i++) {
       Duration gap =
@@ -51,10 +51,10 @@ final class DrillText {
       at = at.plus(gap.compareTo(MAX_GAP) < 0 ? gap : MAX_GAP);
       timeline.line("  - id: fault-" + (i + 1)).line("    at: " + Quantities.duration(at));
       timeline.line(
-          "    fault: " + Yaml.command(Commands.withoutDuration(faults.get(i).command())));
+          "    fault: " + YamlWriter.command(Commands.withoutDuration(faults.get(i).command())));
     }
-    Yaml yaml =
-        new Yaml()
+    YamlWriter yaml =
+        new YamlWriter()
             .comment("", "For the trainer only: the timeline and the debrief give the cause.");
     yaml.line("name: incident-drill").line("description: A drill based on a real incident.");
     yaml.line("duration: " + Quantities.duration(at.plus(MAX_GAP)));
@@ -64,13 +64,13 @@ final class DrillText {
         .line("  title: An incident from your own history");
     yaml.line(
         "  briefing: You are on call. When something goes wrong, find the cause and repair it.");
-    yaml.line("  debrief: " + Yaml.quote(debrief(plan), 9_000));
+    yaml.line("  debrief: " + YamlWriter.quote(debrief(plan), 9_000));
     ScenarioText.expectations(yaml, plan);
     return yaml.toString();
   }
 
-  /** What the real responders saw and did, for comparison. */
-  private static String debrief(Plan plan) {
+  /** The events of the real incident, for comparison. */
+  private static String debrief(DraftPlan plan) {
     long firstNanos = faults(plan).get(0).atNanos();
     String events =
         IntStream.range(0, plan.rows().size())
@@ -84,7 +84,8 @@ final class DrillText {
                             Quantities.signedDuration(
                                 Duration.ofNanos(row.offsetNanos() - firstNanos)
                                     .truncatedTo(ChronoUnit.SECONDS)),
-                            Yaml.oneLine(row.message().isEmpty() ? row.fault() : row.message(), 200)
+                            YamlWriter.oneLine(
+                                    row.message().isEmpty() ? row.fault() : row.message(), 200)
                                 .replaceFirst("\\.$", "")))
             .collect(Collectors.joining());
     return events.isEmpty()

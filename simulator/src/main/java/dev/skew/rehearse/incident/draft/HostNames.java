@@ -24,7 +24,7 @@ final class HostNames {
       Words.of("node host server srv vm ip member worker master cp replica primary");
 
   /** Systems that Skew does not simulate. */
-  private static final Set<String> FOREIGN =
+  private static final Set<String> UNSIMULATED =
       Words.of(
           """
           kafka redis memcached memcache elasticsearch opensearch rabbitmq rabbit mongo mongodb nginx
@@ -94,16 +94,16 @@ final class HostNames {
   }
 
   /** Whether a word before "service" is its name. */
-  static boolean canNameService(Token token) {
+  static boolean canNameService(RowToken token) {
     String word = token.word();
-    return token.is(Token.SERVICE)
+    return token.is(RowToken.SERVICE)
         || (word.matches("[a-z]{2,30}")
             && !NOT_SERVICES.contains(word)
             && systemOf(word).isEmpty()
             && !word.endsWith("ed"));
   }
 
-  /** The simulated role that stands for a product. */
+  /** The simulated role that represents a product. */
   static Optional<String> systemOf(String word) {
     if (CONSENSUS.contains(word)) {
       return Optional.of(ETCD);
@@ -124,8 +124,8 @@ final class HostNames {
   }
 
   /** Whether a word or host name belongs to a system that Skew does not simulate. */
-  static boolean isForeign(String name) {
-    return Stream.of(PARTS.split(name)).anyMatch(FOREIGN::contains) && groupOf(name).isEmpty();
+  static boolean isUnsimulated(String name) {
+    return Stream.of(PARTS.split(name)).anyMatch(UNSIMULATED::contains) && groupOf(name).isEmpty();
   }
 
   static boolean isRole(String group) {

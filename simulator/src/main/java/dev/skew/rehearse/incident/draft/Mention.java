@@ -8,15 +8,15 @@ import java.util.stream.IntStream;
 /**
  * A rule that matches a clause.
  *
- * @param objection why it suggests nothing, such as a negation; empty if it can
+ * @param skipReason why it suggests no command, such as a negation; empty if it can suggest one
  */
-record Mention(Rule rule, Clause clause, String objection) {
+record Mention(PhraseRule rule, Clause clause, String skipReason) {
 
   private static final Set<String> NEGATIONS =
       Words.of("no not never nothing none neither nor unable");
   private static final Set<String> UNSUCCESSFUL =
       Words.of("attempt attempts attempted tried tries trying try fails failed aborted refused");
-  private static final Set<String> OVER =
+  private static final Set<String> ENDED =
       Words.of(
           """
           ends ended over clears cleared resolved resolves heals healed subsides subsided gone
@@ -32,61 +32,63 @@ record Mention(Rule rule, Clause clause, String objection) {
 
   /**
    * Interprets a match in its clause: "packet loss stopped" is a recovery, and "no packet loss" is
-   * nothing.
+   * ignored.
    */
-  static Mention of(Rule rule, Clause clause, BitSet matched) {
-    List<Token> others =
+  static Mention of(PhraseRule rule, Clause clause, BitSet matched) {
+    List<RowToken> others =
         IntStream.range(0, clause.tokens().size())
             .filter(index -> !matched.get(index))
             .mapToObj(clause.tokens()::get)
             .toList();
     Clause rest = new Clause(others, clause.mood());
     boolean isNoLonger = rest.has("no") && (rest.has("longer") || rest.has("more"));
-    Rule meant = rule;
+    PhraseRule effective = rule;
     if (rule.isFault()
         && (isNoLonger
             || clause.word(0).equals("end")
-            || isOver(clause, matched)
+            || hasEnded(clause, matched)
             || isFalling(clause)
             || isZero(clause))) {
-      meant = rule.ending(Rule.Kind.RECOVERY);
+      effective = rule.ending(PhraseRule.Kind.RECOVERY);
     } else if (rule.isFault() && rest.hasAny(REPAIRED) && !rule.topic().equals("crash")) {
-      meant = rule.ending(Rule.Kind.ACTION);
+      effective = rule.ending(PhraseRule.Kind.ACTION);
     }
     if (clause.hasAny(USER_FACING)
-        && !rule.system().equals(Rule.SERVICE)
+        && !rule.system().equals(PhraseRule.SERVICE)
         && !rule.topic().equals("load")
-        && !clause.has(Token.HOST)) {
-      return new Mention(meant, clause, "about the product, not its infrastructure");
+        && !clause.has(RowToken.HOST)) {
+      return new Mention(effective, clause, "about the product, not its infrastructure");
     }
     if (clause.tokens().stream()
-        .anyMatch(token -> !token.is(Token.SERVICE) && HostNames.isForeign(token.value()))) {
-      return new Mention(meant, clause, "about a system that Skew does not simulate");
+        .anyMatch(token -> !token.is(RowToken.SERVICE) && HostNames.isUnsimulated(token.value()))) {
+      return new Mention(effective, clause, "about a system that Skew does not simulate");
     }
     if (rule.topic().equals("timeout") && clause.hasAny(SERVER_TIMEOUTS)) {
-      return new Mention(meant, clause, "a server setting, which a run cannot change");
+      return new Mention(effective, clause, "a server setting, which a run cannot change");
     }
     if (clause.word(clause.indexOf("full") - 1).matches("almost|nearly")
         || (rule.topic().equals("crash")
             && clause.word(clause.indexOf("down") + 1).equals("to")
             && clause.has("down"))) {
-      return new Mention(meant, clause, "a level, not a failure");
+      return new Mention(effective, clause, "a level, not a failure");
     }
     int without = clause.indexOf("without");
     if ((rest.hasAny(NEGATIONS) && !(isNoLonger && rule.isFault()))
         || (without >= 0 && without < matched.length())) {
-      return new Mention(meant, clause, "a negation");
+      return new Mention(effective, clause, "a negation");
     }
-    if (meant.kind() == Rule.Kind.ACTION && rest.hasAny(UNSUCCESSFUL) && !isAttribute(clause)) {
-      return new Mention(meant, clause, "an attempt that may not have succeeded");
+    if (effective.kind() == PhraseRule.Kind.ACTION
+        && rest.hasAny(UNSUCCESSFUL)
+        && !isAttribute(clause)) {
+      return new Mention(effective, clause, "an attempt that may not have succeeded");
     }
-    return new Mention(meant, clause, clause.mood().objection());
+    return new Mention(effective, clause, clause.mood().skipReason());
   }
 
   /** Not "over 200 ms" or "5x normal", which are sizes. */
-  private static boolean isOver(Clause clause, BitSet matched) {
+  private static boolean hasEnded(Clause clause, BitSet matched) {
     return IntStream.range(0, clause.tokens().size())
-        .filter(index -> !matched.get(index) && OVER.contains(clause.word(index)))
+        .filter(index -> !matched.get(index) && ENDED.contains(clause.word(index)))
         .anyMatch(
             index ->
                 switch (clause.word(index)) {

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
-import dev.skew.rehearse.incident.draft.Decision.Part;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.draft.RowDecision.Part;
 import dev.skew.rehearse.incident.metrics.Finding;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 /** Pairs the faults in the metrics with the rows that describe them, so that each runs once. */
 final class MetricsMerge {
 
-  /** People record times loosely, and often when they notice a fault. */
-  private static final long TOLERANCE = Duration.ofMinutes(10).toNanos();
+  /** Rows have imprecise times, often the time at which a fault was noticed. */
+  private static final long TOLERANCE_NANOS = Duration.ofMinutes(10).toNanos();
 
   private static final Set<String> OUTAGES = Words.of("crash pause partition");
 
-  private final Metrics metrics;
+  private final AlignedMetrics metrics;
 
   /** The finding of each entry that has one, by ID. */
   private final Map<String, Finding> pairs = new HashMap<>();
@@ -32,7 +32,7 @@ final class MetricsMerge {
   private final List<Finding> unpaired;
 
   /** Pairs by kind first. A row whose nodes were a guess then takes any finding of its time. */
-  MetricsMerge(Metrics metrics, List<Entry> entries) {
+  MetricsMerge(AlignedMetrics metrics, List<DraftEntry> entries) {
     this.metrics = metrics;
     this.unpaired = new ArrayList<>(metrics.findings());
     pair(entries, MetricsMerge::isSame);
@@ -42,7 +42,7 @@ final class MetricsMerge {
             entry.part().isAssumed() && !entry.part().isAction() && !finding.kind().isAction());
   }
 
-  private void pair(List<Entry> entries, BiPredicate<Entry, Finding> fits) {
+  private void pair(List<DraftEntry> entries, BiPredicate<DraftEntry, Finding> fits) {
     for (Finding finding : List.copyOf(unpaired)) {
       entries.stream()
           .filter(
@@ -61,18 +61,18 @@ final class MetricsMerge {
     }
   }
 
-  private boolean isConcurrent(Entry entry, Finding finding) {
+  private boolean isConcurrent(DraftEntry entry, Finding finding) {
     Instant end =
         finding.end() != null
             ? finding.end()
             : finding.kind().isAction() ? finding.start() : metrics.analysis().end();
-    return entry.atNanos() >= metrics.offset(finding.start()) - TOLERANCE
-        && entry.atNanos() <= metrics.offset(end) + TOLERANCE;
+    return entry.atNanos() >= metrics.offset(finding.start()) - TOLERANCE_NANOS
+        && entry.atNanos() <= metrics.offset(end) + TOLERANCE_NANOS;
   }
 
-  private static boolean isSame(Entry entry, Finding finding) {
+  private static boolean isSame(DraftEntry entry, Finding finding) {
     String topic = Vocabulary.STANDARD.topicOf(entry.command());
-    List<String> named = Inventory.nodesIn(entry.command());
+    List<String> named = DraftInventory.nodesIn(entry.command());
     return kinds(finding).anyMatch(kind -> topics(kind).contains(topic))
         && (entry.part().isAssumed()
             || named.isEmpty()
@@ -100,7 +100,7 @@ final class MetricsMerge {
   }
 
   /** A suggestion with the command that the metrics support. */
-  Decision revise(Decision decision, int row, long atNanos) {
+  RowDecision revise(RowDecision decision, int row, long atNanos) {
     if (decision.origin() != Origin.SUGGESTED || decision.parts().isEmpty()) {
       return decision;
     }
@@ -115,17 +115,19 @@ final class MetricsMerge {
       }
     }
     if (!evidence.isEmpty()) {
-      return new Decision(parts, Origin.METRICS, String.join(" ", evidence));
+      return new RowDecision(parts, Origin.METRICS, String.join(" ", evidence));
     }
     boolean isUnseen =
         metrics.covers(atNanos)
             && parts.stream().anyMatch(part -> !part.isAction() && !Commands.isEnd(part.command()));
     String reason =
         (decision.reason().isEmpty() ? "" : decision.reason() + "; ") + "not found in the metrics";
-    return isUnseen ? new Decision(parts, decision.origin(), reason) : decision;
+    return isUnseen ? new RowDecision(parts, decision.origin(), reason) : decision;
   }
 
-  /** Where the metrics cannot tell a crash, a pause and a partition apart, the row decides. */
+  /**
+   * If the metrics cannot distinguish a crash, a pause and a partition, the row takes precedence.
+   */
   private static String command(String suggested, Finding finding) {
     String topic = Vocabulary.STANDARD.topicOf(suggested);
     boolean agrees = kinds(finding).anyMatch(kind -> topics(kind).contains(topic));
@@ -142,12 +144,12 @@ final class MetricsMerge {
    *
    * @param suggested the entries before the user's changes
    */
-  List<Entry> apply(List<Entry> entries, List<Entry> suggested) {
+  List<DraftEntry> apply(List<DraftEntry> entries, List<DraftEntry> suggested) {
     Map<String, String> commands =
-        suggested.stream().collect(Collectors.toMap(Entry::id, Entry::command));
-    List<Entry> merged = new ArrayList<>();
-    List<Entry> written = new ArrayList<>();
-    for (Entry entry : entries) {
+        suggested.stream().collect(Collectors.toMap(DraftEntry::id, DraftEntry::command));
+    List<DraftEntry> merged = new ArrayList<>();
+    List<DraftEntry> written = new ArrayList<>();
+    for (DraftEntry entry : entries) {
       Finding finding = pairs.get(entry.id());
       boolean isUnchanged = entry.command().equals(commands.get(entry.id()));
       merged.add(
@@ -166,28 +168,28 @@ final class MetricsMerge {
         int index = metrics.findings().indexOf(finding);
         metrics
             .part(index)
-            .map(part -> new Entry(Draft.findingId(index), -1, part, 0, null, ""))
+            .map(part -> new DraftEntry(Draft.findingId(index), -1, part, 0, null, ""))
             .ifPresent(entry -> merged.add(timed(entry, finding)));
       }
     }
     return merged;
   }
 
-  private Entry timed(Entry entry, Finding finding) {
+  private DraftEntry timed(DraftEntry entry, Finding finding) {
     long atNanos = metrics.offset(finding.start());
-    Entry.End stated = entry.end();
+    DraftEntry.End stated = entry.end();
     boolean isAction = entry.part().isAction() || (stated != null && stated.isAction());
-    Entry.End end =
+    DraftEntry.End end =
         finding
             .duration()
             .filter(any -> Commands.canEnd(entry.command()))
             .filter(any -> Commands.withoutDuration(entry.command()).equals(entry.command()))
-            .map(length -> new Entry.End(atNanos + length.toNanos(), isAction))
+            .map(length -> new DraftEntry.End(atNanos + length.toNanos(), isAction))
             .orElse(
                 stated != null && !metrics.covers(stated.atNanos()) && stated.atNanos() > atNanos
                     ? stated
                     : null);
-    return new Entry(
+    return new DraftEntry(
         entry.id(),
         entry.row(),
         entry.part(),

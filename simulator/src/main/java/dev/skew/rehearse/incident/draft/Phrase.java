@@ -79,8 +79,8 @@ final class Phrase {
 
   /** "On db-1" does not count toward a gap. */
   private static boolean namesHost(Clause clause, int position) {
-    return clause.word(position + 1).equals(Token.HOST)
-        || clause.word(position + 2).equals(Token.HOST);
+    return clause.word(position + 1).equals(RowToken.HOST)
+        || clause.word(position + 2).equals(RowToken.HOST);
   }
 
   private boolean matches(Clause clause, int index, int position, BitSet matched) {

@@ -18,13 +18,13 @@ final class Planner {
 
   private static final int MAX_LISTED = 10;
 
-  private final Inputs inputs;
+  private final DraftInputs inputs;
   private final List<Row> rows;
 
   /** By row, why the scenario cannot run its command. */
   private final SortedMap<Integer, String> rejected = new TreeMap<>();
 
-  Planner(Inputs inputs) {
+  Planner(DraftInputs inputs) {
     this.inputs = inputs;
     this.rows = inputs.timeline().rows();
   }
@@ -34,20 +34,20 @@ final class Planner {
     rejected.put(row, reason);
   }
 
-  Plan plan() {
-    Metrics metrics = inputs.metrics();
+  DraftPlan plan() {
+    AlignedMetrics metrics = inputs.metrics();
     return metrics == null ? fromRows() : fromMetrics(metrics);
   }
 
-  private Plan fromRows() {
-    List<Decision> decisions = decisions(inputs.suggestions());
-    List<Entry> entries = Schedule.entries(rows, decisions);
+  private DraftPlan fromRows() {
+    List<RowDecision> decisions = decisions(inputs.suggestions());
+    List<DraftEntry> entries = Schedule.entries(rows, decisions);
     dropOrphanedEnds(decisions, entries);
-    Window window = Window.of(rows, entries);
-    Inventory inventory =
-        inputs.inventory().including(entries.stream().map(Entry::command).toList());
+    IncidentWindow window = IncidentWindow.of(rows, entries);
+    DraftInventory inventory =
+        inputs.inventory().including(entries.stream().map(DraftEntry::command).toList());
     ClusterText cluster = new ClusterText(inventory, window.duration());
-    return new Plan(
+    return new DraftPlan(
         inputs.name(),
         inputs.timeline().start().orElse(null),
         rows,
@@ -60,9 +60,9 @@ final class Planner {
         assumptions(cluster.assumptions(), decisions, entries, window));
   }
 
-  private Plan fromMetrics(Metrics metrics) {
+  private DraftPlan fromMetrics(AlignedMetrics metrics) {
     MetricsMerge merge = new MetricsMerge(metrics, Schedule.entries(rows, inputs.suggestions()));
-    List<Decision> revised =
+    List<RowDecision> revised =
         IntStream.range(0, rows.size())
             .mapToObj(
                 row ->
@@ -74,13 +74,13 @@ final class Planner {
                 !metrics.isNear(entry.atNanos())
                     && revised.get(entry.row()).origin() != Origin.METRICS)
         .forEach(entry -> reject(entry.row(), "it is more than an hour outside the metrics"));
-    List<Decision> decisions = decisions(revised);
-    List<Entry> stated = Schedule.entries(rows, decisions);
+    List<RowDecision> decisions = decisions(revised);
+    List<DraftEntry> stated = Schedule.entries(rows, decisions);
     dropOrphanedEnds(decisions, stated);
-    List<Entry> entries = merge.apply(stated, Schedule.entries(rows, revised));
-    Window window = metrics.window(entries);
-    Inventory inventory = metrics.inventory(inputs.inventory().hosts().keySet());
-    return new Plan(
+    List<DraftEntry> entries = merge.apply(stated, Schedule.entries(rows, revised));
+    IncidentWindow window = metrics.window(entries);
+    DraftInventory inventory = metrics.inventory(inputs.inventory().hosts().keySet());
+    return new DraftPlan(
         inputs.name(),
         metrics.start(),
         rows,
@@ -93,25 +93,27 @@ final class Planner {
         assumptions(inventory.assumptions(), decisions, entries, window));
   }
 
-  /** The suggestions, with the user's changes and without what cannot run. */
-  private List<Decision> decisions(List<Decision> suggestions) {
-    List<Decision> decisions = new ArrayList<>(suggestions);
-    inputs.chosen().forEach(decisions::set);
+  /**
+   * The suggestions with the user's changes, and with rejected commands turned into annotations.
+   */
+  private List<RowDecision> decisions(List<RowDecision> suggestions) {
+    List<RowDecision> decisions = new ArrayList<>(suggestions);
+    inputs.overrides().forEach(decisions::set);
     rejected.forEach(
         (row, reason) ->
             decisions.set(
                 row,
-                Decision.annotation(
+                RowDecision.annotation(
                     "cannot run `%s`: %s".formatted(decisions.get(row).command(), reason))));
     return decisions;
   }
 
   /** A suggested recovery disappears with its fault. */
-  private static void dropOrphanedEnds(List<Decision> decisions, List<Entry> entries) {
+  private static void dropOrphanedEnds(List<RowDecision> decisions, List<DraftEntry> entries) {
     Set<String> ended =
         entries.stream()
             .filter(entry -> entry.end() != null)
-            .map(Entry::id)
+            .map(DraftEntry::id)
             .collect(Collectors.toSet());
     decisions.replaceAll(
         decision ->
@@ -119,25 +121,28 @@ final class Planner {
                     && decision.parts().size() == 1
                     && Commands.isEnd(decision.command())
                     && Collections.disjoint(ended, Commands.ended(decision.command()))
-                ? Decision.annotation(Suggester.NOTHING_TO_END)
+                ? RowDecision.annotation(Suggester.NOTHING_TO_END)
                 : decision);
   }
 
-  private static List<Plan.Setup> setup(Inventory inventory) {
+  private static List<DraftPlan.Setup> setup(DraftInventory inventory) {
     return inventory.leader().isEmpty()
         ? List.of()
         : List.of(
-            new Plan.Setup(
+            new DraftPlan.Setup(
                 Duration.ofSeconds(110),
                 "chaos raft move-leader --to " + inventory.leader(),
                 "the rows call this member the leader"));
   }
 
-  /** What the draft assumes, and what the rows leave open. */
+  /** The draft's assumptions and the gaps in the rows. */
   private List<String> assumptions(
-      List<String> ofCluster, List<Decision> decisions, List<Entry> entries, Window window) {
-    List<String> gaps = new ArrayList<>(ofCluster);
-    List<Entry> faults = entries.stream().filter(entry -> !entry.part().isAction()).toList();
+      List<String> clusterAssumptions,
+      List<RowDecision> decisions,
+      List<DraftEntry> entries,
+      IncidentWindow window) {
+    List<String> gaps = new ArrayList<>(clusterAssumptions);
+    List<DraftEntry> faults = entries.stream().filter(entry -> !entry.part().isAction()).toList();
     if (faults.isEmpty()) {
       gaps.add(
           "No fault was recognized, so the run is healthy. Add faults to the timeline (docs/faults.md).");
@@ -145,7 +150,7 @@ final class Planner {
     List<String> endless =
         faults.stream()
             .filter(entry -> entry.end() == null && Commands.canEnd(entry.command()))
-            .map(Entry::id)
+            .map(DraftEntry::id)
             .limit(MAX_LISTED)
             .toList();
     if (!endless.isEmpty()) {

@@ -25,21 +25,21 @@ final class ScenarioText {
   private static final int MAX_TEXT = 200;
   private static final String INDENT = "  ";
 
-  private final Plan plan;
-  private final Yaml yaml = new Yaml();
+  private final DraftPlan plan;
+  private final YamlWriter yaml = new YamlWriter();
   private int omitted;
 
-  private ScenarioText(Plan plan) {
+  private ScenarioText(DraftPlan plan) {
     this.plan = plan;
   }
 
-  static String of(Plan plan) {
+  static String of(DraftPlan plan) {
     return new ScenarioText(plan).write();
   }
 
   /** The entries in the order of the file, after the setup. */
-  static List<Entry> inOrder(Plan plan) {
-    return plan.entries().stream().sorted(Comparator.comparingLong(Entry::atNanos)).toList();
+  static List<DraftEntry> inOrder(DraftPlan plan) {
+    return plan.entries().stream().sorted(Comparator.comparingLong(DraftEntry::atNanos)).toList();
   }
 
   private String write() {
@@ -49,7 +49,7 @@ final class ScenarioText {
       yaml.comment("", "").comment("", "Assumptions:");
     }
     plan.assumptions().forEach(assumption -> yaml.comment("", "- " + assumption));
-    yaml.line("name: " + Yaml.quote(plan.name(), 63));
+    yaml.line("name: " + YamlWriter.quote(plan.name(), 63));
     yaml.line("description: " + DESCRIPTION);
     Instant start = plan.start();
     if (start != null) {
@@ -65,13 +65,14 @@ final class ScenarioText {
   private void timeline() {
     yaml.line("")
         .line(plan.entries().isEmpty() && plan.setup().isEmpty() ? "timeline: []" : "timeline:");
-    for (Plan.Setup setup : plan.setup()) {
+    for (DraftPlan.Setup setup : plan.setup()) {
       yaml.comment(INDENT, "Setup: " + setup.reason());
       yaml.line("  - at: " + Quantities.duration(setup.at()))
-          .line("    fault: " + Yaml.command(setup.command()));
+          .line("    fault: " + YamlWriter.command(setup.command()));
     }
-    Set<Integer> withEntry = plan.entries().stream().map(Entry::row).collect(Collectors.toSet());
-    Deque<Entry> entries = new ArrayDeque<>(inOrder(plan));
+    Set<Integer> withEntry =
+        plan.entries().stream().map(DraftEntry::row).collect(Collectors.toSet());
+    Deque<DraftEntry> entries = new ArrayDeque<>(inOrder(plan));
     for (int row = 0; row < plan.rows().size(); row++) {
       long atNanos = plan.rows().get(row).offsetNanos();
       while (!entries.isEmpty() && isBefore(entries.getFirst(), atNanos, row)) {
@@ -89,12 +90,12 @@ final class ScenarioText {
     }
   }
 
-  private static boolean isBefore(Entry entry, long atNanos, int row) {
+  private static boolean isBefore(DraftEntry entry, long atNanos, int row) {
     return entry.atNanos() < atNanos || (entry.atNanos() == atNanos && entry.row() < row);
   }
 
   private void annotation(int row) {
-    Decision decision = plan.decisions().get(row);
+    RowDecision decision = plan.decisions().get(row);
     if (decision.parts().isEmpty() && yaml.length() > MAX_ANNOTATED_CHARACTERS) {
       omitted++;
       return;
@@ -109,12 +110,12 @@ final class ScenarioText {
         Quantities.duration(Duration.ofNanos(atNanos))
             + ", "
             + source(row)
-            + (remark.isEmpty() ? "" : " [" + Yaml.oneLine(remark, MAX_TEXT) + "]"));
+            + (remark.isEmpty() ? "" : " [" + YamlWriter.oneLine(remark, MAX_TEXT) + "]"));
   }
 
   private String source(int index) {
     Row row = plan.rows().get(index);
-    Row.Measured measured = row.measured();
+    Row.Measurement measured = row.measured();
     String text =
         row.message().isEmpty() && measured != null
             ? measured.expression() + " is " + measured.value()
@@ -122,13 +123,13 @@ final class ScenarioText {
     String place =
         row.file().isEmpty()
             ? "row " + (index + 1)
-            : Yaml.oneLine(row.file(), 80) + ":" + row.line();
-    return text.isEmpty() ? place : place + ": " + Yaml.oneLine(text, MAX_TEXT);
+            : YamlWriter.oneLine(row.file(), 80) + ":" + row.line();
+    return text.isEmpty() ? place : place + ": " + YamlWriter.oneLine(text, MAX_TEXT);
   }
 
-  private void entry(Entry entry) {
+  private void entry(DraftEntry entry) {
     if (entry.row() >= 0) {
-      Decision decision = plan.decisions().get(entry.row());
+      RowDecision decision = plan.decisions().get(entry.row());
       yaml.comment(INDENT, label(decision.origin()) + " " + source(entry.row()));
       if (!decision.reason().isEmpty() && entry.evidence().isEmpty()) {
         yaml.comment(INDENT, "Note: " + decision.reason());
@@ -145,7 +146,7 @@ final class ScenarioText {
       yaml.line(
           "    for: " + Quantities.duration(Duration.ofNanos(entry.lastNanos() - entry.atNanos())));
     }
-    yaml.line("    fault: " + Yaml.command(entry.command()));
+    yaml.line("    fault: " + YamlWriter.command(entry.command()));
   }
 
   private static String label(Origin origin) {
@@ -157,7 +158,7 @@ final class ScenarioText {
   }
 
   /** A violation is a result of the incident; it must not stop the run. */
-  static void expectations(Yaml yaml, Plan plan) {
+  static void expectations(YamlWriter yaml, DraftPlan plan) {
     Set<String> groups = plan.inventory().sizes().keySet();
     List<String> invariants = new ArrayList<>();
     if (groups.contains(HostNames.ETCD)) {

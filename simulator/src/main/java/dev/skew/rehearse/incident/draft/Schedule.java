@@ -1,7 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.Row;
-import dev.skew.rehearse.incident.draft.Decision.Part;
+import dev.skew.rehearse.incident.draft.RowDecision.Part;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,8 +22,8 @@ final class Schedule {
   private Schedule() {}
 
   /** In row order. An {@code end} of an entry that is absent or cannot end has no effect. */
-  static List<Entry> entries(List<Row> rows, List<Decision> decisions) {
-    Map<String, Entry> entries = new LinkedHashMap<>();
+  static List<DraftEntry> entries(List<Row> rows, List<RowDecision> decisions) {
+    Map<String, DraftEntry> entries = new LinkedHashMap<>();
     for (int row = 0; row < rows.size(); row++) {
       List<Part> parts = decisions.get(row).parts();
       long atNanos = rows.get(row).offsetNanos();
@@ -35,28 +35,28 @@ final class Schedule {
                   id -> entries.computeIfPresent(id, (key, entry) -> end(entry, atNanos, part)));
         } else {
           String id = Commands.id(row, position);
-          entries.put(id, new Entry(id, row, part, atNanos, null, ""));
+          entries.put(id, new DraftEntry(id, row, part, atNanos, null, ""));
         }
       }
     }
     return List.copyOf(entries.values());
   }
 
-  private static Entry end(Entry entry, long atNanos, Part part) {
+  private static DraftEntry end(DraftEntry entry, long atNanos, Part part) {
     if (entry.end() != null || !Commands.canEnd(entry.command())) {
       return entry;
     }
     long endNanos = atNanos > entry.atNanos() ? atNanos : entry.atNanos() + SHORTEST_FAULT;
-    return entry.during(entry.atNanos(), new Entry.End(endNanos, part.isAction()));
+    return entry.withTimes(entry.atNanos(), new DraftEntry.End(endNanos, part.isAction()));
   }
 
   /** Actions keep their order, and none moves before the fault that precedes it. */
-  static List<Entry> shiftActions(List<Entry> entries, Duration sooner) {
+  static List<DraftEntry> shiftActions(List<DraftEntry> entries, Duration sooner) {
     NavigableSet<Long> faults = new TreeSet<>();
     NavigableSet<Long> actions = new TreeSet<>();
-    for (Entry entry : entries) {
+    for (DraftEntry entry : entries) {
       (entry.part().isAction() ? actions : faults).add(entry.atNanos());
-      Entry.End end = entry.end();
+      DraftEntry.End end = entry.end();
       if (end != null && end.isAction()) {
         actions.add(end.atNanos());
       }
@@ -72,13 +72,14 @@ final class Schedule {
     return entries.stream().map(entry -> move(entry, at -> moved.getOrDefault(at, at))).toList();
   }
 
-  private static Entry move(Entry entry, LongUnaryOperator moved) {
+  private static DraftEntry move(DraftEntry entry, LongUnaryOperator moved) {
     long atNanos = entry.part().isAction() ? moved.applyAsLong(entry.atNanos()) : entry.atNanos();
-    Entry.End end = entry.end();
+    DraftEntry.End end = entry.end();
     if (end == null || !end.isAction()) {
-      return entry.during(atNanos, end);
+      return entry.withTimes(atNanos, end);
     }
-    return entry.during(
-        atNanos, new Entry.End(Math.max(atNanos + SECOND, moved.applyAsLong(end.atNanos())), true));
+    return entry.withTimes(
+        atNanos,
+        new DraftEntry.End(Math.max(atNanos + SECOND, moved.applyAsLong(end.atNanos())), true));
   }
 }

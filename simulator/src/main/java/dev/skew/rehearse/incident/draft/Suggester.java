@@ -1,8 +1,8 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.Row;
-import dev.skew.rehearse.incident.draft.Decision.Part;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.draft.RowDecision.Part;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,15 +32,15 @@ final class Suggester {
   private record Event(
       String id,
       int row,
-      Rule.Kind kind,
+      PhraseRule.Kind kind,
       String topic,
-      Target target,
+      ClauseTarget target,
       long atNanos,
       boolean canEnd) {}
 
   private final List<Row> rows;
-  private final List<Reading> readings;
-  private final Targets targets;
+  private final List<ParsedRow> parsedRows;
+  private final TargetResolver targets;
   private final List<Event> history = new ArrayList<>();
   private final List<Event> active = new ArrayList<>();
   private final int lastFinding;
@@ -50,71 +50,73 @@ final class Suggester {
   private final Set<String> notes = new LinkedHashSet<>();
   private int row;
 
-  private Suggester(List<Row> rows, List<Reading> readings, Inventory inventory) {
+  private Suggester(List<Row> rows, List<ParsedRow> parsedRows, DraftInventory inventory) {
     this.rows = rows;
-    this.readings = readings;
-    this.targets = new Targets(inventory);
+    this.parsedRows = parsedRows;
+    this.targets = new TargetResolver(inventory);
     this.lastFinding =
         IntStream.range(0, rows.size())
-            .filter(index -> findsCause(readings.get(index)))
+            .filter(index -> findsCause(parsedRows.get(index)))
             .max()
             .orElse(-1);
   }
 
   /** One decision per row. */
-  static List<Decision> suggest(List<Row> rows, List<Reading> readings, Inventory inventory) {
-    Suggester suggester = new Suggester(rows, readings, inventory);
+  static List<RowDecision> suggest(
+      List<Row> rows, List<ParsedRow> parsedRows, DraftInventory inventory) {
+    Suggester suggester = new Suggester(rows, parsedRows, inventory);
     return IntStream.range(0, rows.size()).mapToObj(suggester::decide).toList();
   }
 
-  private static boolean findsCause(Reading reading) {
-    return reading.mentions().stream()
+  private static boolean findsCause(ParsedRow parsed) {
+    return parsed.mentions().stream()
         .map(found -> found.get(0))
         .anyMatch(
             each ->
-                each.rule().kind() == Rule.Kind.FAULT
-                    && each.objection().isEmpty()
+                each.rule().kind() == PhraseRule.Kind.FAULT
+                    && each.skipReason().isEmpty()
                     && each.clause().mood() == Clause.Mood.FINDING);
   }
 
-  private Decision decide(int index) {
+  private RowDecision decide(int index) {
     row = index;
     String given = rows.get(row).fault();
-    if (given.isEmpty() && readings.get(row).mentions().isEmpty()) {
-      return Decision.NONE;
+    if (given.isEmpty() && parsedRows.get(row).mentions().isEmpty()) {
+      return RowDecision.NONE;
     }
     if (history.size() >= MAX_COMMANDS) {
-      return Decision.annotation(LIMIT_REACHED);
+      return RowDecision.annotation(LIMIT_REACHED);
     }
     parts.clear();
     notes.clear();
     if (!given.isEmpty()) {
       return given(given);
     }
-    readings.get(row).mentions().stream()
+    parsedRows.get(row).mentions().stream()
         .sorted(
             Comparator.comparing(
                 found ->
-                    found.get(0).rule().kind() == Rule.Kind.SYMPTOM && hasFault(readings.get(row))))
+                    found.get(0).rule().kind() == PhraseRule.Kind.SYMPTOM
+                        && hasFault(parsedRows.get(row))))
         .forEach(this::consider);
     if (!parts.isEmpty()) {
       notes.removeAll(
           List.of(
               NOTHING_TO_END, "read as an effect of row " + (row + 1), "repeats row " + (row + 1)));
     }
-    return new Decision(List.copyOf(parts), Origin.SUGGESTED, String.join("; ", notes));
+    return new RowDecision(List.copyOf(parts), Origin.SUGGESTED, String.join("; ", notes));
   }
 
-  private static boolean hasFault(Reading reading) {
-    return reading.mentions().stream()
-        .anyMatch(found -> found.get(0).rule().kind() == Rule.Kind.FAULT);
+  private static boolean hasFault(ParsedRow parsed) {
+    return parsed.mentions().stream()
+        .anyMatch(found -> found.get(0).rule().kind() == PhraseRule.Kind.FAULT);
   }
 
   /** A given command is kept as it is, but later rows do not repeat it. */
-  private Decision given(String command) {
-    Decision decision = Decision.written(command, Origin.GIVEN);
-    Rule.Kind kind = decision.isAction() ? Rule.Kind.ACTION : Rule.Kind.FAULT;
-    Target anywhere = new Target("", List.of(), List.of(), false);
+  private RowDecision given(String command) {
+    RowDecision decision = RowDecision.parse(command, Origin.GIVEN);
+    PhraseRule.Kind kind = decision.isAction() ? PhraseRule.Kind.ACTION : PhraseRule.Kind.FAULT;
+    ClauseTarget anywhere = new ClauseTarget("", List.of(), List.of(), false);
     Event event =
         new Event("", row, kind, Vocabulary.STANDARD.topicOf(command), anywhere, now(), false);
     history.add(event);
@@ -128,14 +130,14 @@ final class Suggester {
 
   private void consider(List<Mention> alternatives) {
     for (Mention mention : preferringRepair(alternatives)) {
-      Optional<Target> target = targets.of(mention, readings.get(row));
-      if (!mention.objection().isEmpty()) {
-        notes.add(mention.objection());
+      Optional<ClauseTarget> target = targets.of(mention, parsedRows.get(row));
+      if (!mention.skipReason().isEmpty()) {
+        notes.add(mention.skipReason());
         return;
       }
       if (target.isPresent()) {
         if (mention.rule().isFault()) {
-          fault(mention, target.get());
+          addFault(mention, target.get());
         } else {
           respond(mention, target.get());
         }
@@ -146,7 +148,7 @@ final class Suggester {
 
   /** "Reverted the BGP change" is also a rollback, but only one of its matches ends a fault. */
   private List<Mention> preferringRepair(List<Mention> alternatives) {
-    Rule first = alternatives.get(0).rule();
+    PhraseRule first = alternatives.get(0).rule();
     if (first.isFault() || !first.template().isEmpty()) {
       return alternatives;
     }
@@ -154,7 +156,7 @@ final class Suggester {
         .filter(
             mention ->
                 targets
-                    .of(mention, readings.get(row))
+                    .of(mention, parsedRows.get(row))
                     .filter(target -> !endedBy(mention.rule(), target).isEmpty())
                     .isPresent())
         .findFirst()
@@ -162,8 +164,8 @@ final class Suggester {
         .orElse(alternatives);
   }
 
-  private void fault(Mention mention, Target target) {
-    Rule rule = mention.rule();
+  private void addFault(Mention mention, ClauseTarget target) {
+    PhraseRule rule = mention.rule();
     boolean isFinding = mention.clause().mood() == Clause.Mood.FINDING;
     boolean isNew = mention.clause().hasAny(AGAIN) || (target.isStated() && !isFinding);
     Optional<Event> same =
@@ -175,12 +177,14 @@ final class Suggester {
                     !(mention.clause().has("another") || mention.clause().has("second"))
                         || rule.topic().equals("leap"));
     Optional<Event> cause =
-        latest(active, event -> event.kind() != Rule.Kind.ACTION && explains(event, rule, target));
+        latest(
+            active,
+            event -> event.kind() != PhraseRule.Kind.ACTION && explains(event, rule, target));
     if (same.isPresent()) {
       notes.add("repeats row " + (same.get().row() + 1));
-    } else if (rule.kind() == Rule.Kind.SYMPTOM && cause.isPresent()) {
+    } else if (rule.kind() == PhraseRule.Kind.SYMPTOM && cause.isPresent()) {
       notes.add("read as an effect of row " + (cause.get().row() + 1));
-    } else if (rule.kind() == Rule.Kind.SYMPTOM
+    } else if (rule.kind() == PhraseRule.Kind.SYMPTOM
         && lastFinding > row
         && !rule.topic().equals("crash")) {
       notes.add("read as an effect of the cause in row " + (lastFinding + 1));
@@ -188,7 +192,7 @@ final class Suggester {
       notes.add("a finding after the incident was resolved");
     } else if (emit(mention, target)) {
       isResolved = false;
-      if (rule.kind() == Rule.Kind.SYMPTOM) {
+      if (rule.kind() == PhraseRule.Kind.SYMPTOM) {
         notes.add("the row gives a symptom, and its cause is assumed");
       } else if (isFinding) {
         notes.add("the fault probably began before this row");
@@ -197,19 +201,19 @@ final class Suggester {
   }
 
   /** Any fault can explain lag or errors, but a node that is down needs a fault of its own. */
-  private static boolean explains(Event fault, Rule symptom, Target target) {
+  private static boolean explains(Event fault, PhraseRule symptom, ClauseTarget target) {
     boolean isDown =
         symptom.topic().equals("crash") || (OUTAGES.contains(symptom.topic()) && target.isStated());
     return !isDown || fault.target().overlaps(target);
   }
 
-  private void respond(Mention mention, Target target) {
-    Rule rule = mention.rule();
+  private void respond(Mention mention, ClauseTarget target) {
+    PhraseRule rule = mention.rule();
     if (rule.topic().equals("resolved")) {
       resolve();
       return;
     }
-    List<Event> ended = Reading.isIneffective(rows.get(row)) ? List.of() : endedBy(rule, target);
+    List<Event> ended = ParsedRow.isIneffective(rows.get(row)) ? List.of() : endedBy(rule, target);
     Optional<Event> same =
         latest(
             history,
@@ -218,7 +222,7 @@ final class Suggester {
                     && event.target().overlaps(target)
                     && isRecent(event, target));
     if (!ended.isEmpty()) {
-      end(ended, rule.kind() == Rule.Kind.ACTION);
+      end(ended, rule.kind() == PhraseRule.Kind.ACTION);
       history.add(new Event("", row, rule.kind(), rule.topic(), target, now(), false));
     } else if (!rule.after().isEmpty()) {
       undo(mention, target);
@@ -227,28 +231,28 @@ final class Suggester {
     } else if (same.isPresent() && !mention.clause().hasAny(AGAIN) && !isAdjustment(mention)) {
       notes.add("repeats row " + (same.get().row() + 1));
     } else {
-      act(mention, target);
+      addAction(mention, target);
     }
   }
 
   /** Without a new fault or a named node, a later mention still means the earlier action. */
-  private boolean isRecent(Event action, Target target) {
+  private boolean isRecent(Event action, ClauseTarget target) {
     return now() - action.atNanos() < SAME_ACTION_NANOS
         || (!target.isStated()
             && latest(
                     history,
-                    event -> event.kind() != Rule.Kind.ACTION && event.row() > action.row())
+                    event -> event.kind() != PhraseRule.Kind.ACTION && event.row() > action.row())
                 .isEmpty());
   }
 
   /** As when traffic is readmitted in steps. */
   private static boolean isAdjustment(Mention mention) {
-    return mention.rule().system().equals(Rule.SERVICE)
-        && (mention.clause().has(Token.PERCENT) || mention.clause().has(Token.DURATION));
+    return mention.rule().system().equals(PhraseRule.SERVICE)
+        && (mention.clause().has(RowToken.PERCENT) || mention.clause().has(RowToken.DURATION));
   }
 
   /** A recovery that names no node ends only the latest fault that fits. */
-  private List<Event> endedBy(Rule rule, Target target) {
+  private List<Event> endedBy(PhraseRule rule, ClauseTarget target) {
     List<Event> matching =
         active.stream()
             .filter(
@@ -271,7 +275,7 @@ final class Suggester {
     isResolved = true;
     List<Event> faults =
         active.stream()
-            .filter(event -> event.canEnd() && event.kind() != Rule.Kind.ACTION)
+            .filter(event -> event.canEnd() && event.kind() != PhraseRule.Kind.ACTION)
             .filter(
                 event -> !(OUTAGES.contains(event.topic()) && isReplacedPrimary(event.target())))
             .toList();
@@ -281,19 +285,19 @@ final class Suggester {
     }
   }
 
-  private boolean isReplacedPrimary(Target target) {
+  private boolean isReplacedPrimary(ClauseTarget target) {
     return target.nodes().contains(targets.formerPrimary())
         && !targets.formerPrimary().equals(targets.primary());
   }
 
-  private void undo(Mention mention, Target target) {
+  private void undo(Mention mention, ClauseTarget target) {
     Optional<Event> earlier =
         latest(
             active,
             event ->
                 event.topic().equals(mention.rule().after()) && event.target().overlaps(target));
     if (earlier.isEmpty()) {
-      Rule rule = mention.rule();
+      PhraseRule rule = mention.rule();
       notes.add(
           rule.ends().isEmpty() ? "needs an earlier " + rule.after() + " action" : NOTHING_TO_END);
     } else if (emit(
@@ -303,38 +307,41 @@ final class Suggester {
   }
 
   /** An action that names no node applies to that of the latest fault. */
-  private void act(Mention mention, Target target) {
-    Rule rule = mention.rule();
+  private void addAction(Mention mention, ClauseTarget target) {
+    PhraseRule rule = mention.rule();
     boolean needsNodes = rule.template().matches(".*\\{nodes?}.*") && !target.isStated();
-    Optional<Target> meant =
+    Optional<ClauseTarget> resolved =
         needsNodes
             ? latest(
                     history,
                     event ->
-                        event.kind() != Rule.Kind.ACTION
+                        event.kind() != PhraseRule.Kind.ACTION
                             && event.target().group().equals(target.group()))
-                .map(event -> new Target(target.group(), event.target().nodes(), List.of(), false))
+                .map(
+                    event ->
+                        new ClauseTarget(target.group(), event.target().nodes(), List.of(), false))
                 .filter(
                     found ->
-                        !(rule.system().equals(Rule.REPLICA)
+                        !(rule.system().equals(PhraseRule.REPLICA)
                             && found.nodes().contains(targets.primary())))
             : Optional.of(target);
-    if (meant.isEmpty()) {
+    if (resolved.isEmpty()) {
       notes.add("an action on unknown nodes");
-    } else if (emit(mention, meant.get()) && rule.topic().equals("promote")) {
-      targets.promote(meant.get().nodes().get(0));
+    } else if (emit(mention, resolved.get()) && rule.topic().equals("promote")) {
+      targets.promote(resolved.get().nodes().get(0));
     }
   }
 
-  private boolean emit(Mention mention, Target target) {
-    Rule rule = mention.rule();
+  private boolean emit(Mention mention, ClauseTarget target) {
+    PhraseRule rule = mention.rule();
     boolean isPrimaryLost =
         active.stream()
             .anyMatch(
                 event ->
                     OUTAGES.contains(event.topic())
                         && event.target().nodes().contains(targets.primary()));
-    Template template = new Template(mention.clause(), target, targets, isPrimaryLost);
+    CommandTemplate template =
+        new CommandTemplate(mention.clause(), target, targets, isPrimaryLost);
     Optional<String> command = template.fill(rule);
     if (command.isEmpty()) {
       notes.add("its size is missing or out of range");

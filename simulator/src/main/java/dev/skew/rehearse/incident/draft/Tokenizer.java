@@ -49,8 +49,8 @@ final class Tokenizer {
 
   private Tokenizer() {}
 
-  static List<Token> tokens(String text) {
-    List<Token> tokens = new ArrayList<>();
+  static List<RowToken> tokens(String text) {
+    List<RowToken> tokens = new ArrayList<>();
     Matcher found = TOKEN.matcher(normalize(text));
     while (found.find()) {
       if (found.group("word") != null) {
@@ -60,9 +60,9 @@ final class Tokenizer {
       } else if (found.group("address") != null) {
         addAddress(found.group("address"), tokens);
       } else if (found.group("status") != null) {
-        tokens.add(new Token(Token.HTTP_ERROR, found.group()));
+        tokens.add(new RowToken(RowToken.HTTP_ERROR, found.group()));
       } else if (found.group("mark") != null) {
-        tokens.add(Token.of(".;!?\n".contains(found.group()) ? found.group() : ","));
+        tokens.add(RowToken.of(".;!?\n".contains(found.group()) ? found.group() : ","));
       }
     }
     return tokens;
@@ -96,58 +96,60 @@ final class Tokenizer {
   }
 
   /** In "db-1 (10.0.0.1)", the address is not a second host. */
-  private static void addAddress(String address, List<Token> tokens) {
-    Token last = tokens.isEmpty() ? null : tokens.get(tokens.size() - 1);
-    if (last == null || !last.is(Token.HOST) || Character.isDigit(last.value().charAt(0))) {
-      tokens.add(new Token(Token.HOST, address));
+  private static void addAddress(String address, List<RowToken> tokens) {
+    RowToken last = tokens.isEmpty() ? null : tokens.get(tokens.size() - 1);
+    if (last == null || !last.is(RowToken.HOST) || Character.isDigit(last.value().charAt(0))) {
+      tokens.add(new RowToken(RowToken.HOST, address));
     }
   }
 
-  private static void addWord(String word, List<Token> tokens) {
+  private static void addWord(String word, List<RowToken> tokens) {
     int last = tokens.size() - 1;
     if (HostNames.isHost(word)) {
-      tokens.add(new Token(Token.HOST, HostNames.shorten(word)));
+      tokens.add(new RowToken(RowToken.HOST, HostNames.shorten(word)));
     } else if (HostNames.isService(word)) {
-      tokens.add(new Token(Token.SERVICE, word));
+      tokens.add(new RowToken(RowToken.SERVICE, word));
     } else if (word.equals("service") && last >= 0 && HostNames.canNameService(tokens.get(last))) {
-      tokens.set(last, new Token(Token.SERVICE, tokens.get(last).value()));
+      tokens.set(last, new RowToken(RowToken.SERVICE, tokens.get(last).value()));
     } else if (word.chars().allMatch(Character::isLetter)) {
-      tokens.add(Token.of(word));
+      tokens.add(RowToken.of(word));
     } else {
-      Stream.of(word.split("[-._]")).map(Token::of).forEach(tokens::add);
+      Stream.of(word.split("[-._]")).map(RowToken::of).forEach(tokens::add);
     }
   }
 
-  private static void addNumber(String number, @Nullable String unit, List<Token> tokens) {
+  private static void addNumber(String number, @Nullable String unit, List<RowToken> tokens) {
     int last = tokens.size() - 1;
     if (unit != null) {
       tokens.add(quantity(number, unit));
     } else if (last >= 0
         && NUMBERED.contains(tokens.get(last).word())
         && number.matches("\\d\\d?")) {
-      tokens.set(last, new Token(Token.HOST, tokens.get(last).word() + "-" + number));
+      tokens.set(last, new RowToken(RowToken.HOST, tokens.get(last).word() + "-" + number));
     } else {
-      tokens.add(new Token(Token.NUMBER, number));
+      tokens.add(new RowToken(RowToken.NUMBER, number));
     }
   }
 
-  private static Token quantity(String number, String unit) {
+  private static RowToken quantity(String number, String unit) {
     if (unit.equals("%") || unit.equals("percent")) {
-      return new Token(number.equals("100") ? Token.PERCENT_ALL : Token.PERCENT, number + "%");
+      return new RowToken(
+          number.equals("100") ? RowToken.PERCENT_ALL : RowToken.PERCENT, number + "%");
     }
     if (unit.matches("ppm|m?s(/| per )min.*")) {
-      return new Token(Token.DRIFT, number + unit.replaceFirst("(/| per )min.*", "/min"));
+      return new RowToken(RowToken.DRIFT, number + unit.replaceFirst("(/| per )min.*", "/min"));
     }
     if (unit.matches("[kmg]b.*")) {
       String prefix = unit.startsWith("k") ? "k" : unit.substring(0, 1).toUpperCase(Locale.ROOT);
-      return new Token(Token.BANDWIDTH, number + prefix + "bit");
+      return new RowToken(RowToken.BANDWIDTH, number + prefix + "bit");
     }
     if (unit.matches("[rq].*")) {
-      return new Token(Token.RATE, number + "/s");
+      return new RowToken(RowToken.RATE, number + "/s");
     }
     if (unit.matches("x|times|fold")) {
-      return new Token(Token.FACTOR, number);
+      return new RowToken(RowToken.FACTOR, number);
     }
-    return new Token(Token.DURATION, number + (unit.matches("ms|milli.*") ? "ms" : unit.charAt(0)));
+    return new RowToken(
+        RowToken.DURATION, number + (unit.matches("ms|milli.*") ? "ms" : unit.charAt(0)));
   }
 }

@@ -28,7 +28,7 @@ final class Vocabulary {
 
   private record Entry(int rule, Phrase phrase) {}
 
-  private final List<Rule> rules = new ArrayList<>();
+  private final List<PhraseRule> rules = new ArrayList<>();
   private final Map<String, List<Entry>> index = new HashMap<>();
 
   private Vocabulary(String text) {
@@ -53,13 +53,13 @@ final class Vocabulary {
     }
   }
 
-  private static Rule rule(String line) {
+  private static PhraseRule rule(String line) {
     Matcher header = HEADER.matcher(line);
     if (!header.matches()) {
       throw new IllegalStateException("invalid rule: " + line);
     }
-    return new Rule(
-        Rule.Kind.valueOf(header.group(1).toUpperCase(Locale.ROOT)),
+    return new PhraseRule(
+        PhraseRule.Kind.valueOf(header.group(1).toUpperCase(Locale.ROOT)),
         header.group(2),
         header.group(3),
         header.group(4) == null ? List.of() : List.of(header.group(4).split(",")),
@@ -79,7 +79,7 @@ final class Vocabulary {
     return word.substring(0, Math.min(word.length(), KEY_LENGTH));
   }
 
-  List<Rule> rules() {
+  List<PhraseRule> rules() {
     return Collections.unmodifiableList(rules);
   }
 
@@ -98,7 +98,7 @@ final class Vocabulary {
       }
     }
     return found.values().stream()
-        .sorted(Comparator.comparing(each -> each.rule().kind() == Rule.Kind.SYMPTOM))
+        .sorted(Comparator.comparing(each -> each.rule().kind() == PhraseRule.Kind.SYMPTOM))
         .toList();
   }
 
@@ -106,7 +106,7 @@ final class Vocabulary {
   String topicOf(String command) {
     return rules.stream()
         .filter(rule -> !rule.template().isEmpty() && command.startsWith(verb(rule.template())))
-        .map(Rule::topic)
+        .map(PhraseRule::topic)
         .findFirst()
         .orElse("");
   }

@@ -1,7 +1,7 @@
 /**
  * Drafts a scenario from an incident timeline, by rules. {@link
  * dev.skew.rehearse.incident.draft.Draft} is the entry point, and {@link
- * dev.skew.rehearse.incident.draft.BuiltInIncidents} lists the incidents that ship with Skew.
+ * dev.skew.rehearse.incident.draft.BuiltInIncidents} lists the bundled incidents.
  *
  * <p>A row's text is split into clauses, which are matched against the phrases in {@code
  * vocabulary.txt}. The matches become commands on the nodes of an inventory, then the entries of a

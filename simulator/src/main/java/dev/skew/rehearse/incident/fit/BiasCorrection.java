@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects findings for the bias of the detectors. The detectors run on a simulation's metrics, and
- * the parameters change so that they would report what they reported for the recording.
+ * Corrects findings for detector bias: it adjusts the parameters until the detectors report the
+ * same for the simulated metrics as for the recorded ones.
  */
 final class BiasCorrection {
   /** A size that is observed within this fraction of the recorded one needs no correction. */
@@ -22,7 +22,7 @@ final class BiasCorrection {
 
   private final List<Finding> recorded;
   private final Duration tolerance;
-  private @Nullable Trial previous;
+  private @Nullable FitTrial previous;
 
   /**
    * Creates the correction for one fit.
@@ -35,7 +35,7 @@ final class BiasCorrection {
   }
 
   /** The findings to run next. Times change only after the first trial. */
-  List<Finding> next(Trial trial) {
+  List<Finding> next(FitTrial trial) {
     List<Finding> next = new ArrayList<>(trial.findings());
     for (int i = 0; i < next.size(); i++) {
       Optional<Finding> observed = trial.counterpart(recorded.get(i), tolerance);
@@ -65,7 +65,7 @@ final class BiasCorrection {
    * The size of a finding in a trial; NaN if it is not observed. A saturated disk and a busy one
    * can give the same estimate, so disks are compared by their latency instead.
    */
-  private double observedSize(Trial trial, int index) {
+  private double observedSize(FitTrial trial, int index) {
     Finding finding = recorded.get(index);
     if (finding.kind() != Finding.Kind.SLOW_DISK) {
       return trial.counterpart(finding, tolerance).map(Finding::size).orElse(Double.NaN);
@@ -98,7 +98,7 @@ final class BiasCorrection {
   /** One step of the secant method on logarithms. */
   private double size(int index, Finding used, double observed) {
     double ratio = recorded.get(index).size() / observed;
-    if (!Parameter.hasFreeSize(used)
+    if (!FitParameter.hasFreeSize(used)
         || !Double.isFinite(ratio)
         || Math.abs(ratio - 1) < SIZE_TOLERANCE) {
       return used.size();

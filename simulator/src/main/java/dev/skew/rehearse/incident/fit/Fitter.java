@@ -28,7 +28,7 @@ public final class Fitter {
   /** All runs together simulate no more than this, unless one run is longer. */
   private static final Duration MAX_VIRTUAL_TIME = Duration.ofHours(12);
 
-  /** A smaller improvement is taken for noise. */
+  /** A smaller improvement is treated as noise. */
   private static final double MIN_GAIN = 0.03;
 
   private static final int MAX_CORRECTIONS = 5;
@@ -40,7 +40,7 @@ public final class Fitter {
   private final long seed;
   private final long maxRuns;
   private final Set<List<Finding>> tried = new HashSet<>();
-  private Trial best;
+  private FitTrial best;
 
   private Fitter(
       Analysis analysis,
@@ -55,7 +55,7 @@ public final class Fitter {
     this.seed = seed;
     Scenario first = scenario.apply(detected);
     this.maxRuns = Math.min(maxRuns, MAX_VIRTUAL_TIME.dividedBy(first.duration()));
-    this.best = Trial.run(analysis, detected, first, seed, runner);
+    this.best = FitTrial.run(analysis, detected, first, seed, runner);
     tried.add(detected);
   }
 
@@ -82,18 +82,18 @@ public final class Fitter {
 
   /** Compares the recording with a run that used the cluster's {@code monitoring} section. */
   public static List<ComparedSeries> compare(Analysis analysis, SeriesSource simulated) {
-    return Comparison.of(analysis.signals(), analysis.observe(simulated, true).signals());
+    return SignalComparison.of(analysis.signals(), analysis.observe(simulated, true).signals());
   }
 
   private Fit fit() {
-    double initialError = Comparison.error(best.series());
+    double initialError = SignalComparison.error(best.series());
     BiasCorrection correction = new BiasCorrection(detected, tolerance());
-    Optional<Trial> latest = Optional.of(best);
+    Optional<FitTrial> latest = Optional.of(best);
     for (int i = 0; i < MAX_CORRECTIONS; i++) {
       latest = latest.map(correction::next).flatMap(this::attempt);
     }
     for (double step = 0.3; step > 0.05; step /= 2) {
-      for (Parameter parameter : Parameter.values()) {
+      for (FitParameter parameter : FitParameter.values()) {
         for (int i = 0; i < detected.size(); i++) {
           if (!attemptMove(i, parameter, step)) {
             attemptMove(i, parameter, -step);
@@ -106,11 +106,11 @@ public final class Fitter {
         best.series(),
         unexplained(),
         initialError,
-        Comparison.error(best.series()),
+        SignalComparison.error(best.series()),
         tried.size());
   }
 
-  private boolean attemptMove(int index, Parameter parameter, double step) {
+  private boolean attemptMove(int index, FitParameter parameter, double step) {
     List<Finding> findings = new ArrayList<>(best.findings());
     findings.set(index, parameter.move(findings.get(index), step));
     double before = best.loss();
@@ -119,12 +119,12 @@ public final class Fitter {
   }
 
   /** Runs the findings if they are new and the budget allows, and keeps them if they fit better. */
-  private Optional<Trial> attempt(List<Finding> findings) {
+  private Optional<FitTrial> attempt(List<Finding> findings) {
     boolean isValid = findings.stream().allMatch(this::isValid);
     if (!isValid || tried.size() >= maxRuns || !tried.add(findings)) {
       return Optional.empty();
     }
-    Trial trial = Trial.run(analysis, findings, scenario.apply(findings), seed, runner);
+    FitTrial trial = FitTrial.run(analysis, findings, scenario.apply(findings), seed, runner);
     if (trial.stoppedAt().isEmpty()
         && reproduced(trial) >= reproduced(best)
         && trial.loss() < (1 - MIN_GAIN) * best.loss()) {
@@ -133,7 +133,7 @@ public final class Fitter {
     return Optional.of(trial);
   }
 
-  private long reproduced(Trial trial) {
+  private long reproduced(FitTrial trial) {
     return detected.stream()
         .filter(each -> trial.counterpart(each, tolerance()).isPresent())
         .count();

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What recorded metrics show without running a simulation: the cluster and its faults. */
+/** The cluster and faults inferred from recorded metrics, without a simulation. */
 public final class Analysis {
   /** Time for the simulated cluster to elect a leader before the first sample. */
   private static final long WARM_UP_MILLIS = 15_000;
@@ -17,21 +17,21 @@ public final class Analysis {
   private static final long LATEST_PLAUSIBLE_MILLIS =
       Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
 
-  /** A timeline entry that is no fault, but puts the cluster in the recorded state. */
+  /** A timeline entry that is not a fault, but puts the cluster in the recorded state. */
   public record Setup(Instant at, String command, String reason) {}
 
   private final RecordedMetrics metrics;
-  private final Inventory inventory;
+  private final ServerInventory inventory;
   private final ClusterDescription cluster;
-  private final Evidence evidence;
+  private final DetectorResults evidence;
 
-  private Analysis(RecordedMetrics metrics, Inventory inventory) {
+  private Analysis(RecordedMetrics metrics, ServerInventory inventory) {
     this.metrics = metrics;
     this.inventory = inventory;
     this.evidence = detect(inventory);
     this.cluster = new ClusterDescription(inventory, evidence);
     new Leadership(inventory).noteUnexplained(evidence);
-    Coverage.note(inventory, evidence);
+    DetectionCoverage.note(inventory, evidence);
   }
 
   /**
@@ -40,7 +40,7 @@ public final class Analysis {
    * @throws MetricsException unless they cover at most 48 hours of one cluster per system
    */
   public static Analysis of(RecordedMetrics metrics) {
-    Inventory inventory = Inventory.of(metrics);
+    ServerInventory inventory = ServerInventory.of(metrics);
     if (inventory.firstMillis() < 0 || inventory.lastMillis() > LATEST_PLAUSIBLE_MILLIS) {
       throw new MetricsException(
           metrics.source() + ": implausible timestamps; expected seconds since 1970");
@@ -59,9 +59,9 @@ public final class Analysis {
     }
   }
 
-  /** The order matters: each step ignores the symptoms of what earlier steps found. */
-  static Evidence detect(Inventory inventory) {
-    Evidence evidence = new Evidence();
+  /** The order matters: each step ignores the symptoms of earlier findings. */
+  static DetectorResults detect(ServerInventory inventory) {
+    DetectorResults evidence = new DetectorResults();
     EtcdFaults etcd = new EtcdFaults(inventory, evidence);
     StoreFaults store = new StoreFaults(inventory, evidence);
     MysqlFaults mysql = new MysqlFaults(inventory, evidence);
@@ -95,7 +95,7 @@ public final class Analysis {
         .toList();
   }
 
-  /** What the data cannot show, and symptoms that were not reported as faults. */
+  /** The limitations of the data, and symptoms that were not reported as faults. */
   public List<String> notes() {
     return evidence.notes();
   }
@@ -111,7 +111,7 @@ public final class Analysis {
   }
 
   public Duration scrapeInterval() {
-    return Duration.ofMillis(inventory.interval());
+    return Duration.ofMillis(inventory.intervalMillis());
   }
 
   public List<Setup> setup() {
@@ -132,9 +132,9 @@ public final class Analysis {
    * @param isRelabeled whether the run used the cluster's monitoring profile or the default one
    */
   public Observation observe(SeriesSource simulated, boolean isRelabeled) {
-    Inventory counterparts = inventory.in(simulated, isRelabeled);
-    Inventory present =
-        new Inventory(
+    ServerInventory counterparts = inventory.inSimulation(simulated, isRelabeled);
+    ServerInventory present =
+        new ServerInventory(
             counterparts.servers().stream().filter(each -> each.target().isPresent()).toList(),
             false,
             List.of());

@@ -12,30 +12,30 @@ import java.util.stream.IntStream;
 final class ClockFaults {
   private static final double MIN_STEP_SECONDS = 0.4;
 
-  /** Without scrape durations, a late answer cannot be told from a step below this size. */
+  /** Without scrape durations, a step below this size is indistinguishable from a slow response. */
   private static final double MIN_UNTIMED_STEP_SECONDS = 1;
 
   private static final double SCRAPE_TIMEOUT_SECONDS = 10;
 
-  private final Inventory inventory;
-  private final Evidence evidence;
+  private final ServerInventory inventory;
+  private final DetectorResults evidence;
 
-  ClockFaults(Inventory inventory, Evidence evidence) {
+  ClockFaults(ServerInventory inventory, DetectorResults evidence) {
     this.inventory = inventory;
     this.evidence = evidence;
   }
 
   void detect() {
-    List<Fault> steps = new ArrayList<>();
+    List<DetectedFault> steps = new ArrayList<>();
     inventory.servers().forEach(each -> steps.addAll(steps(each)));
     long clocks = inventory.servers().stream().filter(each -> !offset(each).isEmpty()).count();
-    for (Fault step : steps) {
-      long alike =
+    for (DetectedFault step : steps) {
+      long similar =
           steps.stream()
               .filter(each -> each.when().coincides(step.when(), 0))
               .filter(each -> Math.abs(each.size() - step.size()) < MIN_UNTIMED_STEP_SECONDS)
               .count();
-      if (alike == clocks && clocks > 1 && step.nodes().size() == 1) {
+      if (similar == clocks && clocks > 1 && step.nodes().size() == 1) {
         evidence.note(
             "All clocks stepped together. Offsets are relative to Prometheus, so its own clock may have stepped instead.");
       }
@@ -44,13 +44,13 @@ final class ClockFaults {
   }
 
   /** The offset from node_exporter, or else the shift of the start time of a running process. */
-  private Curve offset(Server server) {
+  private Curve offset(RecordedServer server) {
     if (server.host().has(TIME)) {
       Curve duration = server.host().max(SCRAPE_DURATION);
       // The exporter reads the clock at some point during the scrape.
       return server.clockOffset().without(time -> duration.at(time, 0) > MIN_STEP_SECONDS / 2);
     }
-    if (server.role() == Role.MYSQL) {
+    if (server.role() == ServerRole.MYSQL) {
       return Curve.EMPTY;
     }
     Curve start = Restarts.startTime(server);
@@ -64,33 +64,33 @@ final class ClockFaults {
                     .sum());
   }
 
-  private double threshold(Server server) {
+  private double threshold(RecordedServer server) {
     if (!server.host().has(TIME)) {
       return Restarts.START_TIME_JITTER_SECONDS;
     }
     if (inventory.isResampled()) {
-      return server.host().interval() / 1000.0 + MIN_UNTIMED_STEP_SECONDS;
+      return server.host().intervalMillis() / 1000.0 + MIN_UNTIMED_STEP_SECONDS;
     }
     return server.host().has(SCRAPE_DURATION) ? MIN_STEP_SECONDS : MIN_UNTIMED_STEP_SECONDS;
   }
 
-  private List<Fault> steps(Server server) {
+  private List<DetectedFault> steps(RecordedServer server) {
     Curve offset = offset(server);
     double threshold = threshold(server);
     Curve changes = offset.changes(Episode.OPEN / 2);
-    List<Fault> steps = new ArrayList<>();
+    List<DetectedFault> steps = new ArrayList<>();
     double drift = 0;
     double moved = 0;
     for (int i = 1; i < offset.size(); i++) {
       double change = offset.value(i) - offset.value(i - 1);
       if (Math.abs(change) > threshold && !isDrift(changes, i - 1)) {
-        addStep(steps, server, Episode.instant(offset.time(i - 1), offset.time(i)), change);
+        addStep(steps, server, Episode.startingBetween(offset.time(i - 1), offset.time(i)), change);
       } else {
         drift += change;
         moved = Math.max(moved, Math.abs(drift));
       }
     }
-    // One late answer looks like a short step forward.
+    // One slow response looks like a short step forward.
     steps.removeIf(
         each ->
             !server.host().has(SCRAPE_DURATION)
@@ -114,12 +114,14 @@ final class ClockFaults {
   }
 
   /** Adds a step, or ends the earlier step that this one undoes. */
-  private void addStep(List<Fault> steps, Server server, Episode when, double change) {
+  private void addStep(
+      List<DetectedFault> steps, RecordedServer server, Episode when, double change) {
     for (int i = steps.size() - 1; i >= 0; i--) {
-      Fault open = steps.get(i);
+      DetectedFault open = steps.get(i);
       if (open.when().isOpen() && Math.abs(open.size() + change) < threshold(server)) {
         Episode ended = open.when().endingIn(when.before(), when.first());
-        steps.set(i, Fault.of(open.kind(), server, ended, open.evidence()).sized(open.size()));
+        steps.set(
+            i, DetectedFault.of(open.kind(), server, ended, open.evidence()).withSize(open.size()));
         return;
       }
     }
@@ -128,7 +130,7 @@ final class ClockFaults {
             ? "node_time_seconds jumped by %s between two scrapes."
             : "Its start time moved by %s without a restart.";
     steps.add(
-        Fault.of(Kind.CLOCK_STEP, server, when, text.formatted(Units.duration(change)))
-            .sized(change));
+        DetectedFault.of(Kind.CLOCK_STEP, server, when, text.formatted(Units.duration(change)))
+            .withSize(change));
   }
 }

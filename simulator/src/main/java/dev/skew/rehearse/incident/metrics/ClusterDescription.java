@@ -21,7 +21,7 @@ public final class ClusterDescription {
   private static final double MAX_LATENCY_SECONDS = 60;
 
   /**
-   * A simulated node and the server that it stands for.
+   * A simulated node and the server that it represents.
    *
    * @param aliases its host, pod and machine names
    * @param version empty if the metrics do not have it
@@ -29,14 +29,14 @@ public final class ClusterDescription {
   public record Node(
       String name, String role, String instance, List<String> aliases, String version) {}
 
-  private final Inventory inventory;
-  private final Map<Role, Load> loads = new TreeMap<>();
+  private final ServerInventory inventory;
+  private final Map<ServerRole, RecordedLoad> loads = new TreeMap<>();
 
-  ClusterDescription(Inventory inventory, Evidence evidence) {
+  ClusterDescription(ServerInventory inventory, DetectorResults evidence) {
     this.inventory = inventory;
-    for (Role role : List.of(Role.ETCD, Role.MYSQL, Role.STORE)) {
+    for (ServerRole role : List.of(ServerRole.ETCD, ServerRole.MYSQL, ServerRole.STORE)) {
       if (!inventory.of(role).isEmpty()) {
-        Load load = Load.of(inventory, role);
+        RecordedLoad load = RecordedLoad.of(inventory, role);
         loads.put(role, load);
         if (load.factor() > 1) {
           evidence.note(
@@ -70,20 +70,20 @@ public final class ClusterDescription {
     sections.put("links", links());
     sections.put("nodes", disks());
     sections.put(
-        "workloads", loads.values().stream().map(Load::yaml).collect(Collectors.joining()));
+        "workloads", loads.values().stream().map(RecordedLoad::yaml).collect(Collectors.joining()));
     sections.put("monitoring", ProfileSection.of(inventory));
     sections.values().removeIf(String::isEmpty);
     sections.replaceAll((key, body) -> key + ":\n" + body);
     return sections;
   }
 
-  double loadFactor(Role role) {
-    Load load = loads.get(role);
+  double loadFactor(ServerRole role) {
+    RecordedLoad load = loads.get(role);
     return load == null ? 1 : load.factor();
   }
 
-  private static String version(Server server) {
-    Target target = server.target();
+  private static String version(RecordedServer server) {
+    RecordedTarget target = server.target();
     return Stream.of(
             target.values(ETCD_VERSION, "server_version"),
             target.values(MYSQL_VERSION, "version"),
@@ -102,10 +102,10 @@ public final class ClusterDescription {
       yaml.append("  regions: [").append(String.join(", ", distinct)).append("]\n");
     }
     yaml.append("  nodes:\n");
-    for (Server each : inventory.servers()) {
+    for (RecordedServer each : inventory.servers()) {
       String version = version(each);
       boolean isSimulated =
-          each.role() == Role.STORE && version.matches("v\\d{1,4}(\\.\\d{1,4}){2}");
+          each.role() == ServerRole.STORE && version.matches("v\\d{1,4}(\\.\\d{1,4}){2}");
       yaml.append("    - { role: ")
           .append(each.role().label())
           .append(hasRegions ? ", regions: [" + region(each) + "]" : "")
@@ -122,7 +122,7 @@ public final class ClusterDescription {
   }
 
   /** The value of a location label, if it is a valid name. */
-  private static String region(Server server) {
+  private static String region(RecordedServer server) {
     return Stream.of("region", "datacenter", "dc", "zone")
         .map(server.target().labels()::get)
         .filter(value -> value.matches("[a-z][a-z0-9-]{1,62}"))
@@ -131,7 +131,7 @@ public final class ClusterDescription {
   }
 
   private String consensus() {
-    return inventory.of(Role.ETCD).stream()
+    return inventory.of(ServerRole.ETCD).stream()
         .map(ClusterDescription::version)
         .filter(version -> !version.isEmpty())
         .findFirst()
@@ -144,7 +144,7 @@ public final class ClusterDescription {
   }
 
   private String store() {
-    int count = inventory.of(Role.STORE).size() + inventory.of(Role.HOST).size();
+    int count = inventory.of(ServerRole.STORE).size() + inventory.of(ServerRole.HOST).size();
     return count == 0
         ? ""
         : "  # Assumed: the metrics do not show the replication factor.\n"
@@ -155,9 +155,9 @@ public final class ClusterDescription {
   /** Offsets that exist from the start. */
   private String clocks() {
     StringBuilder yaml = new StringBuilder();
-    for (Server each : inventory.servers()) {
+    for (RecordedServer each : inventory.servers()) {
       Curve offset = each.clockOffset();
-      double noise = 1 + (inventory.isResampled() ? each.host().interval() / 1000.0 : 0);
+      double noise = 1 + (inventory.isResampled() ? each.host().intervalMillis() / 1000.0 : 0);
       if (offset.size() > 1
           && Math.min(Math.abs(offset.value(0)), Math.abs(offset.value(1))) > noise
           && Math.abs(offset.value(0)) < Duration.ofDays(365).toSeconds()) {
@@ -171,13 +171,13 @@ public final class ClusterDescription {
 
   private String links() {
     Map<String, Double> latencies = new LinkedHashMap<>();
-    List<Server> members = inventory.of(Role.ETCD);
+    List<RecordedServer> members = inventory.of(ServerRole.ETCD);
     if (members.size() < 2) {
       return storeLinks();
     }
     for (int i = 0; i < members.size(); i++) {
-      for (Server to : members.subList(i + 1, members.size())) {
-        Server from = members.get(i);
+      for (RecordedServer to : members.subList(i + 1, members.size())) {
+        RecordedServer from = members.get(i);
         latencies.put(
             "from: " + from.name() + ", to: " + to.name(),
             from.roundTrip(to).orElse(to.roundTrip(from)).baseline() / 2);
@@ -193,7 +193,7 @@ public final class ClusterDescription {
   /** A quorum read takes one round trip, so its latency bounds that of the links. */
   private String storeLinks() {
     double read =
-        inventory.of(Role.STORE).stream()
+        inventory.of(ServerRole.STORE).stream()
             .mapToDouble(each -> each.coordinatorLatency().baseline())
             .filter(seconds -> seconds > 0 && seconds < MAX_LATENCY_SECONDS)
             .min()
@@ -206,7 +206,7 @@ public final class ClusterDescription {
 
   private String disks() {
     Map<String, Double> latencies = new LinkedHashMap<>();
-    inventory.servers().forEach(each -> latencies.put(each.name(), each.usualDiskLatency()));
+    inventory.servers().forEach(each -> latencies.put(each.name(), each.baselineDiskLatency()));
     return withOverrides(
         latencies,
         "  default: { disk: { fsync: %s } }\n",

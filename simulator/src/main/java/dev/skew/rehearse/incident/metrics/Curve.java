@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 public final class Curve {
   static final Curve EMPTY = new Curve(new Samples());
 
-  /** A longer distance between two samples, in scrape intervals, means that one is missing. */
+  /** A longer gap between two samples, in scrape intervals, means that one is missing. */
   private static final double MAX_SPACING = 1.6;
 
   private final Samples samples;
@@ -49,18 +49,18 @@ public final class Curve {
     return samples.valueAt(index);
   }
 
-  /** The last value at or before an instant; NaN if there is none within the maximum age. */
+  /** The last value at or before a time; NaN if there is none within the maximum age. */
   public double at(long millis, long maxAgeMillis) {
     int index = indexAt(millis);
     return index >= 0 && millis - time(index) <= maxAgeMillis ? value(index) : Double.NaN;
   }
 
-  /** The index of the last sample at or before an instant, or -1. */
+  /** The index of the last sample at or before a time, or -1. */
   int indexAt(long millis) {
     return samples.countUpTo(millis) - 1;
   }
 
-  /** The first value at or after an instant; NaN if there is none. */
+  /** The first value at or after a time; NaN if there is none. */
   double from(long millis) {
     int index = samples.countUpTo(millis - 1);
     return index < size() ? value(index) : Double.NaN;
@@ -165,8 +165,8 @@ public final class Curve {
         : Math.min(quantile(0.25), between(time(0), time(Math.min(2, size() - 1))).median());
   }
 
-  /** The median distance between samples; 0 if there are fewer than two. */
-  long spacing() {
+  /** The median gap between samples; 0 if there are fewer than two. */
+  long spacingMillis() {
     long[] sorted =
         IntStream.range(1, size()).mapToLong(i -> time(i) - time(i - 1)).sorted().toArray();
     return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2];

@@ -1,16 +1,17 @@
 package dev.skew.rehearse.incident.metrics;
 
 /**
- * A period whose limits are known only as far as samples show them. It starts between {@code
- * before} and {@code first}, and ends between {@code last} and {@code after}.
+ * A period whose bounds are known only to the resolution of the samples. It starts between {@code
+ * before} and {@code first}, and ends between {@code last} and {@code after}, all in epoch
+ * milliseconds.
  *
  * @param after {@link #OPEN} if it lasts to the end of the data
- * @param samples how many samples show it
+ * @param samples the number of samples in it
  */
 record Episode(long before, long first, long last, long after, int samples) {
   static final long OPEN = Long.MAX_VALUE / 2;
 
-  static Episode instant(long before, long first) {
+  static Episode startingBetween(long before, long first) {
     return new Episode(before, first, first, OPEN, 1);
   }
 
@@ -27,8 +28,8 @@ record Episode(long before, long first, long last, long after, int samples) {
   }
 
   /**
-   * The episode of a cause that shows in every scrape interval that it touches, as in a mean
-   * latency. It ended within the last interval that shows it.
+   * The episode of a cause that affects every scrape interval that it overlaps, as with a mean
+   * latency. It ended within the last affected interval.
    */
   Episode ofIntervals(long intervalMillis) {
     return isOpen()
@@ -36,7 +37,7 @@ record Episode(long before, long first, long last, long after, int samples) {
         : new Episode(before, first, Math.max(first, last - intervalMillis), last, samples);
   }
 
-  /** Whether an instant is in the period or in the given time after it. */
+  /** Whether a time is in the period or within the given margin after it. */
   boolean covers(long millis, long aftermathMillis) {
     return millis > before && millis <= after + aftermathMillis;
   }
@@ -57,7 +58,7 @@ record Episode(long before, long first, long last, long after, int samples) {
     return before <= other.first + marginMillis && other.before <= first + marginMillis;
   }
 
-  /** Combines two observations of one cause, which narrows its limits. */
+  /** Combines two observations of one cause, which narrows its bounds. */
   Episode narrow(Episode other) {
     long start = Math.min(first, other.first);
     long end = Math.max(last, other.last);

@@ -20,13 +20,13 @@ final class EtcdFaults {
 
   private static final double MIN_ADDED_ROUND_TRIP_SECONDS = 0.015;
 
-  private final Inventory inventory;
-  private final List<Server> members;
-  private final Evidence evidence;
+  private final ServerInventory inventory;
+  private final List<RecordedServer> members;
+  private final DetectorResults evidence;
 
-  EtcdFaults(Inventory inventory, Evidence evidence) {
+  EtcdFaults(ServerInventory inventory, DetectorResults evidence) {
     this.inventory = inventory;
-    this.members = inventory.of(Role.ETCD);
+    this.members = inventory.of(ServerRole.ETCD);
     this.evidence = evidence;
   }
 
@@ -35,56 +35,58 @@ final class EtcdFaults {
       members.forEach(this::detectLostLeader);
       return;
     }
-    List<Links.Cut> cuts = cuts(this::disconnections);
-    for (Links.Cut cut : cuts) {
+    List<LinkSymptoms.Cut> cuts = cuts(this::disconnections);
+    for (LinkSymptoms.Cut cut : cuts) {
       String text = "The connections to %s were down while both ends were running.";
       evidence.add(
-          Fault.of(
+          DetectedFault.of(
                   Kind.PARTITION,
                   cut.nodes(),
                   cut.when(),
                   text.formatted(String.join(", ", cut.peers())))
-              .or(isAmidLoss(cut, cuts) ? new Kind[] {Kind.PACKET_LOSS} : new Kind[0])
+              .withAlternatives(
+                  isDuringPacketLoss(cut, cuts) ? new Kind[] {Kind.PACKET_LOSS} : new Kind[0])
               .withFlags(cut.flags()));
     }
   }
 
   /** Heavy loss also breaks connections, but repeatedly, or well after retransmissions start. */
-  private boolean isAmidLoss(Links.Cut cut, List<Links.Cut> all) {
+  private boolean isDuringPacketLoss(LinkSymptoms.Cut cut, List<LinkSymptoms.Cut> all) {
     return members.stream()
         .flatMap(each -> each.packetLoss().stream())
         .filter(loss -> loss.overlaps(cut.when(), 0))
         .anyMatch(
             loss ->
-                loss.first() + inventory.interval() / 2 < cut.when().before()
+                loss.first() + inventory.intervalMillis() / 2 < cut.when().before()
                     || all.stream().filter(each -> loss.overlaps(each.when(), 0)).count() > 2);
   }
 
   void detectDelays() {
-    for (Links.Cut cut : cuts(this::delays)) {
+    for (LinkSymptoms.Cut cut : cuts(this::delays)) {
       boolean isLossy = members.stream().anyMatch(each -> each.losesPackets(cut.when()));
       String text = "The round-trip time to %s rose by %s; the direction is unknown.";
       evidence.add(
-          Fault.of(
+          DetectedFault.of(
                   Kind.LINK_DELAY,
                   cut.nodes(),
                   cut.when(),
                   text.formatted(String.join(", ", cut.peers()), Units.duration(cut.size())))
-              .sized(cut.size() / 2)
-              .or(isLossy ? new Kind[] {Kind.PACKET_LOSS} : new Kind[0])
+              .withSize(cut.size() / 2)
+              .withAlternatives(isLossy ? new Kind[] {Kind.PACKET_LOSS} : new Kind[0])
               .withFlags(cut.flags()));
     }
   }
 
-  private List<Links.Cut> cuts(BiFunction<Server, Server, List<Links.Symptom>> detector) {
-    List<Links.Symptom> symptoms = new ArrayList<>();
-    for (Server from : members) {
+  private List<LinkSymptoms.Cut> cuts(
+      BiFunction<RecordedServer, RecordedServer, List<LinkSymptoms.Symptom>> detector) {
+    List<LinkSymptoms.Symptom> symptoms = new ArrayList<>();
+    for (RecordedServer from : members) {
       inventory.peers(from).forEach(to -> symptoms.addAll(detector.apply(from, to)));
     }
-    return Links.cuts(members, symptoms, inventory.interval());
+    return LinkSymptoms.cuts(members, symptoms, inventory.intervalMillis());
   }
 
-  private List<Links.Symptom> disconnections(Server from, Server to) {
+  private List<LinkSymptoms.Symptom> disconnections(RecordedServer from, RecordedServer to) {
 
     Curve active =
         from.target()
@@ -93,11 +95,11 @@ final class EtcdFaults {
     return active.episodes(value -> value == 0).stream()
         .filter(each -> each.samples() > 1 || isSeenBy(to, from, each))
         .filter(each -> each.samples() > 1 || each.before() < each.first())
-        .map(each -> new Links.Symptom(from, to, each, 0))
+        .map(each -> new LinkSymptoms.Symptom(from, to, each, 0))
         .toList();
   }
 
-  private static boolean isSeenBy(Server from, Server to, Episode when) {
+  private static boolean isSeenBy(RecordedServer from, RecordedServer to, Episode when) {
     return from.target()
             .sum(ACTIVE_PEERS, "Remote", to.memberIds().toArray(String[]::new))
             .between(when.before(), when.after())
@@ -105,13 +107,16 @@ final class EtcdFaults {
         == 0;
   }
 
-  private boolean isEitherDown(Server from, Server to, long millis, long aftermathMillis) {
+  private boolean isEitherDown(
+      RecordedServer from, RecordedServer to, long millis, long aftermathMillis) {
     return evidence.isDown(from, millis, aftermathMillis)
         || evidence.isDown(to, millis, aftermathMillis);
   }
 
-  /** Without peer metrics, a partition shows as a member without the leader that others have. */
-  private void detectLostLeader(Server member) {
+  /**
+   * Without peer metrics, a partition appears as a leaderless member while others have a leader.
+   */
+  private void detectLostLeader(RecordedServer member) {
     Curve own = member.target().max(HAS_LEADER);
     Curve isolated =
         own.compute(
@@ -119,24 +124,25 @@ final class EtcdFaults {
               boolean othersHaveOne =
                   inventory.peers(member).stream()
                       .anyMatch(
-                          each -> each.target().max(HAS_LEADER).at(time, each.interval()) == 1);
+                          each ->
+                              each.target().max(HAS_LEADER).at(time, each.intervalMillis()) == 1);
               return own.at(time, 0) == 1 ? 0 : othersHaveOne ? 1 : Double.NaN;
             });
     for (Episode each : isolated.episodes(value -> value == 1)) {
       if (each.samples() > 1) {
         evidence.add(
-            Fault.of(
+            DetectedFault.of(
                 Kind.PARTITION, member, each, "It had no leader while other members had one."));
       }
     }
   }
 
-  private List<Links.Symptom> delays(Server from, Server to) {
+  private List<LinkSymptoms.Symptom> delays(RecordedServer from, RecordedServer to) {
     Curve roundTrip = undisturbedRoundTrip(from, to);
     Curve reverse = undisturbedRoundTrip(to, from);
-    double usual = roundTrip.baseline();
-    double limit = Math.max(2 * usual, usual + MIN_ADDED_ROUND_TRIP_SECONDS);
-    List<Links.Symptom> symptoms = new ArrayList<>();
+    double baseline = roundTrip.baseline();
+    double limit = Math.max(2 * baseline, baseline + MIN_ADDED_ROUND_TRIP_SECONDS);
+    List<LinkSymptoms.Symptom> symptoms = new ArrayList<>();
     for (Episode each : roundTrip.episodes(value -> value > limit)) {
       boolean isConfirmed =
           each.samples() > 1 || reverse.between(each.before(), each.after()).max() > limit;
@@ -144,13 +150,13 @@ final class EtcdFaults {
         // A probe precedes the scrape that reports it by up to one interval.
         Episode when =
             new Episode(
-                each.before() - from.interval(),
+                each.before() - from.intervalMillis(),
                 each.first(),
-                Math.max(each.first(), each.last() - from.interval()),
+                Math.max(each.first(), each.last() - from.intervalMillis()),
                 each.after(),
                 each.samples());
-        double added = roundTrip.between(each.first(), each.last()).median() - usual;
-        symptoms.add(new Links.Symptom(from, to, when, added));
+        double added = roundTrip.between(each.first(), each.last()).median() - baseline;
+        symptoms.add(new LinkSymptoms.Symptom(from, to, when, added));
       }
     }
     return symptoms;
@@ -166,9 +172,9 @@ final class EtcdFaults {
   }
 
   /** The reported time is a moving average, so a probe that waited for a peer lingers in it. */
-  private Curve undisturbedRoundTrip(Server from, Server to) {
+  private Curve undisturbedRoundTrip(RecordedServer from, RecordedServer to) {
     LongPredicate isPartitioned =
-        Evidence.during(evidence.on(List.of(from, to), Kind.PARTITION), PROBE_MILLIS);
+        DetectorResults.during(evidence.on(List.of(from, to), Kind.PARTITION), PROBE_MILLIS);
     return from.roundTrip(to)
         .without(time -> isEitherDown(from, to, time, PROBE_MILLIS) || isPartitioned.test(time));
   }

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param end null if it lasts to the end of the data, or has no duration
  * @param size in seconds: the added latency, the delay or the clock step; 0 for other kinds
  * @param alternatives other kinds that the data does not rule out
- * @param evidence a sentence that says what the metrics show
+ * @param evidence a sentence that describes the supporting metrics
  * @param flags further flags of the command
- * @param startRange the times at which it can have started
- * @param endRange the times at which it can have ended
+ * @param startRange the possible start times
+ * @param endRange the possible end times
  */
 public record Finding(
     Kind kind,
@@ -73,13 +73,13 @@ public record Finding(
       return new Range(Instant.ofEpochMilli(earliestMillis), Instant.ofEpochMilli(latestMillis));
     }
 
-    /** The instant at a fraction of the range, to a tenth of a second. */
+    /** The time at a fraction of the range, to a tenth of a second. */
     public Instant at(double fraction) {
       long width = Duration.between(earliest, latest).toMillis();
       return clamp(earliest.plusMillis(Math.round(fraction * width)));
     }
 
-    /** The nearest instant in the range, to a tenth of a second. */
+    /** The nearest time in the range, to a tenth of a second. */
     public Instant clamp(Instant time) {
       long millis =
           Math.max(earliest.toEpochMilli(), Math.min(latest.toEpochMilli(), time.toEpochMilli()));

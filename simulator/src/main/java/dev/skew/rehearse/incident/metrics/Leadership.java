@@ -18,17 +18,17 @@ final class Leadership {
   private static final int MAX_TRANSFERS = 20;
   private static final int MIN_SCRAPES = 2;
 
-  /** The simulated election is over by then. */
+  /** The time within which a simulated election completes. */
   private static final long ELECTION_MILLIS = 5000;
 
-  private record Term(Server leader, Episode when) {}
+  private record Term(RecordedServer leader, Episode when) {}
 
-  private final Inventory inventory;
+  private final ServerInventory inventory;
   private final List<Term> terms = new ArrayList<>();
 
-  Leadership(Inventory inventory) {
+  Leadership(ServerInventory inventory) {
     this.inventory = inventory;
-    for (Server member : inventory.of(Role.ETCD)) {
+    for (RecordedServer member : inventory.of(ServerRole.ETCD)) {
       Curve isLeader = member.target().max(IS_LEADER);
       member
           .availability()
@@ -44,7 +44,8 @@ final class Leadership {
     String current = "";
     for (Term term : terms) {
       String name = term.leader().name();
-      boolean isInitial = term.when().first() <= inventory.firstMillis() + inventory.interval();
+      boolean isInitial =
+          term.when().first() <= inventory.firstMillis() + inventory.intervalMillis();
       if (!name.equals(current) && (isInitial || term.when().samples() >= MIN_SCRAPES)) {
         boolean isFirst = isInitial && transfers.isEmpty();
         transfers.add(
@@ -56,18 +57,18 @@ final class Leadership {
         current = name;
       }
     }
-    return inventory.of(Role.ETCD).size() < 2
+    return inventory.of(ServerRole.ETCD).size() < 2
         ? List.of()
         : transfers.stream().limit(MAX_TRANSFERS).toList();
   }
 
-  /** Notes the changes of leader that happen during no fault. */
-  void noteUnexplained(Evidence evidence) {
-    List<Fault> faults = evidence.on(inventory.of(Role.ETCD), Kind.values());
+  /** Notes the leader changes that no fault explains. */
+  void noteUnexplained(DetectorResults evidence) {
+    List<DetectedFault> faults = evidence.on(inventory.of(ServerRole.ETCD), Kind.values());
     LongPredicate isExplained =
-        Evidence.during(
+        DetectorResults.during(
             faults.stream().filter(each -> each.kind() != Kind.CLOCK_STEP).toList(),
-            2 * inventory.interval() + ELECTION_MILLIS);
+            2 * inventory.intervalMillis() + ELECTION_MILLIS);
     List<Term> unexplained =
         IntStream.range(1, terms.size())
             .filter(i -> !terms.get(i).leader().equals(terms.get(i - 1).leader()))

@@ -47,7 +47,7 @@ public final class MetricsDump {
   /**
    * Creates a reader that merges several files.
    *
-   * @param memoryCheck receives the estimated heap in use, and throws if that is too much
+   * @param memoryCheck receives the estimated heap usage, and throws if it is too high
    */
   public MetricsDump(LongConsumer memoryCheck) {
     this(MAX_CHARS, memoryCheck);
@@ -77,7 +77,8 @@ public final class MetricsDump {
     raw.reset();
     TimeSeriesStore part = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
     try {
-      Limited limited = new Limited(name, isCompressed ? new GZIPInputStream(raw) : raw, part);
+      LimitedReader limited =
+          new LimitedReader(name, isCompressed ? new GZIPInputStream(raw) : raw, part);
       BufferedReader text = new BufferedReader(limited);
       if (skipToContent(text) == '{') {
         limited.isLineOriented = false;
@@ -105,7 +106,7 @@ public final class MetricsDump {
       if (MetricNames.ALL.contains(each.labels().metric())) {
         byLabels
             .computeIfAbsent(each.labels(), labels -> new ArrayList<>())
-            .add(Target.read(each, Long.MIN_VALUE, Long.MAX_VALUE));
+            .add(RecordedTarget.read(each, Long.MIN_VALUE, Long.MAX_VALUE));
       }
     }
     byLabels.forEach(
@@ -134,7 +135,8 @@ public final class MetricsDump {
   }
 
   /** Reads any number of responses, one series at a time. */
-  private static void readJson(String name, Reader text, TimeSeriesStore into) throws IOException {
+  private static void readJson(String name, Reader text, TimeSeriesStore target)
+      throws IOException {
     JsonParser json = JSON.createParser(text);
     int count = 0;
     for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
@@ -144,8 +146,8 @@ public final class MetricsDump {
       }
       if (token == JsonToken.START_ARRAY && "result".equals(json.currentName())) {
         while (json.nextToken() == JsonToken.START_OBJECT) {
-          String place = name + ":" + json.currentLocation().getLineNr();
-          readSeries(place, JSON.readTree(json), into);
+          String location = name + ":" + json.currentLocation().getLineNr();
+          readSeries(location, JSON.readTree(json), target);
           count++;
         }
       }
@@ -156,7 +158,7 @@ public final class MetricsDump {
     }
   }
 
-  private static void readSeries(String place, JsonNode series, TimeSeriesStore into) {
+  private static void readSeries(String location, JsonNode series, TimeSeriesStore target) {
     Map<String, String> pairs = new TreeMap<>();
     series
         .path("metric")
@@ -164,36 +166,36 @@ public final class MetricsDump {
         .forEach(each -> pairs.put(each.getKey(), each.getValue().asText()));
     if (!pairs.containsKey(Labels.NAME)) {
       throw new MetricsException(
-          place + ": a series has no metric name; query raw metrics, without rate() or sum()");
+          location + ": a series has no metric name; query raw metrics, without rate() or sum()");
     }
     if (series.has("value")) {
       throw new MetricsException(
-          place + ": an instant vector has no history; use query_range or a range selector");
+          location + ": an instant vector has no history; use query_range or a range selector");
     }
     Labels labels = Labels.of(pairs);
     for (JsonNode point : series.path("values")) {
       String value = point.path(1).asText();
       try {
-        into.offer(
+        target.offer(
             labels,
             Math.round(Double.parseDouble(point.path(0).asText()) * 1000),
             Double.parseDouble(value.endsWith("Inf") ? value + "inity" : value));
       } catch (NumberFormatException e) {
         throw new MetricsException(
-            place + ": expected [seconds, \"value\"] as a sample of " + labels.metric());
+            location + ": expected [seconds, \"value\"] as a sample of " + labels.metric());
       }
     }
   }
 
   /** Decodes UTF-8 and enforces the limits. */
-  private final class Limited extends InputStreamReader {
+  private final class LimitedReader extends InputStreamReader {
     private final String name;
     private final TimeSeriesStore part;
     private boolean isLineOriented = true;
     private long total;
     private long line;
 
-    Limited(String name, InputStream content, TimeSeriesStore part) {
+    LimitedReader(String name, InputStream content, TimeSeriesStore part) {
       super(content, UTF_8.newDecoder());
       this.name = name;
       this.part = part;

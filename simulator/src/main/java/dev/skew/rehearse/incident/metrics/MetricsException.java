@@ -1,6 +1,6 @@
 package dev.skew.rehearse.incident.metrics;
 
-/** Metrics that cannot be read or analyzed. The message names the cause and the remedy. */
+/** Thrown if metrics cannot be read or analyzed. The message gives the cause and the fix. */
 public final class MetricsException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -26,28 +26,28 @@ final class MysqlFaults {
 
   private static final double MIN_LAG_SECONDS = 3;
 
-  private final Inventory inventory;
-  private final List<Server> servers;
-  private final Evidence evidence;
+  private final ServerInventory inventory;
+  private final List<RecordedServer> servers;
+  private final DetectorResults evidence;
 
-  MysqlFaults(Inventory inventory, Evidence evidence) {
+  MysqlFaults(ServerInventory inventory, DetectorResults evidence) {
     this.inventory = inventory;
-    this.servers = inventory.of(Role.MYSQL);
+    this.servers = inventory.of(ServerRole.MYSQL);
     this.evidence = evidence;
   }
 
   void detectPartitions() {
-    List<Links.Symptom> symptoms = new ArrayList<>();
-    for (Server replica : servers) {
+    List<LinkSymptoms.Symptom> symptoms = new ArrayList<>();
+    for (RecordedServer replica : servers) {
       for (Episode each : disconnections(replica)) {
-        Server source = sourceOf(replica, each.first());
+        RecordedServer source = sourceOf(replica, each.first());
         if (!source.equals(replica) && !isCausedByOutage(each, replica, source)) {
-          symptoms.add(new Links.Symptom(replica, source, each, 0));
+          symptoms.add(new LinkSymptoms.Symptom(replica, source, each, 0));
         }
       }
     }
-    for (Links.Cut cut : Links.cuts(servers, symptoms, inventory.interval())) {
-      // Replicas do not talk to each other, so one broken link is best read as the replica's.
+    for (LinkSymptoms.Cut cut : LinkSymptoms.cuts(servers, symptoms, inventory.intervalMillis())) {
+      // Replicas do not talk to each other, so a single broken link is attributed to the replica.
       boolean isSource =
           symptoms.stream()
               .anyMatch(
@@ -60,18 +60,20 @@ final class MysqlFaults {
           isWhole
               ? "None of its replicas received anything while it was running."
               : "It received nothing from its source while both were running.";
-      evidence.add(Fault.of(Kind.PARTITION, nodes, cut.when(), text));
+      evidence.add(DetectedFault.of(Kind.PARTITION, nodes, cut.when(), text));
     }
   }
 
-  /** When a replica received nothing although nobody had stopped it. */
-  private List<Episode> disconnections(Server replica) {
-    Target target = replica.target();
-    long interval = replica.interval();
+  /** The periods in which a replica received nothing although replication was not stopped. */
+  private List<Episode> disconnections(RecordedServer replica) {
+    RecordedTarget target = replica.target();
+    long intervalMillis = replica.intervalMillis();
     List<Episode> found = new ArrayList<>();
-    for (Episode frozen : target.max(RECEIVED).changes(interval).episodes(change -> change == 0)) {
+    for (Episode frozen :
+        target.max(RECEIVED).changes(intervalMillis).episodes(change -> change == 0)) {
       // The position stopped in the interval before the first one without a change.
-      Episode when = frozen.startingIn(frozen.first() - 2 * interval, frozen.first() - interval);
+      Episode when =
+          frozen.startingIn(frozen.first() - 2 * intervalMillis, frozen.first() - intervalMillis);
       if (target.max(IO_RUNNING).at(frozen.first(), 0) != 0
           && hasWritten(sourceOf(replica, frozen.first()), when.first(), frozen.last())) {
         found.add(when);
@@ -90,8 +92,8 @@ final class MysqlFaults {
     return code >= 2000 && code < 3000;
   }
 
-  /** A replica that has noticed the loss waits before it connects again. */
-  private static Episode withReconnectDelay(Server replica, Episode when) {
+  /** A replica that has detected the loss waits before it reconnects. */
+  private static Episode withReconnectDelay(RecordedServer replica, Episode when) {
     boolean hasNoticed = replica.target().max(IO_RUNNING).at(when.last(), 0) == 0;
     return when.isOpen() || !hasNoticed
         ? when
@@ -99,37 +101,38 @@ final class MysqlFaults {
   }
 
   /** Whether a server wrote in a scrape interval that lies within the period. */
-  private static boolean hasWritten(Server source, long fromMillis, long toMillis) {
+  private static boolean hasWritten(RecordedServer source, long fromMillis, long toMillis) {
     Curve written = source.target().max(BINLOG_SIZE).orElse(source.writeStatements());
     return written
-            .increases(source.interval())
-            .between(fromMillis + source.interval(), toMillis)
+            .increases(source.intervalMillis())
+            .between(fromMillis + source.intervalMillis(), toMillis)
             .max()
         > 0;
   }
 
-  private boolean isCausedByOutage(Episode when, Server replica, Server source) {
-    long aftermath = inventory.interval();
-    return LongStream.of(when.before() + 1, when.first(), when.first() + aftermath)
+  private boolean isCausedByOutage(Episode when, RecordedServer replica, RecordedServer source) {
+    long aftermathMillis = inventory.intervalMillis();
+    return LongStream.of(when.before() + 1, when.first(), when.first() + aftermathMillis)
             .anyMatch(
                 time ->
-                    evidence.isDown(source, time, aftermath) || evidence.isDown(replica, time, 0))
+                    evidence.isDown(source, time, aftermathMillis)
+                        || evidence.isDown(replica, time, 0))
         || evidence.on(List.of(source), Kind.DISK_STALL).stream()
             .anyMatch(each -> each.when().overlaps(when, 0));
   }
 
-  private Server sourceOf(Server replica, long millis) {
+  private RecordedServer sourceOf(RecordedServer replica, long millis) {
     return Stream.of(IO_RUNNING, RECEIVED)
         .flatMap(List::stream)
         .flatMap(metric -> replica.target().series(metric).entrySet().stream())
-        .filter(each -> !Double.isNaN(each.getValue().at(millis, replica.interval() - 1)))
+        .filter(each -> !Double.isNaN(each.getValue().at(millis, replica.intervalMillis() - 1)))
         .map(each -> each.getKey().get("master_host") + each.getKey().get("source_host"))
         .flatMap(address -> inventory.peerAt(replica, address).stream())
         .findFirst()
         .orElseGet(() -> primaryAt(millis));
   }
 
-  private Server primaryAt(long millis) {
+  private RecordedServer primaryAt(long millis) {
     return servers.stream()
         .filter(each -> each.target().max(READ_ONLY).at(millis, Episode.OPEN) == 0)
         .findFirst()
@@ -137,18 +140,18 @@ final class MysqlFaults {
   }
 
   void detectPromotions() {
-    for (Server server : servers) {
+    for (RecordedServer server : servers) {
       for (Episode writable : server.target().max(READ_ONLY).episodes(value -> value == 0)) {
-        Server former = primaryAt(writable.before() - inventory.interval());
+        RecordedServer former = primaryAt(writable.before() - inventory.intervalMillis());
         if (writable.before() < writable.first() && !former.equals(server)) {
-          Episode when = Episode.instant(writable.before(), writable.first());
+          Episode when = Episode.startingBetween(writable.before(), writable.first());
           boolean isForced =
               evidence.on(List.of(former), Kind.CRASH, Kind.PAUSE, Kind.PARTITION).stream()
                   .anyMatch(
                       each ->
                           each.when().overlaps(writable.endingIn(when.first(), when.first()), 0));
           evidence.add(
-              Fault.of(Kind.FAILOVER, server, when, "It was read-only and became writable.")
+              DetectedFault.of(Kind.FAILOVER, server, when, "It was read-only and became writable.")
                   .withFlags(isForced ? "--force" : ""));
         }
       }
@@ -156,15 +159,15 @@ final class MysqlFaults {
   }
 
   void detectReplicationFaults() {
-    for (Server replica : servers) {
+    for (RecordedServer replica : servers) {
       detectStops(replica);
       detectConfiguredDelay(replica);
     }
     servers.forEach(this::detectLag);
   }
 
-  private void detectStops(Server replica) {
-    Target target = replica.target();
+  private void detectStops(RecordedServer replica) {
+    RecordedTarget target = replica.target();
     List<Episode> applier = target.max(SQL_RUNNING).episodes(running -> running == 0);
     List<Episode> receiver = target.max(IO_RUNNING).episodes(running -> running == 0);
     for (Episode each : applier) {
@@ -172,24 +175,24 @@ final class MysqlFaults {
       addStop(replica, each, isBoth ? "both" : "sql", SQL_ERROR);
     }
     for (Episode each : receiver) {
-      boolean isCutOff =
+      boolean isDisconnected =
           disconnections(replica).stream().anyMatch(other -> other.overlaps(each, -1))
               || evidence.isDown(
-                  sourceOf(replica, each.first()), each.first(), inventory.interval());
-      if (!isCutOff && applier.stream().noneMatch(other -> other.coincides(each, 0))) {
+                  sourceOf(replica, each.first()), each.first(), inventory.intervalMillis());
+      if (!isDisconnected && applier.stream().noneMatch(other -> other.coincides(each, 0))) {
         addStop(replica, each, "io", IO_ERROR);
       }
     }
   }
 
-  private void addStop(Server replica, Episode when, String thread, String errorMetric) {
+  private void addStop(RecordedServer replica, Episode when, String thread, String errorMetric) {
     double error = replica.target().max(errorMetric).between(when.first(), when.last()).max();
     boolean followsPromotion =
         evidence.on(servers, Kind.FAILOVER).stream()
-            .anyMatch(each -> when.covers(each.when().first(), inventory.interval()));
+            .anyMatch(each -> when.covers(each.when().first(), inventory.intervalMillis()));
     boolean followsCrash =
         evidence.on(List.of(replica), Kind.CRASH).stream()
-            .anyMatch(each -> each.when().covers(when.first(), replica.interval()));
+            .anyMatch(each -> each.when().covers(when.first(), replica.intervalMillis()));
     if (followsCrash && when.samples() > 1) {
       evidence.note(
           replica.name()
@@ -203,18 +206,21 @@ final class MysqlFaults {
                 ? "Both replication threads were stopped"
                 : "Its " + thread.toUpperCase(Locale.ROOT) + " thread was not running")
             + (error > 0 ? ", with error " + Math.round(error) + "." : ".");
-    Fault stop =
-        Fault.of(Kind.REPLICATION_STOPPED, replica, when, text).withFlags("--thread " + thread);
+    DetectedFault stop =
+        DetectedFault.of(Kind.REPLICATION_STOPPED, replica, when, text)
+            .withFlags("--thread " + thread);
     // The exporter reports a thread that is connecting as not running. Only a position that
     // advanced until shortly before rules out a lost connection.
-    Curve received = replica.target().max(RECEIVED).changes(replica.interval());
+    Curve received = replica.target().max(RECEIVED).changes(replica.intervalMillis());
     boolean wasReceiving =
-        received.at(when.before(), 0) > 0 && 2 * replica.interval() < RECONNECT_MILLIS;
+        received.at(when.before(), 0) > 0 && 2 * replica.intervalMillis() < RECONNECT_MILLIS;
     evidence.add(
-        thread.equals("io") && !(error > 0) && !wasReceiving ? stop.or(Kind.PARTITION) : stop);
+        thread.equals("io") && !(error > 0) && !wasReceiving
+            ? stop.withAlternatives(Kind.PARTITION)
+            : stop);
   }
 
-  private void detectConfiguredDelay(Server replica) {
+  private void detectConfiguredDelay(RecordedServer replica) {
     Curve delay = replica.target().max(SQL_DELAY);
     IntStream.range(0, delay.size())
         .mapToDouble(delay::value)
@@ -224,37 +230,40 @@ final class MysqlFaults {
             seconds -> {
               for (Episode each : delay.episodes(value -> value == seconds)) {
                 String text = "SOURCE_DELAY was " + Units.duration(seconds) + ".";
-                evidence.add(Fault.of(Kind.REPLICATION_DELAY, replica, each, text).sized(seconds));
+                evidence.add(
+                    DetectedFault.of(Kind.REPLICATION_DELAY, replica, each, text)
+                        .withSize(seconds));
               }
             });
   }
 
   /** Reports lag that no other finding explains. */
-  private void detectLag(Server replica) {
+  private void detectLag(RecordedServer replica) {
     Curve lag = replica.target().max(LAG);
     double limit = Math.max(MIN_LAG_SECONDS, 3 * lag.baseline());
     for (Episode each : lag.episodes(seconds -> seconds >= limit)) {
-      List<Server> ends = List.of(replica, sourceOf(replica, each.first()));
-      long margin = 2 * inventory.interval();
+      List<RecordedServer> ends = List.of(replica, sourceOf(replica, each.first()));
+      long marginMillis = 2 * inventory.intervalMillis();
       boolean isExplained =
           evidence.on(ends, Kind.values()).stream()
               .filter(cause -> !cause.kind().isAction() || each.covers(cause.when().first(), 0))
-              .anyMatch(cause -> cause.when().covers(each.first(), margin + RECONNECT_MILLIS));
+              .anyMatch(
+                  cause -> cause.when().covers(each.first(), marginMillis + RECONNECT_MILLIS));
       if (each.samples() > 1 && !isExplained) {
         Curve during = lag.between(each.first(), each.last());
-        long began = each.first() - Math.round(1000 * during.value(0));
+        long startMillis = each.first() - Math.round(1000 * during.value(0));
         String text = "Its lag reached %s, and the metrics show no cause.";
-        Fault fault =
-            Fault.of(
+        DetectedFault fault =
+            DetectedFault.of(
                     Kind.REPLICATION_DELAY,
                     replica,
-                    each.startingIn(Math.min(began, each.before()) - 1000, began),
+                    each.startingIn(Math.min(startMillis, each.before()) - 1000, startMillis),
                     text.formatted(Units.duration(during.max())))
-                .sized(during.max());
+                .withSize(during.max());
         evidence.add(
             replica.host().has(WRITES)
-                ? fault.or(Kind.OVERLOAD)
-                : fault.or(Kind.OVERLOAD, Kind.SLOW_DISK));
+                ? fault.withAlternatives(Kind.OVERLOAD)
+                : fault.withAlternatives(Kind.OVERLOAD, Kind.SLOW_DISK));
       }
     }
   }

@@ -15,23 +15,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds when a server did not answer, and whether it crashed, paused or was only not scraped. */
+/** Finds when a server was unresponsive, and whether it crashed, paused or only missed scrapes. */
 final class Outages {
   /** A scrape that fails sooner was refused; one that takes longer timed out. */
   private static final double REFUSED_SECONDS = 0.5;
 
-  private final Inventory inventory;
-  private final Server server;
-  private final Evidence evidence;
-  private final Target target;
-  private final long interval;
+  private final ServerInventory inventory;
+  private final RecordedServer server;
+  private final DetectorResults evidence;
+  private final RecordedTarget target;
+  private final long intervalMillis;
 
-  Outages(Inventory inventory, Server server, Evidence evidence) {
+  Outages(ServerInventory inventory, RecordedServer server, DetectorResults evidence) {
     this.inventory = inventory;
     this.server = server;
     this.evidence = evidence;
     this.target = server.target();
-    this.interval = server.interval();
+    this.intervalMillis = server.intervalMillis();
   }
 
   void detect() {
@@ -46,7 +46,7 @@ final class Outages {
       if (restart.isPresent()) {
         add(crash(outage, restart.get()));
       } else if (outage.isOpen()) {
-        add(unended(outage));
+        add(ongoing(outage));
       } else {
         withoutRestart(outage);
       }
@@ -58,7 +58,7 @@ final class Outages {
     }
   }
 
-  private void add(Fault fault) {
+  private void add(DetectedFault fault) {
     evidence.add(fault);
 
     evidence.addOutage(server, fault.when());
@@ -70,7 +70,9 @@ final class Outages {
     Map<Long, Double> missing = new TreeMap<>();
     for (int i = 0; i < seen.size(); i++) {
       long next = i + 1 < seen.size() ? seen.time(i + 1) : inventory.lastMillis();
-      for (long time = seen.time(i) + interval; time < next - interval * 3 / 4; time += interval) {
+      for (long time = seen.time(i) + intervalMillis;
+          time < next - intervalMillis * 3 / 4;
+          time += intervalMillis) {
         if (isMonitored(time)) {
           missing.put(time, 0.0);
         }
@@ -79,36 +81,40 @@ final class Outages {
     return Curve.merge(List.of(seen, Curve.of(missing)), Math::max);
   }
 
-  /** Whether another target was scraped both shortly before and shortly after an instant. */
+  /** Whether another target was scraped both shortly before and shortly after a time. */
   private boolean isMonitored(long millis) {
     return inventory.servers().stream()
         .flatMap(each -> Stream.of(each.target(), each.host()))
         .anyMatch(
             each ->
-                !Double.isNaN(each.scrapes().at(millis, each.interval()))
-                    && !each.scrapes().between(millis, millis + each.interval()).isEmpty());
+                !Double.isNaN(each.scrapes().at(millis, each.intervalMillis()))
+                    && !each.scrapes().between(millis, millis + each.intervalMillis()).isEmpty());
   }
 
-  private Fault crash(Episode outage, Restarts.Restart restart) {
+  private DetectedFault crash(Episode outage, Restarts.Restart restart) {
     Episode when =
-        restart.started() > outage.last() - interval && restart.started() <= outage.after()
-            ? outage.endingIn(restart.started(), restart.started())
+        restart.startedMillis() > outage.last() - intervalMillis
+                && restart.startedMillis() <= outage.after()
+            ? outage.endingIn(restart.startedMillis(), restart.startedMillis())
             : outage;
     boolean lostPower = hostIs(0, outage);
-    return Fault.of(
+    return DetectedFault.of(
             Kind.CRASH,
             server,
             when,
             "%s, and %s%s."
                 .formatted(
-                    missed(outage), restart.evidence(), lostPower ? "; its host was down too" : ""))
+                    describeMissed(outage),
+                    restart.evidence(),
+                    lostPower ? "; its host was down too" : ""))
         .withFlags(lostPower ? "--kind power" : "--kind kill");
   }
 
-  private Fault restartBetweenScrapes(Restarts.Restart restart) {
-    boolean isTimed = restart.started() > restart.before() && restart.started() <= restart.after();
-    long started = isTimed ? restart.started() : restart.after();
-    return Fault.of(
+  private DetectedFault restartBetweenScrapes(Restarts.Restart restart) {
+    boolean isTimed =
+        restart.startedMillis() > restart.before() && restart.startedMillis() <= restart.after();
+    long started = isTimed ? restart.startedMillis() : restart.after();
+    return DetectedFault.of(
             Kind.CRASH,
             server,
             new Episode(restart.before(), started - 200, started, started, 1),
@@ -116,19 +122,20 @@ final class Outages {
         .withFlags("--kind kill");
   }
 
-  private Fault unended(Episode outage) {
-    String text = missed(outage) + " up to the end of the data";
+  private DetectedFault ongoing(Episode outage) {
+    String text = describeMissed(outage) + " up to the end of the data";
     double scrapeSeconds = scrapeSeconds(outage);
     if (hostIs(0, outage)) {
-      return Fault.of(Kind.CRASH, server, outage, text + ", and so did its host.")
-          .or(Kind.PARTITION)
+      return DetectedFault.of(Kind.CRASH, server, outage, text + ", and so did its host.")
+          .withAlternatives(Kind.PARTITION)
           .withFlags("--kind power");
     }
-    boolean isConfirmed = peersNoticed(outage).orElse(false) || exporterAnswered(outage);
+    boolean isConfirmed = peersNoticed(outage).orElse(false) || exporterResponded(outage);
     if (scrapeSeconds >= REFUSED_SECONDS && hostIs(1, outage)) {
-      Fault pause =
-          Fault.of(Kind.PAUSE, server, outage, text + "; they timed out, and its host answered.");
-      return isConfirmed ? pause : pause.or(Kind.SCRAPE_FAILURE);
+      DetectedFault pause =
+          DetectedFault.of(
+              Kind.PAUSE, server, outage, text + "; they timed out, and its host answered.");
+      return isConfirmed ? pause : pause.withAlternatives(Kind.SCRAPE_FAILURE);
     }
     boolean isRefused = scrapeSeconds < REFUSED_SECONDS;
     List<Kind> others = new ArrayList<>(isRefused ? List.of() : List.of(Kind.PAUSE));
@@ -138,13 +145,14 @@ final class Outages {
     if (!isConfirmed) {
       others.add(Kind.SCRAPE_FAILURE);
     }
-    return Fault.of(Kind.CRASH, server, outage, text + (isRefused ? "; they failed at once." : "."))
-        .or(others.toArray(Kind[]::new))
+    return DetectedFault.of(
+            Kind.CRASH, server, outage, text + (isRefused ? "; they failed at once." : "."))
+        .withAlternatives(others.toArray(Kind[]::new))
         .withFlags("--kind kill");
   }
 
   private void withoutRestart(Episode outage) {
-    if (exporterAnswered(outage)
+    if (exporterResponded(outage)
         && scrapeSeconds(outage) < REFUSED_SECONDS
         && Restarts.areVisible(server)
         && outage.before() < outage.first()) {
@@ -163,8 +171,8 @@ final class Outages {
 
   private void unresponsive(Episode outage) {
     Optional<Boolean> noticed = peersNoticed(outage);
-    boolean isConfirmed = noticed.orElse(false) || exporterAnswered(outage);
-    boolean isExporterOnly = server.role() == Role.MYSQL && !hostIs(0, outage);
+    boolean isConfirmed = noticed.orElse(false) || exporterResponded(outage);
+    boolean isExporterOnly = server.role() == ServerRole.MYSQL && !hostIs(0, outage);
     if (!isConfirmed && (noticed.isPresent() || isExporterOnly || outage.samples() < 2)) {
       evidence.note(
           "%s was not scraped from %s to %s, but nothing else shows a fault; this is treated as a monitoring gap."
@@ -175,42 +183,42 @@ final class Outages {
     boolean survived = !isFromStart && Restarts.areVisible(server);
     List<Kind> others = new ArrayList<>(survived ? List.of() : List.of(Kind.CRASH));
     boolean isHostDown = hostIs(0, outage);
-    if (!hostIs(1, outage) && !exporterAnswered(outage)) {
+    if (!hostIs(1, outage) && !exporterResponded(outage)) {
       others.add(isHostDown ? Kind.PAUSE : Kind.PARTITION);
     }
-    if (exporterAnswered(outage) && !target.has(SCRAPE_DURATION)) {
+    if (exporterResponded(outage) && !target.has(SCRAPE_DURATION)) {
       others.add(Kind.OVERLOAD);
     }
     if (!isConfirmed) {
       others.add(Kind.SCRAPE_FAILURE);
     }
     String text =
-        missed(outage)
+        describeMissed(outage)
             + (survived ? " without a restart" : "")
             + (noticed.orElse(false) ? ", and its peers lost contact with it" : "")
             + (isHostDown ? "; its host did not answer either." : ".");
     Kind kind = isHostDown ? Kind.PARTITION : Kind.PAUSE;
     add(
-        Fault.of(kind, server, withLateAnswer(outage), text)
-            .or(others.toArray(Kind[]::new))
+        DetectedFault.of(kind, server, withLateResponse(outage), text)
+            .withAlternatives(others.toArray(Kind[]::new))
             .withFlags(isHostDown ? "--clients" : ""));
   }
 
   /** A scrape that starts during a pause succeeds if the pause ends before its timeout. */
-  private Episode withLateAnswer(Episode outage) {
+  private Episode withLateResponse(Episode outage) {
     double seconds = target.max(SCRAPE_DURATION).at(outage.after(), 0);
-    return seconds > 1 && seconds < interval / 1000.0
+    return seconds > 1 && seconds < intervalMillis / 1000.0
         ? outage.endingIn(outage.after(), outage.after() + Math.round(1000 * seconds))
         : outage;
   }
 
-  private String missed(Episode outage) {
+  private String describeMissed(Episode outage) {
     return "It missed " + outage.samples() + (outage.samples() == 1 ? " scrape" : " scrapes");
   }
 
   /** Whether most scrapes of its host during the outage had this value of {@code up}. */
   private boolean hostIs(int up, Episode outage) {
-    if (server.role() == Role.HOST) {
+    if (server.role() == ServerRole.HOST) {
       return up == 0;
     }
     Curve scrapes = server.host().scrapes();
@@ -222,25 +230,26 @@ final class Outages {
         && (up == 0 || !hostIs(0, outage));
   }
 
-  /** Whether mysqld_exporter answered, and reported that the server did not. */
-  private boolean exporterAnswered(Episode outage) {
+  /** Whether mysqld_exporter responded and reported the server as down. */
+  private boolean exporterResponded(Episode outage) {
     return target.max(MYSQL_UP).between(outage.first(), outage.last()).quantile(0) == 0;
   }
 
   /** Whether the other servers lost contact; empty if their metrics cannot show it. */
   private Optional<Boolean> peersNoticed(Episode outage) {
-    List<Curve> signs = new ArrayList<>();
+    List<Curve> indicators = new ArrayList<>();
     String[] ids = server.memberIds().toArray(String[]::new);
-    for (Server peer : inventory.peers(server)) {
-      Target other = peer.target();
-      signs.add(other.sum(ACTIVE_PEERS, "Remote", ids).map(active -> 1 - active));
-      signs.add(other.max(DOWN_ENDPOINTS));
-      // A counter also shows what happened while the peer itself was not scraped.
-      signs.add(growth(other.sum(DISCONNECTS, "Remote", ids)));
-      signs.add(growth(other.sum(HINTS)));
+    for (RecordedServer peer : inventory.peers(server)) {
+      RecordedTarget other = peer.target();
+      indicators.add(other.sum(ACTIVE_PEERS, "Remote", ids).map(active -> 1 - active));
+      indicators.add(other.max(DOWN_ENDPOINTS));
+      // A counter also covers the time in which the peer itself was not scraped.
+      indicators.add(growth(other.sum(DISCONNECTS, "Remote", ids)));
+      indicators.add(growth(other.sum(HINTS)));
     }
-    long end = outage.after() + interval;
-    List<Curve> during = signs.stream().map(each -> each.between(outage.before(), end)).toList();
+    long end = outage.after() + intervalMillis;
+    List<Curve> during =
+        indicators.stream().map(each -> each.between(outage.before(), end)).toList();
     return during.stream().allMatch(Curve::isEmpty)
         ? Optional.empty()
         : Optional.of(during.stream().anyMatch(each -> each.max() > 0));

@@ -11,19 +11,20 @@ import java.util.function.Predicate;
 
 /** Writes the monitoring profile that gives simulated targets the recorded labels. */
 final class ProfileSection {
-  /** The limit of a profile. */
+  /** The maximum number of relabeling steps in a profile. */
   private static final int MAX_STEPS = 200;
 
   private ProfileSection() {}
 
-  static String of(Inventory inventory) {
-    Map<String, Map<String, Target>> jobs = new LinkedHashMap<>();
-    for (Server each : inventory.servers()) {
-      if (each.role() != Role.HOST) {
+  static String of(ServerInventory inventory) {
+    Map<String, Map<String, RecordedTarget>> jobs = new LinkedHashMap<>();
+    for (RecordedServer each : inventory.servers()) {
+      if (each.role() != ServerRole.HOST) {
         jobs.computeIfAbsent(each.role().label(), job -> new LinkedHashMap<>())
             .put(each.name(), each.target());
       }
-      Map<String, Target> hosts = jobs.computeIfAbsent("node", job -> new LinkedHashMap<>());
+      Map<String, RecordedTarget> hosts =
+          jobs.computeIfAbsent("node", job -> new LinkedHashMap<>());
       // Servers can share a recorded host, but two targets cannot have the same labels.
       if (each.host().isPresent() && !hosts.containsValue(each.host())) {
         hosts.put(each.name(), each.host());
@@ -31,14 +32,14 @@ final class ProfileSection {
     }
     jobs.values().removeIf(Map::isEmpty);
     StringBuilder yaml = new StringBuilder();
-    yaml.append("  scrape_interval: ").append(interval(inventory.interval())).append('\n');
+    yaml.append("  scrape_interval: ").append(interval(inventory.intervalMillis())).append('\n');
     yaml.append("  labels: { region: '' }\n  jobs:\n");
     jobs.forEach((job, targets) -> yaml.append("    " + job + ":\n" + job(targets).indent(6)));
     return yaml.toString();
   }
 
-  private static String job(Map<String, Target> targets) {
-    Target first = targets.values().iterator().next();
+  private static String job(Map<String, RecordedTarget> targets) {
+    RecordedTarget first = targets.values().iterator().next();
     Map<String, String> common = new TreeMap<>(first.labels().toMap());
     // In the labels of a profile, a dollar sign starts a variable.
     common
@@ -60,14 +61,15 @@ final class ProfileSection {
     if (name != null) {
       yaml.append("job_name: ").append(YamlText.blockValue(name)).append('\n');
     }
-    yaml.append("scrape_interval: ").append(interval(first.interval())).append('\n');
+    yaml.append("scrape_interval: ").append(interval(first.intervalMillis())).append('\n');
     if (!common.isEmpty()) {
       yaml.append("labels: ").append(YamlText.json(common)).append('\n');
     }
     return steps.isEmpty() ? yaml.toString() : yaml + "relabel_configs:\n" + String.join("", steps);
   }
 
-  private static List<String> steps(Map<String, Target> targets, Predicate<String> isIncluded) {
+  private static List<String> steps(
+      Map<String, RecordedTarget> targets, Predicate<String> isIncluded) {
     List<String> steps = new ArrayList<>();
     targets.forEach(
         (node, target) ->

@@ -9,10 +9,10 @@ import dev.skew.observe.telemetry.TimeSeriesStore;
  *
  * @param source a file name, or a URL without credentials
  * @param fromMillis the start of the period to analyze, since the epoch
- * @param toMillis its end, included
+ * @param toMillis its end, inclusive
  */
 public record RecordedMetrics(String source, SeriesSource series, long fromMillis, long toMillis) {
-  /** Everything in a store. */
+  /** All samples of a store. */
   public static RecordedMetrics of(String source, TimeSeriesStore store) {
     return new RecordedMetrics(
         source, store, store.oldestMillis().orElse(0), store.newestMillis().orElse(0));
@@ -22,7 +22,7 @@ public record RecordedMetrics(String source, SeriesSource series, long fromMilli
     return new RecordedMetrics(source, series, otherFromMillis, otherToMillis);
   }
 
-  /** Leaves out the series that have the matcher's label with a value that it rejects. */
+  /** Excludes the series that have the matcher's label with a non-matching value. */
   public RecordedMetrics matching(LabelMatcher matcher) {
     SeriesSource filtered =
         (matchers, from, to) ->

@@ -15,14 +15,14 @@ final class Resampling {
   private Resampling() {}
 
   /** Prometheus spreads scrapes over the interval, so targets share timestamps only in a query. */
-  static boolean isResampled(List<Target> targets) {
+  static boolean isResampled(List<RecordedTarget> targets) {
     if (targets.isEmpty()) {
       return false;
     }
-    long step = targets.get(0).interval();
+    long step = targets.get(0).intervalMillis();
     long origin = targets.get(0).scrapes().time(0);
     return targets.stream()
-        .map(Target::scrapes)
+        .map(RecordedTarget::scrapes)
         .allMatch(
             scrapes ->
                 IntStream.range(0, scrapes.size())
@@ -30,12 +30,14 @@ final class Resampling {
   }
 
   /** Keeps every nth step, so that each one has a new scrape. */
-  static Target withoutRepeats(Target target) {
+  static RecordedTarget withoutRepeats(RecordedTarget target) {
     List<Curve> changes = new ArrayList<>();
     target.forEach(
         (labels, curve) ->
             changes.add(
-                curve.changes(target.interval()).map(change -> change == 0 ? Double.NaN : 1)));
+                curve
+                    .changes(target.intervalMillis())
+                    .map(change -> change == 0 ? Double.NaN : 1)));
     Curve fresh = Curve.merge(changes, Math::max);
     Curve distances =
         fresh.compute(
@@ -43,16 +45,17 @@ final class Resampling {
               int i = fresh.indexAt(time);
               return i == 0 ? Double.NaN : (double) (time - fresh.time(i - 1));
             });
-    // With few changes the series are constant, and say nothing about the scrape interval.
+    // With few changes, the series are too constant to reveal the scrape interval.
     if (distances.size() < 8) {
       return target;
     }
-    long spacing = (long) Math.min(distances.quantile(0.8), distances.median() + target.interval());
+    long spacing =
+        (long) Math.min(distances.quantile(0.8), distances.median() + target.intervalMillis());
     long origin = target.scrapes().time(0);
     Map<Labels, Curve> thinned = new TreeMap<>();
     target.forEach(
         (labels, curve) ->
             thinned.put(labels, curve.without(time -> (time - origin) % spacing != 0)));
-    return new Target(thinned);
+    return new RecordedTarget(thinned);
   }
 }

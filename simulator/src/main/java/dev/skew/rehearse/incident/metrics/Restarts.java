@@ -27,18 +27,18 @@ final class Restarts {
   /**
    * A restart between two samples.
    *
-   * @param started when the new process started by its own account; 0 if that is unknown
+   * @param startedMillis the start time that the new process reports; 0 if unknown
    */
-  record Restart(long before, long after, long started, String evidence) {}
+  record Restart(long before, long after, long startedMillis, String evidence) {}
 
   private Restarts() {}
 
   /** Whether the data would show a restart. */
-  static boolean areVisible(Server server) {
+  static boolean areVisible(RecordedServer server) {
     return !startTime(server).isEmpty();
   }
 
-  static List<Restart> of(Server server) {
+  static List<Restart> of(RecordedServer server) {
     Curve start = startTime(server);
     List<Curve> counters = counters(server);
     Curve samples = start.orElse(Curve.merge(counters, Math::max));
@@ -53,19 +53,23 @@ final class Restarts {
         }
       } else if (Math.abs(start.value(i) - start.value(i - 1)) > START_TIME_JITTER_SECONDS) {
         // A clock step moves the start time too, but resets no counter.
-        long started = Math.round(1000 * start.value(i));
-        boolean isNew = started > before - server.interval() && started <= after + 1000;
-        boolean hasGap = after - before > 1.5 * server.interval();
+        long startedMillis = Math.round(1000 * start.value(i));
+        boolean isNew =
+            startedMillis > before - server.intervalMillis() && startedMillis <= after + 1000;
+        boolean hasGap = after - before > 1.5 * server.intervalMillis();
         if (isReset || (isNew && (hasGap || counters.isEmpty()))) {
-          restarts.add(new Restart(before, after, started, "its process restarted"));
+          restarts.add(new Restart(before, after, startedMillis, "its process restarted"));
         }
       }
     }
     return restarts;
   }
 
-  /** In seconds since the epoch. The process metrics of mysqld_exporter are its own. */
-  static Curve startTime(Server server) {
+  /**
+   * The start time in epoch seconds. MySQL uses its uptime, because mysqld_exporter's process
+   * metrics describe the exporter.
+   */
+  static Curve startTime(RecordedServer server) {
     Curve uptime = server.target().max(UPTIME);
     return switch (server.role()) {
       case MYSQL -> uptime.compute(time -> time / 1000.0 - uptime.at(time, 0));
@@ -74,7 +78,7 @@ final class Restarts {
     };
   }
 
-  private static List<Curve> counters(Server server) {
+  private static List<Curve> counters(RecordedServer server) {
     List<String> names =
         switch (server.role()) {
           case MYSQL -> List.of(COMMANDS);

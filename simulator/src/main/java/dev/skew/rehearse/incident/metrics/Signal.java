@@ -35,9 +35,9 @@ public record Signal(String name, String node, String unit, double resolution, C
 
   private static final double LATENCY_RESOLUTION = 0.02;
 
-  static List<Signal> of(Inventory inventory, ToDoubleFunction<Role> loadFactor) {
+  static List<Signal> of(ServerInventory inventory, ToDoubleFunction<ServerRole> loadFactor) {
     List<Signal> signals = new ArrayList<>();
-    for (Server each : inventory.servers()) {
+    for (RecordedServer each : inventory.servers()) {
       Builder builder = new Builder(each, loadFactor.applyAsDouble(each.role()), signals);
       builder.add("up", "", 1, each.availability());
       switch (each.role()) {
@@ -51,18 +51,18 @@ public record Signal(String name, String node, String unit, double resolution, C
     return signals;
   }
 
-  private record Builder(Server server, double loadFactor, List<Signal> signals) {
-    void etcd(List<Server> peers) {
-      Target target = server.target();
+  private record Builder(RecordedServer server, double loadFactor, List<Signal> signals) {
+    void etcd(List<RecordedServer> peers) {
+      RecordedTarget target = server.target();
       add("has leader", "", 1, target.max(HAS_LEADER));
       add("is leader", "", 1, target.max(IS_LEADER));
       add("connected peers", "", 1, target.sum(ACTIVE_PEERS));
       rate("committed proposals", target.max(COMMITTED));
       rate("failed proposals", target.sum(PROPOSALS_FAILED));
-      add("leader changes", "", 4, target.max(LEADER_CHANGES).increases(server.interval()));
+      add("leader changes", "", 4, target.max(LEADER_CHANGES).increases(server.intervalMillis()));
       growth("database growth", target.max(DB_SIZE), 1e8);
-      for (Server peer : peers) {
-        // Probes have another phase in each run, so a value holds until the next probe.
+      for (RecordedServer peer : peers) {
+        // The phase of probes differs between runs, so a value holds until the next probe.
         Curve probes = server.roundTrip(peer);
         add(
             "round trip to " + peer.name(),
@@ -73,7 +73,7 @@ public record Signal(String name, String node, String unit, double resolution, C
     }
 
     void mysql() {
-      Target target = server.target();
+      RecordedTarget target = server.target();
       add("read-only", "", 1, target.max(READ_ONLY));
       add("replication lag", "s", 5, target.max(LAG));
       add("IO thread running", "", 1, target.max(IO_RUNNING));
@@ -82,14 +82,14 @@ public record Signal(String name, String node, String unit, double resolution, C
           "receiving from source",
           "",
           1,
-          target.max(RECEIVED).changes(server.interval()).map(change -> change == 0 ? 0 : 1));
+          target.max(RECEIVED).changes(server.intervalMillis()).map(change -> change == 0 ? 0 : 1));
       rate("write statements", server.writeStatements());
       rate("selects", target.sum(COMMANDS, "command", "select"));
       growth("connection growth", target.max(CONNECTED), 100);
     }
 
     void store() {
-      Target target = server.target();
+      RecordedTarget target = server.target();
       add("peers down", "", 1, target.max(DOWN_ENDPOINTS));
       add("coordinator latency", "s", LATENCY_RESOLUTION, server.coordinatorLatency());
       rate("requests", target.sum(REQUEST_LATENCY + COUNT, "clientrequest", "Read", "Write"));
@@ -98,9 +98,13 @@ public record Signal(String name, String node, String unit, double resolution, C
     }
 
     void host(boolean isResampled) {
-      Target host = server.host();
+      RecordedTarget host = server.host();
       add(DISK_LATENCY, "s", LATENCY_RESOLUTION, server.diskLatency());
-      add("clock offset", "s", isResampled ? host.interval() / 250.0 : 1, server.clockOffset());
+      add(
+          "clock offset",
+          "s",
+          isResampled ? host.intervalMillis() / 250.0 : 1,
+          server.clockOffset());
       add("TCP retransmission ratio", "", 0.05, server.retransmissions());
       Curve memory = host.max(MEMORY);
       add("available memory, relative", "", 1, memory.map(bytes -> bytes / memory.value(0)));
@@ -108,9 +112,9 @@ public record Signal(String name, String node, String unit, double resolution, C
 
     /** The resolution covers the random variation in the number of arrivals per scrape. */
     private void rate(String name, Curve counter) {
-      Curve rates = counter.rates(server.interval()).map(rate -> rate * loadFactor);
+      Curve rates = counter.rates(server.intervalMillis()).map(rate -> rate * loadFactor);
       double events = Math.max(1, rates.isEmpty() ? 0 : rates.median()) * loadFactor;
-      add(name, "/s", 10 * Math.sqrt(1000 * events / server.interval()), rates);
+      add(name, "/s", 10 * Math.sqrt(1000 * events / server.intervalMillis()), rates);
     }
 
     private void growth(String name, Curve gauge, double resolution) {

@@ -23,18 +23,18 @@ final class StoreFaults {
   /** A node with less than this fraction of the largest delay only waits for the slowest. */
   private static final double SIMILAR_DELAY = 0.7;
 
-  private final Inventory inventory;
-  private final List<Server> nodes;
-  private final Evidence evidence;
+  private final ServerInventory inventory;
+  private final List<RecordedServer> nodes;
+  private final DetectorResults evidence;
 
-  StoreFaults(Inventory inventory, Evidence evidence) {
+  StoreFaults(ServerInventory inventory, DetectorResults evidence) {
     this.inventory = inventory;
-    this.nodes = inventory.of(Role.STORE);
+    this.nodes = inventory.of(ServerRole.STORE);
     this.evidence = evidence;
   }
 
   void detectPartitions() {
-    Map<Server, Curve> unreachable = new LinkedHashMap<>();
+    Map<RecordedServer, Curve> unreachable = new LinkedHashMap<>();
     nodes.forEach(each -> unreachable.put(each, unreachable(each)));
     List<Episode> periods = new ArrayList<>();
     for (Curve curve : unreachable.values()) {
@@ -48,45 +48,45 @@ final class StoreFaults {
   }
 
   /** The number of running peers that a node has marked as down. */
-  private Curve unreachable(Server node) {
+  private Curve unreachable(RecordedServer node) {
     Curve down = node.target().max(DOWN_ENDPOINTS);
-    // Nodes that are down all the time are not scraped, and no part of the incident.
-    double always = down.quantile(0);
+    // Nodes that are permanently down are not scraped, and are not part of the incident.
+    double permanentlyDown = down.quantile(0);
     return down.without(time -> evidence.isDown(node, time, RECOVERY_MILLIS))
         .compute(
             time ->
                 down.at(time, 0)
-                    - always
+                    - permanentlyDown
                     - inventory.peers(node).stream()
                         .filter(peer -> evidence.isDown(peer, time, RECOVERY_MILLIS))
                         .count());
   }
 
   /** The smaller side of a partition has marked more nodes as down than the larger side. */
-  private void attribute(Episode when, Map<Server, Curve> unreachable) {
-    Map<Server, Double> counts = new LinkedHashMap<>();
+  private void attribute(Episode when, Map<RecordedServer, Curve> unreachable) {
+    Map<RecordedServer, Double> counts = new LinkedHashMap<>();
     unreachable.forEach(
         (node, curve) -> {
           double count = curve.between(when.first(), when.last()).max();
           counts.put(node, count > 0 ? count : 0);
         });
-    double most = Collections.max(counts.values());
-    List<Server> side =
-        nodes.stream().filter(each -> counts.getOrDefault(each, 0.0) == most).toList();
+    double maxDown = Collections.max(counts.values());
+    List<RecordedServer> side =
+        nodes.stream().filter(each -> counts.getOrDefault(each, 0.0) == maxDown).toList();
     if (side.size() == nodes.size()) {
       side = sideByTimeouts(when);
     }
     long witnesses = counts.values().stream().filter(count -> count > 0).count();
-    boolean isOneLink = most == 1 && witnesses == 2 && side.size() == 2;
-    if (isOneLink || (witnesses > 1 && side.size() + most == nodes.size())) {
-      List<Server> cut = isOneLink ? side.subList(0, 1) : side;
+    boolean isOneLink = maxDown == 1 && witnesses == 2 && side.size() == 2;
+    if (isOneLink || (witnesses > 1 && side.size() + maxDown == nodes.size())) {
+      List<RecordedServer> cut = isOneLink ? side.subList(0, 1) : side;
       evidence.add(
-          Fault.of(
+          DetectedFault.of(
                   Kind.PARTITION,
-                  cut.stream().map(Server::name).toList(),
+                  cut.stream().map(RecordedServer::name).toList(),
                   withDetectionDelay(when, cut),
                   "Running nodes marked each other as down: %s on this side."
-                      .formatted(Units.number(most)))
+                      .formatted(Units.number(maxDown)))
               .withFlags(isOneLink ? "--peers " + side.get(1).name() : ""));
     } else {
       evidence.note(
@@ -96,12 +96,12 @@ final class StoreFaults {
   }
 
   /** The first node and the peers to which its requests did not time out. */
-  private List<Server> sideByTimeouts(Episode when) {
-    Server first = nodes.get(0);
-    List<Server> side = new ArrayList<>(nodes);
+  private List<RecordedServer> sideByTimeouts(Episode when) {
+    RecordedServer first = nodes.get(0);
+    List<RecordedServer> side = new ArrayList<>(nodes);
     for (String address : first.target().values(PEER_TIMEOUTS, "connection")) {
       Curve timeouts = first.target().sum(PEER_TIMEOUTS, "connection", address);
-      if (nearStart(timeouts.increases(first.interval()), when).max() > 0) {
+      if (nearStart(timeouts.increases(first.intervalMillis()), when).max() > 0) {
         inventory.peerAt(first, address).ifPresent(side::remove);
       }
     }
@@ -109,13 +109,13 @@ final class StoreFaults {
   }
 
   /** Requests time out before the failure detector reacts. */
-  private Episode withDetectionDelay(Episode when, List<Server> side) {
+  private Episode withDetectionDelay(Episode when, List<RecordedServer> side) {
     Episode result = when.startingIn(when.before() - DETECTION_MILLIS, when.first());
-    for (Server node : side) {
-      Curve timeouts = node.target().sum(PEER_TIMEOUTS).increases(node.interval());
+    for (RecordedServer node : side) {
+      Curve timeouts = node.target().sum(PEER_TIMEOUTS).increases(node.intervalMillis());
       for (Episode each : nearStart(timeouts, when).episodes(count -> count > 0)) {
         long latest = Math.min(result.first(), each.first());
-        long earliest = each.first() - node.interval() - RECOVERY_MILLIS;
+        long earliest = each.first() - node.intervalMillis() - RECOVERY_MILLIS;
         result = result.startingIn(Math.min(latest, Math.max(result.before(), earliest)), latest);
       }
     }
@@ -123,21 +123,23 @@ final class StoreFaults {
   }
 
   private Curve nearStart(Curve curve, Episode when) {
-    return curve.between(when.before() - DETECTION_MILLIS, when.first() + inventory.interval());
+    return curve.between(
+        when.before() - DETECTION_MILLIS, when.first() + inventory.intervalMillis());
   }
 
   /** A distant node is slow in every request that it coordinates, and other nodes in only some. */
   void detectDelays() {
-    List<Fault> causes =
+    List<DetectedFault> causes =
         evidence.on(nodes, Kind.CRASH, Kind.PAUSE, Kind.PARTITION, Kind.SLOW_DISK, Kind.DISK_STALL);
-    LongPredicate isExplained = Evidence.during(causes, inventory.interval() + RECOVERY_MILLIS);
-    List<Fault> candidates = new ArrayList<>();
+    LongPredicate isExplained =
+        DetectorResults.during(causes, inventory.intervalMillis() + RECOVERY_MILLIS);
+    List<DetectedFault> candidates = new ArrayList<>();
     nodes.forEach(each -> candidates.addAll(slowPeriods(each, isExplained)));
-    for (Fault each : candidates) {
-      List<Fault> together =
+    for (DetectedFault each : candidates) {
+      List<DetectedFault> together =
           candidates.stream().filter(other -> other.when().overlaps(each.when(), 0)).toList();
-      double worst = together.stream().mapToDouble(Fault::size).max().orElseThrow();
-      List<Fault> slowest =
+      double worst = together.stream().mapToDouble(DetectedFault::size).max().orElseThrow();
+      List<DetectedFault> slowest =
           together.stream().filter(other -> other.size() > SIMILAR_DELAY * worst).toList();
       if (2 * slowest.size() > nodes.size()) {
         evidence.note("Requests were slow on most store nodes, and the metrics do not show why.");
@@ -147,26 +149,28 @@ final class StoreFaults {
     }
   }
 
-  private static List<Fault> slowPeriods(Server node, LongPredicate isExplained) {
+  private static List<DetectedFault> slowPeriods(RecordedServer node, LongPredicate isExplained) {
     Curve latency = node.coordinatorLatency().without(isExplained);
-    double usual = latency.baseline();
-    double limit = Math.max(2 * usual, usual + MIN_ADDED_LATENCY_SECONDS);
-    List<Fault> periods = new ArrayList<>();
+    double baseline = latency.baseline();
+    double limit = Math.max(2 * baseline, baseline + MIN_ADDED_LATENCY_SECONDS);
+    List<DetectedFault> periods = new ArrayList<>();
     for (Episode each : latency.episodes(value -> value > limit)) {
       if (each.samples() > 1) {
-        double added = latency.between(each.first(), each.last()).median() - usual;
+        double added = latency.between(each.first(), each.last()).median() - baseline;
         String text =
             "The requests that it coordinated took %s longer, unlike those of most nodes.";
-        Fault fault =
-            Fault.of(
+        DetectedFault fault =
+            DetectedFault.of(
                     Kind.LINK_DELAY,
                     node,
-                    each.ofIntervals(node.interval()),
+                    each.ofIntervals(node.intervalMillis()),
                     text.formatted(Units.duration(added)))
-                .sized(added / 2);
+                .withSize(added / 2);
         boolean mayLosePackets = node.retransmissions().isEmpty() || node.losesPackets(each);
         periods.add(
-            mayLosePackets ? fault.or(Kind.OVERLOAD, Kind.PACKET_LOSS) : fault.or(Kind.OVERLOAD));
+            mayLosePackets
+                ? fault.withAlternatives(Kind.OVERLOAD, Kind.PACKET_LOSS)
+                : fault.withAlternatives(Kind.OVERLOAD));
       }
     }
     return periods;

@@ -32,7 +32,7 @@ public final class Units {
     return Quantities.duration(Duration.of(micros, ChronoUnit.MICROS));
   }
 
-  /** An instant to the second. */
+  /** A timestamp, to the second. */
   public static String time(long millis) {
     return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
   }

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.incident.read;
 
-import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.TimeZones;
-import dev.skew.rehearse.incident.read.Fields.Field;
+import dev.skew.kernel.text.YamlNodes;
+import dev.skew.rehearse.incident.read.SourceRecord.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -161,39 +161,41 @@ final class Columns {
     for (String field : List.of(DATE, DATETIME)) {
       if (fields.contains(field)) {
         String header = headers.get(fields.indexOf(field));
-        context = context.under(header.contains("/") ? header : header.replace('_', ' '));
+        context = context.withHeading(header.contains("/") ? header : header.replace('_', ' '));
       }
     }
     return context;
   }
 
-  /** Refuses misspelled headers, so that no fault is lost, and duplicates of them. */
-  void check(List<Field> places, Records records) {
+  /** Rejects misspelled and duplicate headers, so that no fault is lost. */
+  void check(List<Field> positions, FileRecords records) {
     for (int i = 0; i < headers.size(); i++) {
       String header = headers.get(i);
-      Field place = places.get(i);
-      String meant = FIELDS.contains(header) ? header : alias(header);
-      Optional<String> slip =
-          isMapped(i) || !meant.isEmpty() || header.isBlank()
+      Field position = positions.get(i);
+      String canonical = FIELDS.contains(header) ? header : alias(header);
+      Optional<String> suggestion =
+          isMapped(i) || !canonical.isEmpty() || header.isBlank()
               ? Optional.empty()
-              : Nearest.of(header.toLowerCase(Locale.ROOT), FIELDS);
-      if (slip.isPresent()) {
+              : Suggestions.closest(header.toLowerCase(Locale.ROOT), FIELDS);
+      if (suggestion.isPresent()) {
         records
             .problems()
             .add(
-                place.line(),
-                place.column(),
+                position.line(),
+                position.column(),
                 header,
-                "unknown field; did you mean " + slip.get() + "?");
-      } else if (meant.equals("fault") && fields.indexOf(meant) != i) {
-        records.problems().add(place.line(), place.column(), header, "duplicate field; remove one");
+                "unknown field; did you mean " + suggestion.get() + "?");
+      } else if (canonical.equals("fault") && fields.indexOf(canonical) != i) {
+        records
+            .problems()
+            .add(position.line(), position.column(), header, "duplicate field; remove one");
       }
     }
   }
 
   /** Renames the values of a record. Several text columns form one message. */
-  Fields map(Fields place, List<Field> values, Records records) {
-    Fields row = place.blank();
+  SourceRecord map(SourceRecord position, List<Field> values, FileRecords records) {
+    SourceRecord row = position.blank();
     for (int i = 0; i < values.size(); i++) {
       Field value = values.get(i);
       String field = fields.get(i);
@@ -202,7 +204,7 @@ final class Columns {
         row.byName().putIfAbsent(field, value);
       } else if (field.isEmpty()) {
         String name =
-            headers.get(i).isBlank() ? "column " + (i + 1) : Nodes.shorten(headers.get(i));
+            headers.get(i).isBlank() ? "column " + (i + 1) : YamlNodes.shorten(headers.get(i));
         records.warnOnce(value.line(), name + " is not a timeline field and is ignored");
       } else if (field.equals(MESSAGE) && row.get(MESSAGE) != null) {
         row.put(MESSAGE, row.text(MESSAGE) + "; " + value.value().asText().strip());

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads values separated by commas, semicolons, tabs or bars, quoted as in RFC 4180. */
+/** Reads values separated by commas, semicolons, tabs or pipes, quoted as in RFC 4180. */
 final class CsvRecords {
 
   private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
@@ -46,7 +46,7 @@ final class CsvRecords {
     return best;
   }
 
-  static void read(String text, char separator, Records records) {
+  static void read(String text, char separator, FileRecords records) {
     CsvSource source =
         CsvSource.parse(LONE_RETURNS.matcher(text).replaceAll(LONE_RETURN), separator);
     source

@@ -9,7 +9,7 @@ final class GrafanaAnnotations {
 
   private GrafanaAnnotations() {}
 
-  static boolean isAnnotation(Fields record) {
+  static boolean isAnnotation(SourceRecord record) {
     return record.value("time").isIntegralNumber()
         && (record.get("timeEnd") != null
             || record.value("tags").isArray()
@@ -17,7 +17,7 @@ final class GrafanaAnnotations {
   }
 
   /** A region becomes two rows. */
-  static void read(Fields annotation, Records records) {
+  static void read(SourceRecord annotation, FileRecords records) {
     List<String> tags = new ArrayList<>();
     annotation.value("tags").forEach(tag -> tags.add(tag.asText()));
     List<String> parts =
@@ -41,7 +41,7 @@ final class GrafanaAnnotations {
     return time > 0 && time < 100_000_000_000L ? time * 1_000 : time;
   }
 
-  private static Fields row(Fields annotation, long millis, String message) {
+  private static SourceRecord row(SourceRecord annotation, long millis, String message) {
     return annotation
         .blank()
         .put(Columns.DATETIME, Instant.ofEpochMilli(millis).toString())

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.skew.rehearse.incident.read.Fields.Field;
+import dev.skew.rehearse.incident.read.SourceRecord.Field;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -29,12 +29,12 @@ final class JsonRecords {
   private static final Set<String> CONTAINERS =
       Set.of(LOG_ENTRIES, "messages", "annotations", "events", "timeline", "rows");
 
-  private final Records records;
+  private final FileRecords records;
   private final List<PagerDuty.Page> pages;
   private final Map<List<String>, Columns> columnsByKeys = new HashMap<>();
   private int linesBefore;
 
-  private JsonRecords(Records records, List<PagerDuty.Page> pages) {
+  private JsonRecords(FileRecords records, List<PagerDuty.Page> pages) {
     this.records = records;
     this.pages = pages;
   }
@@ -45,19 +45,19 @@ final class JsonRecords {
   }
 
   /** Adds the records of a file, and the PagerDuty pages that it has. */
-  static void read(String text, Records records, List<PagerDuty.Page> pages) {
-    JsonRecords reading = new JsonRecords(records, pages);
+  static void read(String text, FileRecords records, List<PagerDuty.Page> pages) {
+    JsonRecords reader = new JsonRecords(records, pages);
     String first = text.lines().filter(line -> !line.isBlank()).findFirst().orElse("").strip();
     if (!first.startsWith("{") || !first.endsWith("}")) {
-      reading.documents(text);
+      reader.documents(text);
       return;
     }
     // Each line is parsed alone, so that an error in one does not hide those in the others.
     text.lines()
         .forEach(
             line -> {
-              reading.documents(line);
-              reading.linesBefore++;
+              reader.documents(line);
+              reader.linesBefore++;
             });
   }
 
@@ -72,7 +72,7 @@ final class JsonRecords {
           wrong.getLocation() == null ? JsonLocation.NA : wrong.getLocation(),
           "invalid JSON: " + reason);
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // of a text that is in memory
+      throw new UncheckedIOException(e); // cannot happen for in-memory text
     }
   }
 
@@ -90,13 +90,13 @@ final class JsonRecords {
 
   private void object(JsonParser json) throws IOException {
     JsonLocation start = json.currentTokenLocation();
-    Fields fields =
-        new Fields(linesBefore + start.getLineNr(), start.getColumnNr(), TimeContext.NONE);
+    SourceRecord fields =
+        new SourceRecord(linesBefore + start.getLineNr(), start.getColumnNr(), TimeContext.NONE);
     int before = records.all().size();
     String container = "";
     while (json.nextToken() != JsonToken.END_OBJECT) {
       String name = json.currentName();
-      JsonLocation place = json.currentTokenLocation();
+      JsonLocation location = json.currentTokenLocation();
       boolean isRow = fields.get(Columns.DATETIME) != null || fields.get(Columns.OFFSET) != null;
       if (json.nextToken() == JsonToken.START_ARRAY && CONTAINERS.contains(name) && !isRow) {
         value(json);
@@ -105,7 +105,9 @@ final class JsonRecords {
       }
       Field field =
           new Field(
-              linesBefore + place.getLineNr(), place.getColumnNr(), JSON.<JsonNode>readTree(json));
+              linesBefore + location.getLineNr(),
+              location.getColumnNr(),
+              JSON.<JsonNode>readTree(json));
       if (fields.byName().put(name, field) != null) {
         records.problems().add(field.line(), field.column(), name, "duplicate field; remove one");
       }
@@ -127,7 +129,7 @@ final class JsonRecords {
     }
   }
 
-  private void add(Fields record) {
+  private void add(SourceRecord record) {
     if (record.get(Columns.DATETIME) != null || record.get(Columns.OFFSET) != null) {
       addRow(record);
     } else if (PagerDuty.isEntry(record)) {
@@ -145,7 +147,7 @@ final class JsonRecords {
     }
   }
 
-  private void addRow(Fields record) {
+  private void addRow(SourceRecord record) {
     List<Field> values = new ArrayList<>(record.byName().values());
     Columns columns =
         columnsByKeys.computeIfAbsent(
@@ -156,15 +158,16 @@ final class JsonRecords {
               return created;
             });
     TimeContext context = columns.isNative() ? TimeContext.NONE : columns.refine(TimeContext.NONE);
-    records.add(columns.map(new Fields(record.line(), record.column(), context), values, records));
+    records.add(
+        columns.map(new SourceRecord(record.line(), record.column(), context), values, records));
   }
 
-  private void report(JsonLocation place, String message) {
+  private void report(JsonLocation location, String message) {
     records
         .problems()
         .add(
-            linesBefore + Math.max(1, place.getLineNr()),
-            Math.max(1, place.getColumnNr()),
+            linesBefore + Math.max(1, location.getLineNr()),
+            Math.max(1, location.getColumnNr()),
             "",
             message);
   }

@@ -5,21 +5,21 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Log entries as PagerDuty's REST API has them ({@code GET /incidents/{id}/log_entries}). */
+/** Log entries in the format of PagerDuty's REST API ({@code GET /incidents/{id}/log_entries}). */
 final class PagerDuty {
 
   private static final String SUFFIX = "_log_entry";
 
   /** A response with the entries from {@code offset} to before {@code end}. */
-  record Page(Records file, int line, long offset, long end, boolean hasMore) {}
+  record Page(FileRecords file, int line, long offset, long end, boolean hasMore) {}
 
   private PagerDuty() {}
 
-  static boolean isEntry(Fields record) {
+  static boolean isEntry(SourceRecord record) {
     return record.text("type").replace("_reference", "").endsWith(SUFFIX);
   }
 
-  static Fields row(Fields entry) {
+  static SourceRecord row(SourceRecord entry) {
     String type = entry.text("type");
     JsonNode channel = entry.value("channel");
     Set<String> parts = new LinkedHashSet<>();
@@ -30,7 +30,7 @@ final class PagerDuty {
       parts.add(channel.path(field).asText(""));
     }
     parts.remove("");
-    Fields row = entry.blank();
+    SourceRecord row = entry.blank();
     row.put("timestamp_desc", type.substring(0, type.indexOf(SUFFIX)))
         .put(Columns.DATETIME, entry.text("created_at"))
         .put(Columns.MESSAGE, String.join(": ", parts))
@@ -40,7 +40,7 @@ final class PagerDuty {
     return row;
   }
 
-  /** Warns of the pages that are in none of the files. */
+  /** Warns about pages that are missing from the files. */
   static void checkComplete(List<Page> pages) {
     Set<Long> starts = new LinkedHashSet<>();
     Set<Long> ends = new LinkedHashSet<>();

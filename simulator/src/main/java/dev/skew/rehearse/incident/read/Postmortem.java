@@ -2,7 +2,7 @@ package dev.skew.rehearse.incident.read;
 
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.WrittenDate;
-import dev.skew.rehearse.incident.read.Line.Kind;
+import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -40,22 +40,23 @@ final class Postmortem {
 
   /** Whether the text has a Markdown table near its start. */
   static boolean hasTable(String text) {
-    List<Line> head = Line.split(text.substring(0, Math.min(text.length(), 1 << 16)));
-    return head.stream().anyMatch(Line::isInTable);
+    List<PostmortemLine> head =
+        PostmortemLine.split(text.substring(0, Math.min(text.length(), 1 << 16)));
+    return head.stream().anyMatch(PostmortemLine::isInTable);
   }
 
-  static void read(String text, Records records) {
-    List<Line> lines = Line.split(text);
-    List<Line> inside = new ArrayList<>();
-    List<Line> outside = new ArrayList<>();
-    int level = 0; // of the timeline heading that is in force
-    for (Line line : lines) {
+  static void read(String text, FileRecords records) {
+    List<PostmortemLine> lines = PostmortemLine.split(text);
+    List<PostmortemLine> inside = new ArrayList<>();
+    List<PostmortemLine> outside = new ArrayList<>();
+    int level = 0; // of the current timeline heading
+    for (PostmortemLine line : lines) {
       if (level > 0 && endsSection(line, level)) {
         level = 0;
       }
       if (startsSection(line)) {
         level = line.kind() == Kind.HEADING ? line.level() : PLAIN_LEVEL;
-        inside.add(new Line(line.number(), Kind.HEADING, level, 0, line.raw()));
+        inside.add(new PostmortemLine(line.number(), Kind.HEADING, level, 0, line.raw()));
       } else {
         (level > 0 ? inside : outside).add(line);
       }
@@ -75,7 +76,7 @@ final class Postmortem {
                 records.warn(line.number(), "line is outside the timeline section and is ignored"));
   }
 
-  private static boolean startsSection(Line line) {
+  private static boolean startsSection(PostmortemLine line) {
     if (line.raw().length() > MAX_TITLE_LENGTH) {
       return false;
     }
@@ -84,7 +85,7 @@ final class Postmortem {
         : isTitle(line, TIMELINE_TITLE);
   }
 
-  private static boolean endsSection(Line line, int level) {
+  private static boolean endsSection(PostmortemLine line, int level) {
     if (line.kind() != Kind.HEADING) {
       return level == PLAIN_LEVEL && isTitle(line, OTHER_TITLE);
     }
@@ -96,15 +97,18 @@ final class Postmortem {
   }
 
   /** A line of plain text, which can be numbered. */
-  private static boolean isTitle(Line line, Pattern title) {
+  private static boolean isTitle(PostmortemLine line, Pattern title) {
     return (line.kind() == Kind.TEXT || line.kind() == Kind.ITEM)
         && line.indent() == 0
         && line.raw().length() <= MAX_TITLE_LENGTH
         && title.matcher(line.text()).matches();
   }
 
-  /** What the text before the timeline says. Of several dates, only a labeled one is used. */
-  static TimeContext context(List<Line> lines) {
+  /**
+   * The date and zone in the text before the timeline. Of several dates, only a labeled one is
+   * used.
+   */
+  static TimeContext context(List<PostmortemLine> lines) {
     String zone =
         lines.stream()
             .filter(line -> ABOUT_ZONES.matcher(line.raw()).find() || isDayWithZone(line))
@@ -112,12 +116,12 @@ final class Postmortem {
             .filter(name -> !name.isEmpty())
             .findFirst()
             .orElse("");
-    List<Predicate<Line>> sources =
+    List<Predicate<PostmortemLine>> sources =
         List.of(
             line -> INCIDENT_DATE.matcher(line.raw()).lookingAt(),
             line -> line.kind() == Kind.HEADING,
             line -> true);
-    for (Predicate<Line> source : sources) {
+    for (Predicate<PostmortemLine> source : sources) {
       WrittenDate date = onlyDate(lines.stream().filter(source).toList());
       if (date != null) {
         return new TimeContext(date, zone);
@@ -127,13 +131,13 @@ final class Postmortem {
   }
 
   /** As in "March 4, 2025 (Pacific Time)". A zone after a time applies only to that time. */
-  private static boolean isDayWithZone(Line line) {
+  private static boolean isDayWithZone(PostmortemLine line) {
     return line.raw().length() <= MAX_TITLE_LENGTH
         && !CLOCK_TIME.matcher(line.raw()).find()
         && !TimeContext.dates(line.text()).isEmpty();
   }
 
-  private static @Nullable WrittenDate onlyDate(List<Line> lines) {
+  private static @Nullable WrittenDate onlyDate(List<PostmortemLine> lines) {
     List<WrittenDate> dates =
         lines.stream()
             .flatMap(line -> TimeContext.dates(line.text()).stream())

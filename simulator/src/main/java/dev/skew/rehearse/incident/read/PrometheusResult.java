@@ -1,7 +1,7 @@
 package dev.skew.rehearse.incident.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 import java.util.Map;
@@ -15,17 +15,17 @@ final class PrometheusResult {
 
   private PrometheusResult() {}
 
-  static boolean isResponse(Fields record) {
+  static boolean isResponse(SourceRecord record) {
     return record.value("data").has("resultType") || record.get("errorType") != null;
   }
 
   /** One element of {@code result}, as {@code promtool query range -o json} prints them. */
-  static boolean isSeries(Fields record) {
+  static boolean isSeries(SourceRecord record) {
     return record.value("metric").isObject()
         && (record.value("values").isArray() || record.value("value").isArray());
   }
 
-  static void readResponse(Fields response, Records records) {
+  static void readResponse(SourceRecord response, FileRecords records) {
     if (response.get("errorType") != null) {
       records
           .problems()
@@ -34,7 +34,7 @@ final class PrometheusResult {
               response.column(),
               "",
               "is an error response of Prometheus; repeat the query: "
-                  + Nodes.shorten(response.text("error")));
+                  + YamlNodes.shorten(response.text("error")));
     }
     response
         .value("warnings")
@@ -52,7 +52,7 @@ final class PrometheusResult {
     }
   }
 
-  static void readSeries(Fields series, Records records) {
+  static void readSeries(SourceRecord series, FileRecords records) {
     read(
         series,
         series.value("metric"),
@@ -61,23 +61,25 @@ final class PrometheusResult {
   }
 
   private static void read(
-      Fields place, JsonNode metric, Iterable<JsonNode> samples, Records records) {
+      SourceRecord position, JsonNode metric, Iterable<JsonNode> samples, FileRecords records) {
     Map<String, String> labels = new TreeMap<>();
     metric.properties().forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
     String selector = Labels.of(labels).toString();
     boolean isNamed = labels.containsKey(Labels.NAME);
     if (!isNamed) {
       records.warnOnce(
-          place.line(),
+          position.line(),
           "series without a metric name are kept as text, and cannot be compared with a run; query the raw metric");
     }
     for (JsonNode sample : samples) {
       String value = sample.path(1).asText();
-      Fields row = place.blank();
+      SourceRecord row = position.blank();
       row.byName()
-          .put(Columns.DATETIME, new Fields.Field(place.line(), place.column(), sample.path(0)));
+          .put(
+              Columns.DATETIME,
+              new SourceRecord.Field(position.line(), position.column(), sample.path(0)));
       if (NOT_FINITE.contains(value)) {
-        records.warnOnce(place.line(), "samples that are NaN or infinite are ignored");
+        records.warnOnce(position.line(), "samples that are NaN or infinite are ignored");
       } else if (isNamed) {
         records.add(row.put("metric", selector).put("value", value));
       } else {

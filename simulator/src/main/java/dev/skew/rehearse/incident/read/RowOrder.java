@@ -3,7 +3,7 @@ package dev.skew.rehearse.incident.read;
 import dev.skew.kernel.text.Problems;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Seconds;
-import dev.skew.rehearse.incident.read.RowReader.Dated;
+import dev.skew.rehearse.incident.read.RowReader.UnresolvedRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,10 +18,10 @@ final class RowOrder {
 
   private RowOrder() {}
 
-  static List<Row> sort(List<Dated> dated, Records records) {
-    Instant began = began(dated);
+  static List<Row> sort(List<UnresolvedRow> dated, FileRecords records) {
+    Instant start = start(dated);
     List<Row> rows =
-        new ArrayList<>(dated.stream().map(each -> at(each, began, records.problems())).toList());
+        new ArrayList<>(dated.stream().map(each -> at(each, start, records.problems())).toList());
     List<Row> late = new ArrayList<>();
     boolean isAscending = false;
     for (int i = 1; i < rows.size(); i++) {
@@ -41,10 +41,10 @@ final class RowOrder {
     return rows;
   }
 
-  /** The date of offset 0, or null where no row has a date. */
-  private static @Nullable Instant began(List<Dated> rows) {
+  /** The time of offset 0, or null if no row has a date. */
+  private static @Nullable Instant start(List<UnresolvedRow> rows) {
     Instant earliest = null;
-    for (Dated each : rows) {
+    for (UnresolvedRow each : rows) {
       Instant datetime = each.row().datetime();
       Double offset = each.offsetSeconds();
       if (datetime != null && offset != null) {
@@ -57,24 +57,24 @@ final class RowOrder {
     return earliest;
   }
 
-  private static Row at(Dated dated, @Nullable Instant began, Problems problems) {
+  private static Row at(UnresolvedRow dated, @Nullable Instant start, Problems problems) {
     Row row = dated.row();
     Instant datetime = row.datetime();
-    long sinceBegan =
-        datetime == null || began == null ? 0 : Duration.between(began, datetime).toNanos();
+    long sinceStartNanos =
+        datetime == null || start == null ? 0 : Duration.between(start, datetime).toNanos();
     Double offset = dated.offsetSeconds();
     if (offset == null) {
-      return row.at(datetime, sinceBegan);
+      return row.at(datetime, sinceStartNanos);
     }
-    if (datetime != null && Math.abs(nanos(offset) - sinceBegan) >= NANOS) {
+    if (datetime != null && Math.abs(nanos(offset) - sinceStartNanos) >= NANOS) {
       problems.add(
           row.line(),
           1,
           "offset_s",
           "is %s, but datetime implies %s; correct or remove one of them"
-              .formatted(Seconds.text(nanos(offset)), Seconds.text(sinceBegan)));
+              .formatted(Seconds.text(nanos(offset)), Seconds.text(sinceStartNanos)));
     }
-    Instant dateOfOffset = began == null ? null : began.plusNanos(nanos(offset));
+    Instant dateOfOffset = start == null ? null : start.plusNanos(nanos(offset));
     return row.at(datetime == null ? dateOfOffset : datetime, nanos(offset));
   }
 

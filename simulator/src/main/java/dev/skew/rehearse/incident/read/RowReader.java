@@ -1,8 +1,8 @@
 package dev.skew.rehearse.incident.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.Nodes;
 import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
@@ -10,8 +10,8 @@ import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlParseException;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.incident.Row;
-import dev.skew.rehearse.incident.Row.Measured;
-import dev.skew.rehearse.incident.read.Fields.Field;
+import dev.skew.rehearse.incident.Row.Measurement;
+import dev.skew.rehearse.incident.read.SourceRecord.Field;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.time.Instant;
@@ -25,11 +25,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Understands the fields of one record, and says of each that it cannot what would be right. */
+/** Converts a record to a row, and reports each invalid field with the expected format. */
 final class RowReader {
 
-  /** Thirty years: what is longer is a date in the wrong field. */
-  private static final double MOST_SECONDS = 1e9;
+  /** About thirty years; a larger offset is a date in the wrong field. */
+  private static final double MAX_OFFSET_SECONDS = 1e9;
 
   /** A decimal comma, unless it could separate thousands. */
   private static final Pattern DECIMAL_COMMA = Pattern.compile("-?(0,\\d+|\\d+,(\\d\\d?|\\d{4,}))");
@@ -45,19 +45,19 @@ final class RowReader {
   }
 
   /**
-   * A row as it stands.
+   * A row before its offset and date are reconciled.
    *
-   * @param offsetSeconds null where the row has only a date
+   * @param offsetSeconds null if the row has only a date
    */
-  record Dated(Row row, @Nullable Double offsetSeconds) {}
+  record UnresolvedRow(Row row, @Nullable Double offsetSeconds) {}
 
-  Dated read(Fields fields, @Nullable Instant datetime) {
+  UnresolvedRow read(SourceRecord fields, @Nullable Instant datetime) {
     OptionalDouble withUnits = Offsets.seconds(fields.text("offset_s"));
     Double offset =
         withUnits.isPresent()
             ? Double.valueOf(withUnits.getAsDouble())
             : number(fields, "offset_s");
-    if (offset != null && Math.abs(offset) > MOST_SECONDS) {
+    if (offset != null && Math.abs(offset) > MAX_OFFSET_SECONDS) {
       reject(fields, "offset_s", "must be seconds since the incident began, got " + offset);
     }
     if (fields.get("datetime") == null && fields.get("offset_s") == null) {
@@ -82,10 +82,10 @@ final class RowReader {
             measured(fields),
             text(fields, "grade"),
             text(fields, "source"));
-    return new Dated(row, offset);
+    return new UnresolvedRow(row, offset);
   }
 
-  private String fault(Fields fields) {
+  private String fault(SourceRecord fields) {
     String fault = text(fields, "fault");
     Field arguments = fields.get("args");
     if (fault.isEmpty()) {
@@ -97,13 +97,13 @@ final class RowReader {
     String line = arguments == null ? fault : fault + " " + words(arguments.value());
     try {
       FaultGrammar.parse(line);
-    } catch (FaultSyntaxException wrong) {
-      wrong.mistakes().forEach(each -> reject(fields, "fault", each.message()));
+    } catch (FaultSyntaxException e) {
+      e.mistakes().forEach(each -> reject(fields, "fault", each.message()));
     }
     return line;
   }
 
-  /** Arguments as they are typed, a list of words, or flags with their values. */
+  /** Joins arguments given as a string, a list of words, or an object of flags. */
   private static String words(JsonNode arguments) {
     List<String> words = new ArrayList<>();
     if (arguments.isObject()) {
@@ -124,7 +124,7 @@ final class RowReader {
     return String.join(" ", words);
   }
 
-  private @Nullable Measured measured(Fields fields) {
+  private @Nullable Measurement measured(SourceRecord fields) {
     String metric = text(fields, "metric");
     Double value = number(fields, "value");
     if (metric.isEmpty()) {
@@ -142,15 +142,15 @@ final class RowReader {
         promql.parse(expression);
         validQueries.add(expression);
       }
-    } catch (PromqlParseException wrong) {
-      reject(fields, "metric", expression + " is not valid PromQL: " + wrong.reason());
-    } catch (PromqlException wrong) {
-      reject(fields, "metric", expression + " is not valid PromQL: " + wrong.getMessage());
+    } catch (PromqlParseException e) {
+      reject(fields, "metric", expression + " is not valid PromQL: " + e.reason());
+    } catch (PromqlException e) {
+      reject(fields, "metric", expression + " is not valid PromQL: " + e.getMessage());
     }
-    return value == null ? null : new Measured(expression, value);
+    return value == null ? null : new Measurement(expression, value);
   }
 
-  private static String selector(Fields fields) {
+  private static String selector(SourceRecord fields) {
     Field labels = fields.get("labels");
     if (labels == null) {
       return "";
@@ -164,19 +164,19 @@ final class RowReader {
     return pairs.isEmpty() ? "" : Labels.of(pairs).toString();
   }
 
-  private String text(Fields fields, String name) {
+  private String text(SourceRecord fields, String name) {
     Field field = fields.get(name);
     if (field == null) {
       return "";
     }
     if (!field.value().isValueNode()) {
-      reject(fields, name, "must be a string, got " + Nodes.shorten(field.value().toString()));
+      reject(fields, name, "must be a string, got " + YamlNodes.shorten(field.value().toString()));
       return "";
     }
     return fields.text(name);
   }
 
-  private @Nullable Double number(Fields fields, String name) {
+  private @Nullable Double number(SourceRecord fields, String name) {
     String text = text(fields, name);
     if (text.isEmpty()) {
       return null;
@@ -188,13 +188,13 @@ final class RowReader {
         return number;
       }
     } catch (NumberFormatException e) {
-      // told below, together with NaN and infinities
+      // reported below, together with NaN and infinities
     }
-    reject(fields, name, "must be a number, got " + Nodes.shorten(text));
+    reject(fields, name, "must be a number, got " + YamlNodes.shorten(text));
     return null;
   }
 
-  private void reject(Fields fields, String name, String message) {
+  private void reject(SourceRecord fields, String name, String message) {
     Field field = fields.get(name);
     if (field == null) {
       problems.add(fields.line(), fields.column(), name, message);

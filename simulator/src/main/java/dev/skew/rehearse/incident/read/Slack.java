@@ -20,12 +20,12 @@ final class Slack {
 
   private Slack() {}
 
-  static boolean isMessage(Fields record) {
+  static boolean isMessage(SourceRecord record) {
     return record.get("ts") != null
         && (record.text("type").equals("message") || record.get("text") != null);
   }
 
-  static void read(Fields message, Records records) {
+  static void read(SourceRecord message, FileRecords records) {
     if (MEMBERSHIP.contains(message.text("subtype"))) {
       records.warnOnce(
           message.line(), "notices of people joining or leaving the channel are ignored");
@@ -48,7 +48,7 @@ final class Slack {
   }
 
   /** Alerting tools post attachments or blocks, often without any text. */
-  private static String text(Fields message) {
+  private static String text(SourceRecord message) {
     List<String> parts = new ArrayList<>(List.of(message.text("text")));
     if (message.get("text") == null) {
       message

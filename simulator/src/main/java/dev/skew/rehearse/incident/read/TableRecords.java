@@ -7,7 +7,7 @@ import static dev.skew.rehearse.incident.read.Columns.OFFSET;
 
 import dev.skew.kernel.text.CsvSource.Cell;
 import dev.skew.kernel.text.Timestamp;
-import dev.skew.rehearse.incident.read.Fields.Field;
+import dev.skew.rehearse.incident.read.SourceRecord.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rows of a spreadsheet or a Markdown table. */
 final class TableRecords {
 
-  /** How far down the header can be. */
+  /** The number of rows searched for the header. */
   static final int MAX_TITLE_ROWS = 30;
 
   private final Columns columns;
   private final List<String> header;
-  private final Records records;
+  private final FileRecords records;
   private TimeContext context;
-  private @Nullable Fields previous;
+  private @Nullable SourceRecord previous;
 
   /**
    * Where a table starts.
@@ -37,7 +37,8 @@ final class TableRecords {
    */
   record Layout(Columns columns, int header, int data, boolean isNamed) {}
 
-  private TableRecords(Columns columns, List<String> header, TimeContext context, Records records) {
+  private TableRecords(
+      Columns columns, List<String> header, TimeContext context, FileRecords records) {
     this.columns = columns;
     this.header = header;
     this.context = context;
@@ -50,7 +51,7 @@ final class TableRecords {
     for (int i = 0; i < end; i++) {
       List<String> cells = texts(rows.get(i));
       Columns columns = new Columns(cells);
-      // A title row such as "Date,2024-03-05" is no header.
+      // A title row such as "Date,2024-03-05" is not a header.
       boolean hasValue = cells.stream().anyMatch(cell -> Timestamp.parse(cell).isPresent());
       if (columns.hasTime() && !hasValue && (filled(cells).size() > 1 || columns.isNative())) {
         guessMessage(columns, rows.subList(i + 1, end));
@@ -109,10 +110,10 @@ final class TableRecords {
     }
   }
 
-  static void read(List<List<Cell>> rows, Layout layout, TimeContext outer, Records records) {
+  static void read(List<List<Cell>> rows, Layout layout, TimeContext outer, FileRecords records) {
     TimeContext context = outer;
     for (int i = 0; i < (layout.header() < 0 ? layout.data() : layout.header()); i++) {
-      context = context.under(String.join(" ", filled(texts(rows.get(i)))));
+      context = context.withHeading(String.join(" ", filled(texts(rows.get(i)))));
     }
     List<Cell> header = layout.header() < 0 ? List.of() : rows.get(layout.header());
     if (!header.isEmpty()) {
@@ -149,13 +150,13 @@ final class TableRecords {
                   .formatted(cells.size(), columns.size()));
       return;
     }
-    Fields place = new Fields(first.line(), first.column(), context);
-    add(columns.map(place, fields(cells.subList(0, count)), records));
+    SourceRecord position = new SourceRecord(first.line(), first.column(), context);
+    add(columns.map(position, fields(cells.subList(0, count)), records));
   }
 
-  /** An empty time cell, as a merged one exports, repeats the time above it. */
-  private void add(Fields row) {
-    Fields above = previous;
+  /** An empty time cell, as exported for merged cells, repeats the time above it. */
+  private void add(SourceRecord row) {
+    SourceRecord above = previous;
     boolean hasTime = row.get(DATETIME) != null || row.get(OFFSET) != null;
     if (!hasTime && above != null && !columns.isNative()) {
       records.warn(row.line(), "row has no time; it gets that of the row above");

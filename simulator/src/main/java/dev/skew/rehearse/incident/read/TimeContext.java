@@ -21,13 +21,13 @@ record TimeContext(@Nullable WrittenDate date, String zone) {
   private static final int MAX_SEARCH_LENGTH = 2_000;
   private static final Pattern WORD = Pattern.compile("(?<![\\p{Alnum}.:])\\p{Alnum}");
 
-  /** This context, updated with what a heading says. */
-  TimeContext under(String heading) {
+  /** This context, updated with the date and zone of a heading. */
+  TimeContext withHeading(String heading) {
     return withDate(dates(heading).stream().findFirst().orElse(null))
         .withZone(TimeZones.find(heading));
   }
 
-  /** A date without a year keeps the year so far. */
+  /** A date without a year keeps the current year. */
   TimeContext withDate(@Nullable WrittenDate next) {
     if (next == null) {
       return this;

@@ -2,11 +2,11 @@ package dev.skew.rehearse.incident.read;
 
 import static dev.skew.rehearse.incident.read.Columns.DATETIME;
 
-import dev.skew.kernel.text.Nodes;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.kernel.text.WrittenDate;
-import dev.skew.rehearse.incident.read.Fields.Field;
+import dev.skew.kernel.text.YamlNodes;
+import dev.skew.rehearse.incident.read.SourceRecord.Field;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the written times of one file into instants, using headings, neighbors and options. */
+/** Resolves the written times of one file to timestamps, using headings, neighbors and options. */
 final class TimeResolver {
 
   /** A time that is at most this much earlier than the row above is out of order. */
@@ -32,7 +32,7 @@ final class TimeResolver {
   private static final Duration MIN_ROLLOVER = Duration.ofHours(12);
 
   private final TimelineReader.Options options;
-  private final Records records;
+  private final FileRecords records;
   private final List<Entry> entries = new ArrayList<>();
   private final Set<String> reported = new HashSet<>();
   private final Duration step;
@@ -47,9 +47,9 @@ final class TimeResolver {
 
   /** A record with a readable time. {@code date} is that of the row itself. */
   private record Entry(
-      int index, Fields fields, Timestamp written, @Nullable WrittenDate date, String zone) {}
+      int index, SourceRecord fields, Timestamp written, @Nullable WrittenDate date, String zone) {}
 
-  /** A problem that the same remedy solves for all rows, and that is reported once. */
+  /** A problem that one fix solves for all rows, so it is reported once. */
   private static final class MissingContextException extends DateTimeException {
     private static final long serialVersionUID = 1L;
 
@@ -58,7 +58,7 @@ final class TimeResolver {
     }
   }
 
-  TimeResolver(Records records, TimelineReader.Options options) {
+  TimeResolver(FileRecords records, TimelineReader.Options options) {
     this.records = records;
     this.options = options;
     for (int i = 0; i < records.all().size(); i++) {
@@ -71,7 +71,7 @@ final class TimeResolver {
     this.isDayFirst = findOrder();
   }
 
-  private void parse(int index, Fields fields) {
+  private void parse(int index, SourceRecord fields) {
     String text = fields.text(DATETIME);
     if (fields.get(DATETIME) == null) {
       return;
@@ -81,9 +81,10 @@ final class TimeResolver {
     Timestamp date = dateText.isEmpty() ? Timestamp.NONE : Timestamp.parse(dateText).orElse(null);
     if (written == null) {
       reject(
-          fields, "must be a timestamp such as 2018-10-21T22:52:00Z, got " + Nodes.shorten(text));
+          fields,
+          "must be a timestamp such as 2018-10-21T22:52:00Z, got " + YamlNodes.shorten(text));
     } else if (date == null && written.date() == null) {
-      reject(fields, "must have a date such as 2018-10-21, got " + Nodes.shorten(dateText));
+      reject(fields, "must have a date such as 2018-10-21, got " + YamlNodes.shorten(dateText));
     } else {
       String zone =
           Stream.of(written.zone(), fields.text(Columns.ZONE), fields.context().zone())
@@ -121,14 +122,14 @@ final class TimeResolver {
     return balance < 0;
   }
 
-  /** Whether dates such as 3/5/2024 start with the day; null if nothing tells. */
+  /** Whether dates such as 3/5/2024 start with the day; null if unknown. */
   private @Nullable Boolean findOrder() {
     List<WrittenDate> dates =
         entries.stream()
             .flatMap(entry -> Stream.of(entry.fields().context().date(), entry.date()))
             .filter(Objects::nonNull)
             .toList();
-    List<WrittenDate> open = dates.stream().filter(WrittenDate::isOrderOpen).toList();
+    List<WrittenDate> open = dates.stream().filter(WrittenDate::isOrderUnknown).toList();
     if (open.stream().anyMatch(date -> date.month() > 12 || date.day() > 12)) {
       return open.stream().anyMatch(WrittenDate::requiresDayFirst);
     }
@@ -136,7 +137,7 @@ final class TimeResolver {
         options.date() != null
             ? options.date()
             : dates.stream()
-                .filter(date -> !date.isOrderOpen() && date.year() > 0)
+                .filter(date -> !date.isOrderUnknown() && date.year() > 0)
                 .flatMap(date -> date.resolve(false).stream())
                 .findFirst()
                 .orElse(null);
@@ -154,7 +155,7 @@ final class TimeResolver {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** The instant of each record; null where it has no timestamp or a wrong one. */
+  /** The timestamp of each record; null if it is missing or invalid. */
   List<@Nullable Instant> resolve() {
     List<@Nullable Instant> instants = new ArrayList<>();
     records.all().forEach(record -> instants.add(null));
@@ -280,7 +281,7 @@ final class TimeResolver {
             () ->
                 new DateTimeException(
                     "has the unknown time zone "
-                        + Nodes.shorten(name)
+                        + YamlNodes.shorten(name)
                         + "; use a name such as UTC or Europe/Paris"));
   }
 
@@ -298,7 +299,7 @@ final class TimeResolver {
                         .formatted(entry.zone(), region)));
   }
 
-  private void reject(Fields fields, String message) {
+  private void reject(SourceRecord fields, String message) {
     Field field = Objects.requireNonNull(fields.get(DATETIME));
     records.problems().add(field.line(), field.column(), DATETIME, message);
   }

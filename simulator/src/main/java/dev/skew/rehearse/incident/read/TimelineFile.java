@@ -56,8 +56,8 @@ public record TimelineFile(String name, String text, boolean isEncodingGuessed) 
   }
 
   /**
-   * Without what copying adds: a byte order mark, terminal colors, no-break spaces and a code fence
-   * around the whole text. It has line feeds if the file has only carriage returns.
+   * The text without copy-and-paste artifacts: a byte order mark, terminal colors, no-break spaces
+   * and an enclosing code fence. A file with only carriage returns gets line feeds instead.
    */
   String content() {
     String content = (text.startsWith("\ufeff") ? text.substring(1) : text).stripTrailing();

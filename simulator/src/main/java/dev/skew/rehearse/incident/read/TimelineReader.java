@@ -3,7 +3,7 @@ package dev.skew.rehearse.incident.read;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.incident.Timeline;
-import dev.skew.rehearse.incident.read.RowReader.Dated;
+import dev.skew.rehearse.incident.read.RowReader.UnresolvedRow;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -26,25 +26,25 @@ public final class TimelineReader {
   private static final int MAX_TEXT_LINES = MAX_ROWS;
 
   /**
-   * What the files may leave open.
+   * Defaults for information that the files omit.
    *
-   * @param zone of times that have none, or an ambiguous one
-   * @param date of the first row that has none; it also gives the year and the order of day and
-   *     month
-   * @param now no row can be later
+   * @param zone the zone of times that have none, or an ambiguous one
+   * @param date the date of the first row that has none; it also gives the year and the order of
+   *     day and month
+   * @param now the latest allowed time of a row
    */
   public record Options(@Nullable ZoneId zone, @Nullable LocalDate date, Instant now) {}
 
   /**
-   * Everything that the files hold.
+   * The contents of the files.
    *
-   * @param incidents in the order in which the files name them
-   * @param remarks warnings, such as of content that is ignored
+   * @param incidents in order of first appearance
+   * @param warnings warnings, such as about ignored content
    */
-  public record Result(List<Timeline> incidents, List<Problem> remarks) {
+  public record Result(List<Timeline> incidents, List<Problem> warnings) {
     public Result {
       incidents = List.copyOf(incidents);
-      remarks = List.copyOf(remarks);
+      warnings = List.copyOf(warnings);
     }
   }
 
@@ -56,16 +56,16 @@ public final class TimelineReader {
    * @throws BadFileException with the errors of all files
    */
   public static Result read(List<TimelineFile> files, Options options) throws BadFileException {
-    List<Records> all = new ArrayList<>();
+    List<FileRecords> all = new ArrayList<>();
     List<PagerDuty.Page> pages = new ArrayList<>();
-    Merger merger = new Merger();
+    TimelineMerger merger = new TimelineMerger();
     int remaining = MAX_ROWS;
     for (TimelineFile file : files) {
-      Records records = new Records(file.name(), remaining);
+      FileRecords records = new FileRecords(file.name(), remaining);
       all.add(records);
       try {
         parse(file, records, pages);
-      } catch (Records.LimitExceededException e) {
+      } catch (FileRecords.LimitExceededException e) {
         break;
       }
       remaining -= records.all().size();
@@ -79,10 +79,10 @@ public final class TimelineReader {
     PagerDuty.checkComplete(pages);
     List<Timeline> incidents = merger.merge();
     return new Result(
-        incidents, all.stream().flatMap(each -> each.remarks().inOrder().stream()).toList());
+        incidents, all.stream().flatMap(each -> each.warnings().inOrder().stream()).toList());
   }
 
-  private static void parse(TimelineFile file, Records records, List<PagerDuty.Page> pages) {
+  private static void parse(TimelineFile file, FileRecords records, List<PagerDuty.Page> pages) {
     String text = file.content();
     if (file.isEncodingGuessed()) {
       records.warn(1, "is not UTF-8, and is read as Windows-1252");
@@ -122,8 +122,8 @@ public final class TimelineReader {
     return count;
   }
 
-  /** Only the name of a file tells a table without a header from a list. */
-  private static void parseText(String name, String text, Records records) {
+  /** Only the file name distinguishes a table without a header from a list. */
+  private static void parseText(String name, String text, FileRecords records) {
     Optional<Character> separator =
         Postmortem.hasTable(text)
             ? Optional.empty()
@@ -132,12 +132,12 @@ public final class TimelineReader {
         found -> CsvRecords.read(text, found, records), () -> Postmortem.read(text, records));
   }
 
-  private static List<Timeline> timelines(String file, Records records, Options options) {
+  private static List<Timeline> timelines(String file, FileRecords records, Options options) {
     List<? extends @Nullable Instant> instants = new TimeResolver(records, options).resolve();
     RowReader reader = new RowReader(file, records.problems());
-    Map<String, List<Dated>> byIncident = new LinkedHashMap<>();
+    Map<String, List<UnresolvedRow>> byIncident = new LinkedHashMap<>();
     for (int i = 0; i < instants.size(); i++) {
-      Dated row = reader.read(records.all().get(i), instants.get(i));
+      UnresolvedRow row = reader.read(records.all().get(i), instants.get(i));
       byIncident.computeIfAbsent(row.row().incident(), name -> new ArrayList<>()).add(row);
     }
     List<Timeline> timelines = new ArrayList<>();

@@ -3,7 +3,7 @@ package dev.skew.rehearse.incident.read;
 import dev.skew.kernel.text.CsvSource.Cell;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
-import dev.skew.rehearse.incident.read.Line.Kind;
+import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,12 +36,12 @@ final class TimelineSection {
   private static final Pattern LIKE_A_TIME =
       Pattern.compile("\\W?\\d{1,4}[:.h/-]\\d\\d?(?![\\d.]*(%|[kmg]?[sb]| (ms|s|[KMG]i?B)\\b))");
 
-  private final Records records;
+  private final FileRecords records;
   private final List<List<Cell>> table = new ArrayList<>();
-  private final List<Line> preamble = new ArrayList<>();
+  private final List<PostmortemLine> preamble = new ArrayList<>();
   private final StringBuilder message = new StringBuilder();
   private TimeContext context;
-  private @Nullable Fields entry;
+  private @Nullable SourceRecord entry;
 
   /** Whether the entry is a heading or a time alone, so that paragraphs below belong to it. */
   private boolean takesParagraphs;
@@ -49,12 +49,12 @@ final class TimelineSection {
   private boolean isAfterBlank;
   private boolean isTimelineInCode;
 
-  TimelineSection(TimeContext context, Records records) {
+  TimelineSection(TimeContext context, FileRecords records) {
     this.context = context;
     this.records = records;
   }
 
-  static boolean startsWithTime(Line line) {
+  static boolean startsWithTime(PostmortemLine line) {
     return line.kind() != Kind.CODE
         && Timestamp.prefix(unbracketed(line.text()))
             .map(found -> found.timestamp().time())
@@ -66,8 +66,8 @@ final class TimelineSection {
     return opening.lookingAt() ? text.substring(opening.end()) : text;
   }
 
-  void read(List<Line> lines) {
-    for (Line line : lines) {
+  void read(List<PostmortemLine> lines) {
+    for (PostmortemLine line : lines) {
       if (!line.isInTable()) {
         endTable();
       }
@@ -82,7 +82,7 @@ final class TimelineSection {
     endEntry();
   }
 
-  private void readText(Line line) {
+  private void readText(PostmortemLine line) {
     String text = line.text();
     if (line.kind() != Kind.TEXT || line.indent() > 0 || BARE_TIME.matcher(text).lookingAt()) {
       readText(line, text);
@@ -91,7 +91,7 @@ final class TimelineSection {
     NEXT_EVENT.splitAsStream(text).forEach(sentence -> readText(line, sentence));
   }
 
-  private void readText(Line line, String text) {
+  private void readText(PostmortemLine line, String text) {
     // Log lines below an entry are its details, but a whole timeline can be in a code block too.
     isTimelineInCode = line.kind() == Kind.CODE && (isTimelineInCode || entry == null);
     boolean isQuoted = line.kind() == Kind.CODE && !isTimelineInCode;
@@ -101,7 +101,7 @@ final class TimelineSection {
     if (line.kind() == Kind.ITEM && line.indent() == 0 && LIKE_A_TIME.matcher(text).lookingAt()) {
       endEntry();
       records.add(
-          new Fields(line.number(), 1, context)
+          new SourceRecord(line.number(), 1, context)
               .put(Columns.DATETIME, text.split("\\s", 2)[0])
               .put(Columns.MESSAGE, text));
     } else if (entry != null
@@ -122,7 +122,7 @@ final class TimelineSection {
   }
 
   /** Starts a row if the text starts with a time, or with a date that more text follows. */
-  private boolean startEntry(Line line, String text) {
+  private boolean startEntry(PostmortemLine line, String text) {
     Matcher relative = RELATIVE.matcher(text);
     Optional<Timestamp.Prefix> prefix = Timestamp.prefix(text);
     boolean isRelative = relative.lookingAt();
@@ -138,7 +138,7 @@ final class TimelineSection {
     }
     endEntry();
     entry =
-        new Fields(line.number(), line.indent() + 1, currentContext())
+        new SourceRecord(line.number(), line.indent() + 1, currentContext())
             .put(isRelative ? Columns.OFFSET : Columns.DATETIME, text.substring(0, end));
     message.append(rest);
     takesParagraphs = rest.isEmpty() || line.kind() == Kind.HEADING;
@@ -146,14 +146,14 @@ final class TimelineSection {
   }
 
   /** Takes the date and zone of a heading, a line with a date alone, or a note on time zones. */
-  private boolean readContext(Line line, String text) {
+  private boolean readContext(PostmortemLine line, String text) {
     boolean isDay =
         Timestamp.prefix(text)
             .filter(found -> text.length() - found.end() < 12 || Postmortem.isAboutZones(text))
             .isPresent();
     if (line.kind() == Kind.HEADING || isDay || (entry == null && Postmortem.isAboutDate(text))) {
       endEntry();
-      context = context.under(text);
+      context = context.withHeading(text);
     } else if (Postmortem.isAboutZones(text) && (entry == null || isAfterBlank)) {
       endEntry();
       context = context.withZone(TimeZones.find(text));
@@ -172,7 +172,7 @@ final class TimelineSection {
   }
 
   private void endEntry() {
-    Fields ended = entry;
+    SourceRecord ended = entry;
     if (ended != null) {
       records.add(ended.put(Columns.MESSAGE, message.toString()));
     }
@@ -199,7 +199,7 @@ final class TimelineSection {
     table.clear();
   }
 
-  /** People rarely escape a bar in the text of the last column, such as that of a shell pipe. */
+  /** Rejoins the last column where it has an unescaped pipe, as in a shell command. */
   private static List<Cell> joinExcess(List<Cell> row, Columns columns) {
     int last = columns.size() - 1;
     if (row.size() <= columns.size() || !columns.endsWithMessage()) {

@@ -1,6 +1,6 @@
 /**
  * Readers of incident timelines: postmortems, spreadsheets and the exports of other tools. Each
- * turns its format into {@code Fields}, from which times are resolved and rows are built.
+ * converts its format to {@code SourceRecord}s, from which times are resolved and rows are built.
  */
 @NullMarked
 package dev.skew.rehearse.incident.read;

@@ -44,6 +44,6 @@ final class Access {
           String.valueOf(kind.isNamespaced()),
           kind.title());
     }
-    return Turn.print(table.upTo(5));
+    return Turn.print(table.render(5));
   }
 }

@@ -208,7 +208,7 @@ record Changes(Request request) {
   /**
    * Sets the number of replicas.
    *
-   * @param verb what is said to have happened, such as {@code scaled}
+   * @param verb for the success message, such as {@code scaled}
    */
   Turn scale(List<String> words, String replicas, String verb) {
     if (!replicas.matches("\\d{1,4}")) {

@@ -251,6 +251,6 @@ record Get(Request request) {
     }
     Columns table = new Columns(rows.get(0).toArray(String[]::new));
     rows.stream().skip(1).forEach(row -> table.add(row.toArray(String[]::new)));
-    return table.upTo(rows.get(0).size());
+    return table.render(rows.get(0).size());
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.shell.kubectl;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -70,7 +70,7 @@ enum Kind {
         "the server doesn't have a resource type \""
             + typed
             + "\""
-            + Nearest.hint(name, plurals()));
+            + Suggestions.hint(name, plurals()));
   }
 
   static List<String> plurals() {

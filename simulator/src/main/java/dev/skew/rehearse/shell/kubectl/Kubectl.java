@@ -1,6 +1,6 @@
 package dev.skew.rehearse.shell.kubectl;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.rehearse.shell.Arguments;
@@ -75,7 +75,7 @@ final class Kubectl implements Tool {
                             + command
                             + " is not supported in the simulation; see man kubectl"
                         : "unknown command \"%s\" for \"kubectl\"%s"
-                            .formatted(command, Nearest.hint(command, COMMANDS)));
+                            .formatted(command, Suggestions.hint(command, COMMANDS)));
               }
               return options(command)
                   .run(

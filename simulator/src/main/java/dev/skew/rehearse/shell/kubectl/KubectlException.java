@@ -3,10 +3,10 @@ package dev.skew.rehearse.shell.kubectl;
 import dev.skew.rehearse.shell.Turn;
 import java.util.function.Supplier;
 
-/** A call fails. The message is what kubectl prints. */
+/** A failed call, with the message that kubectl prints. */
 final class KubectlException extends RuntimeException {
 
-  /** Ends the error for a question about the health of Kubernetes itself. */
+  /** The error suffix for queries about the control plane's health. */
   static final String NO_CONTROL_PLANE =
       " is not supported in the simulation: the control plane is always available and does not use the simulated etcd; use kubectl get nodes or etcdctl endpoint health --cluster";
 

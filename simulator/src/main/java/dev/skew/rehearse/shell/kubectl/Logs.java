@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** {@code kubectl logs}: what a pod's own program has written, dated by its own clock. */
+/** {@code kubectl logs}: the output of a pod's program, timestamped by its own clock. */
 record Logs(Request request) {
 
   static final Options OPTIONS =
@@ -124,7 +124,7 @@ record Logs(Request request) {
 
   private List<LogRecord> lines(Resource pod) {
     return request.hosts().premises().log().stream()
-        .filter(each -> each.node().equals(pod.name()) && !isOfMachine(each.line().event()))
+        .filter(each -> each.node().equals(pod.name()) && !isMachineEvent(each.line().event()))
         .toList();
   }
 
@@ -173,7 +173,7 @@ record Logs(Request request) {
     return out.toString();
   }
 
-  private static boolean isOfMachine(TraceEvent event) {
+  private static boolean isMachineEvent(TraceEvent event) {
     if (event instanceof HostEvent.Exhausted exhausted) {
       return exhausted.resource() != HostEvent.Resource.SERVER_FILES; // the server logs that one
     }

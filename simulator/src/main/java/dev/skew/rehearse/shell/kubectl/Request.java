@@ -113,7 +113,9 @@ record Request(Hosts hosts, Call call, Arguments args) {
     return found;
   }
 
-  /** The pods of {@code NAME}, {@code TYPE/NAME} or the selector. A workload stands for one pod. */
+  /**
+   * The pods of {@code NAME}, {@code TYPE/NAME} or the selector. A workload resolves to one pod.
+   */
   List<Resource> pods(String word) {
     if (word.isEmpty() && !args.has("-l")) {
       throw KubectlException.error(

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.shell.kubectl;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.monitor.KubePod;
 import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Options;
@@ -43,7 +43,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
       throw command.matches("pause|resume")
           ? KubectlException.unsupported("rollout " + command)
           : KubectlException.error(
-              "unknown command \"" + command + "\"" + Nearest.hint(command, COMMANDS));
+              "unknown command \"" + command + "\"" + Suggestions.hint(command, COMMANDS));
     }
     return Request.each(
         request.find(words.subList(1, words.size())).all(),
@@ -103,7 +103,8 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
         pods.stream()
             .filter(
                 pod ->
-                    pod.image().equals(image) && life(pod) > restarted.getOrDefault(pod.id(), -1))
+                    pod.image().equals(image)
+                        && incarnation(pod) > restarted.getOrDefault(pod.id(), -1))
             .count();
     if (ready == pods.size() && updated == pods.size()) {
       return Optional.empty();
@@ -123,7 +124,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
                 .formatted(updated, pods.size()));
   }
 
-  private int life(KubePod pod) {
+  private int incarnation(KubePod pod) {
     return request.hosts().premises().operatingSystem(pod.id()).server().life();
   }
 
@@ -141,7 +142,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
     }
     Columns table = new Columns("REVISION", "CHANGE-CAUSE");
     workload.revisions().forEach((number, image) -> table.add(number.toString(), "image " + image));
-    return Turn.print(target.reference() + "\n" + table.upTo(2));
+    return Turn.print(target.reference() + "\n" + table.render(2));
   }
 
   private static String imageOf(Workload workload, String revision) {
@@ -206,7 +207,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
         pod ->
             restarted.put(
                 pod.id(),
-                life(pod) - (request.hosts().machine(pod.id()).process() == null ? 1 : 0)));
+                incarnation(pod) - (request.hosts().machine(pod.id()).process() == null ? 1 : 0)));
     return pods.isEmpty()
         ? Turn.print(success)
         : Changes.change(

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What Alertmanager holds now: the firing alerts and the silences. */
+/** Alertmanager's current firing alerts and silences. */
 final class AlertView {
 
   /** A firing alert, with the IDs of the silences and the alerts that suppress it. */
@@ -41,7 +41,7 @@ final class AlertView {
     }
   }
 
-  /** Which alerts to list, as the parameters of the API say it. */
+  /** The API's filter parameters for listing alerts. */
   record Selection(boolean active, boolean silenced, boolean inhibited, String receiver) {}
 
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;

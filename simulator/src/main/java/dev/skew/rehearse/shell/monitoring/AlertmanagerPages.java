@@ -15,7 +15,7 @@ public final class AlertmanagerPages implements HttpService {
   }
 
   @Override
-  public Optional<Response> answer(ToolSpec.Session session, Request request) {
+  public Optional<Response> handle(ToolSpec.Session session, Request request) {
     if (!request.method().equals("GET") || !request.path().matches("/api/v2/(?:alerts|silences)")) {
       return Optional.empty();
     }

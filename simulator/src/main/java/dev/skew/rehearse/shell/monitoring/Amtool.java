@@ -51,7 +51,7 @@ final class Amtool {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  private static final Duration LONGEST_SILENCE = Duration.ofDays(3650);
+  private static final Duration MAX_SILENCE = Duration.ofDays(3650);
 
   private final Call call;
   private final Arguments args;
@@ -204,7 +204,7 @@ final class Amtool {
     if (end <= Math.max(start, view.nowMillis)) {
       return error("the silence must end in the future and after it starts");
     }
-    if (end - view.nowMillis > LONGEST_SILENCE.toMillis()) {
+    if (end - view.nowMillis > MAX_SILENCE.toMillis()) {
       return error("the silence must end within ten years");
     }
     return view.alertmanager.add(

@@ -214,7 +214,7 @@ final class Curl {
     return new Result(null, 28, error, timeoutNanos);
   }
 
-  /** The failure of the TLS handshake, judged by the clock of the calling host. */
+  /** The TLS handshake failure, if any, by the calling host's clock. */
   private Optional<Result> handshake(Url url) {
     if (!url.isTls()) {
       return Optional.empty();
@@ -276,7 +276,7 @@ final class Curl {
           args.has("-I") || (result.exitCode() != 0 && args.has("-f")) ? "" : response.body();
       errors = args.has("-v") ? headers(response).replaceAll("(?m)^", "< ") : "";
     }
-    // What the simulation lacks is reported even with -s, or it would look like an outage.
+    // Unsupported features are reported even with -s, or they would look like an outage.
     if (result.exitCode() != 0 && (!args.has("-s") || args.has("-S") || result.exitCode() <= 3)) {
       errors += "curl: (" + result.exitCode() + ") " + result.error() + "\n";
     }

@@ -16,13 +16,12 @@ public interface HttpService {
   /**
    * A request.
    *
-   * @param node the server that is asked; null for Prometheus and Alertmanager
+   * @param node the target server; null for Prometheus and Alertmanager
    * @param parameters of the query string and of a form, decoded
    */
   record Request(
       @Nullable NodeId node, String method, String path, Map<String, List<String>> parameters) {}
 
-  /** A response. */
   record Response(int status, String contentType, String body) {
 
     public static final Response NOT_FOUND = text(404, "404 page not found\n");
@@ -43,9 +42,9 @@ public interface HttpService {
   String name();
 
   /** Empty for a path that is not simulated. */
-  Optional<Response> answer(ToolSpec.Session session, Request request);
+  Optional<Response> handle(ToolSpec.Session session, Request request);
 
-  /** What a server presents, if it uses TLS. */
+  /** The server's certificate, if it uses TLS. */
   default Optional<Certificate> certificate(ToolSpec.Session session, NodeId node) {
     return Optional.empty();
   }

@@ -25,12 +25,12 @@ record Url(String scheme, String host, int port, String path, String query) {
       return Optional.empty();
     }
     String scheme = Objects.requireNonNullElse(url.group(1), "http").toLowerCase(Locale.ROOT);
-    int usual = scheme.equals("https") ? 443 : 80;
+    int defaultPort = scheme.equals("https") ? 443 : 80;
     return Optional.of(
         new Url(
             scheme,
             url.group(2),
-            url.group(3) == null ? usual : Integer.parseInt(url.group(3)),
+            url.group(3) == null ? defaultPort : Integer.parseInt(url.group(3)),
             Objects.requireNonNullElse(url.group(4), "/"),
             Objects.requireNonNullElse(url.group(5), "")));
   }

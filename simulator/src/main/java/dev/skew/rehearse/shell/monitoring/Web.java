@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP endpoints of the simulation, as a client on one host finds them. */
+/** The simulated HTTP endpoints, as seen by a client on one host. */
 record Web(ToolSpec.Session session, @Nullable NodeId client) {
 
   static final String PROMETHEUS = "prometheus";
@@ -72,7 +72,7 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
     return isListening ? Connection.OPEN : Connection.REFUSED;
   }
 
-  /** Whether a real server would listen on the port, but nothing here speaks its protocol. */
+  /** Whether a real server would listen on the port with a protocol that is not simulated. */
   boolean isOtherProtocol(Url url) {
     return machine(url).isPresent() && OTHER_PORTS.contains(url.port());
   }
@@ -105,7 +105,7 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
     NodeId node = machine(url).map(Machine::id).orElse(null);
     Request request =
         new Request(node, method, url.path(), Url.parameters(form + "&" + url.query()));
-    return service(url).flatMap(service -> service.answer(session, request));
+    return service(url).flatMap(service -> service.handle(session, request));
   }
 
   private Optional<String> metrics(Url url) {

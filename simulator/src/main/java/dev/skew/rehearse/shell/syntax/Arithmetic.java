@@ -37,10 +37,10 @@ public final class Arithmetic {
   }
 
   public static long evaluate(String expression, Store store) throws SyntaxException {
-    return new Arithmetic(expression, store, 0).whole();
+    return new Arithmetic(expression, store, 0).evaluateAll();
   }
 
-  private long whole() throws SyntaxException {
+  private long evaluateAll() throws SyntaxException {
     long value = in.text.isBlank() ? 0 : sequence();
     in.take(BLANKS);
     if (!in.isAtEnd()) {
@@ -236,7 +236,7 @@ public final class Arithmetic {
   }
 
   private long read(String name) throws SyntaxException {
-    return isSkipped ? 0 : new Arithmetic(store.get(name), store, depth).whole();
+    return isSkipped ? 0 : new Arithmetic(store.get(name), store, depth).evaluateAll();
   }
 
   private long assign(String name, long value) {

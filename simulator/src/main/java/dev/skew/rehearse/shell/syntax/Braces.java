@@ -21,7 +21,7 @@ public final class Braces {
 
   private Braces() {}
 
-  /** The words that a word stands for. */
+  /** Returns the words that a word expands to. */
   public static List<Word> expand(Word word) throws SyntaxException {
     if (word.parts().stream().noneMatch(part -> plain(part).contains("{"))) {
       return List.of(word);

@@ -39,7 +39,7 @@ public sealed interface Command {
   /**
    * {@code while}, {@code until} and the arithmetic {@code for}.
    *
-   * @param step runs after each pass
+   * @param step runs after each iteration
    */
   record Loop(Command condition, Command body, Command step) implements Command {}
 

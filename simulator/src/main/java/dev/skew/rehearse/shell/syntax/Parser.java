@@ -31,19 +31,19 @@ public final class Parser {
   }
 
   public static Command parse(String script) throws SyntaxException {
-    return whole(new Source(script));
+    return parseAll(new Source(script));
   }
 
   /** The programs that a script runs by name. */
   public static List<String> programs(String script) throws SyntaxException {
     Source in = new Source(script);
-    whole(in);
+    parseAll(in);
     return in.called.stream()
         .filter(name -> !in.defined.contains(name) && !name.contains("/"))
         .toList();
   }
 
-  static Command whole(Source in) throws SyntaxException {
+  static Command parseAll(Source in) throws SyntaxException {
     Command script = new Parser(in).list();
     if (!in.isAtEnd()) {
       throw in.unexpected("the end");

@@ -19,7 +19,7 @@ public final class Printf {
           "%([-+ #0']*)(\\*|\\d{1,9})?(?:\\.(\\*|\\d{0,9}))?[hlLjzt]*(.?)", Pattern.DOTALL);
 
   /**
-   * What printf writes.
+   * The output of printf.
    *
    * @param errors one line for each bad argument or conversion
    */
@@ -36,7 +36,7 @@ public final class Printf {
   private final StringBuilder text = new StringBuilder();
   private final StringBuilder errors = new StringBuilder();
   private int next;
-  private boolean isOver;
+  private boolean isDone;
 
   private Printf(List<String> arguments) {
     this.arguments = arguments;
@@ -47,14 +47,14 @@ public final class Printf {
     Printf printf = new Printf(arguments);
     do {
       printf.pass(format, limit);
-    } while (printf.next > 0 && printf.next < arguments.size() && !printf.isOver);
+    } while (printf.next > 0 && printf.next < arguments.size() && !printf.isDone);
     return new Result(printf.text.toString(), printf.errors.toString());
   }
 
   private void pass(String format, int limit) {
     Matcher conversion = CONVERSION.matcher(format);
     int done = 0;
-    while (!isOver && conversion.find()) {
+    while (!isDone && conversion.find()) {
       text.append(Escapes.ansiC(format.substring(done, conversion.start())));
       done = conversion.end();
       int width = size(conversion.group(2), 0);
@@ -63,9 +63,9 @@ public final class Printf {
       convert(
           new Spec(
               conversion.group(1) + (width < 0 ? "-" : ""), Math.abs(width), precision, letter));
-      isOver |= text.length() > limit;
+      isDone |= text.length() > limit;
     }
-    if (!isOver) {
+    if (!isDone) {
       text.append(Escapes.ansiC(format.substring(done)));
     }
   }
@@ -91,10 +91,10 @@ public final class Printf {
       case 'b' -> {
         Escapes.Echoed echoed = Escapes.echo(argument());
         string(spec, echoed.text());
-        isOver |= echoed.isCut();
+        isDone |= echoed.isCut();
       }
-      case 'd', 'i', 'u', 'o', 'x', 'X' -> whole(spec, integer());
-      case 'f', 'F', 'e', 'E', 'g', 'G' -> fraction(spec, decimal());
+      case 'd', 'i', 'u', 'o', 'x', 'X' -> appendInteger(spec, integer());
+      case 'f', 'F', 'e', 'E', 'g', 'G' -> appendDecimal(spec, decimal());
       case '(', 'a', 'A', 'Q' -> fail("%" + spec.letter() + " is not supported in Skew");
       case ' ' -> fail("`%': missing format character");
       default -> fail("`" + spec.letter() + "': invalid format character");
@@ -112,7 +112,7 @@ public final class Printf {
     pad(spec, "", isCut ? value.substring(0, spec.precision()) : value, false);
   }
 
-  private void whole(Spec spec, long value) {
+  private void appendInteger(Spec spec, long value) {
     boolean isSigned = spec.letter() == 'd' || spec.letter() == 'i';
     int radix = spec.letter() == 'o' ? 8 : spec.letter() == 'x' || spec.letter() == 'X' ? 16 : 10;
     String digits = Long.toUnsignedString(isSigned && value < 0 ? -value : value, radix);
@@ -128,7 +128,7 @@ public final class Printf {
         spec.precision() < 0);
   }
 
-  private void fraction(Spec spec, BigDecimal signed) {
+  private void appendDecimal(Spec spec, BigDecimal signed) {
     BigDecimal value = signed.abs();
     int precision = spec.precision() < 0 ? 6 : spec.precision();
     String digits =
@@ -233,6 +233,6 @@ public final class Printf {
 
   private void fail(String message) {
     errors.append("bash: printf: ").append(message).append('\n');
-    isOver = true;
+    isDone = true;
   }
 }

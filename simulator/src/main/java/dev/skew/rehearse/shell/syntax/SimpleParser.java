@@ -42,7 +42,7 @@ final class SimpleParser {
         List.copyOf(assignments), List.copyOf(words), List.copyOf(arrays), List.copyOf(redirects));
   }
 
-  /** The argument that stands for an assignment after {@code local}; its value is not split. */
+  /** Converts an assignment after {@code local} to an argument whose value is not split. */
   private static Word declared(Assignment assignment, List<Assignment> arrays) {
     if (assignment.isArray() || assignment.index() != null) {
       arrays.add(assignment);

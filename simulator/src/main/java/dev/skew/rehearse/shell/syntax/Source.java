@@ -61,9 +61,9 @@ final class Source {
   }
 
   boolean take(String expected) {
-    boolean isThere = sees(expected);
-    at += isThere ? expected.length() : 0;
-    return isThere;
+    boolean isPresent = sees(expected);
+    at += isPresent ? expected.length() : 0;
+    return isPresent;
   }
 
   /** Consumes and returns a match, or the empty text. */

@@ -130,7 +130,7 @@ final class WordParser {
     if (in.take("`")) {
       String escaped = isQuoted ? "\\\\([$`\\\\\"])" : "\\\\([$`\\\\])";
       String script = upTo('`', true, start).replaceAll(escaped, "$1");
-      add(new Word.Substitution(Parser.whole(in.inner(script)), isQuoted), isQuoted);
+      add(new Word.Substitution(Parser.parseAll(in.inner(script)), isQuoted), isQuoted);
     } else if (in.sees("$((") && in.arithmeticEnd(start + 1) >= 0) {
       in.at++;
       add(new Word.Calculation(arithmetic(in)), isQuoted);

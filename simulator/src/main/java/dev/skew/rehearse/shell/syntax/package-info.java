@@ -1,6 +1,6 @@
 /**
  * The grammar of the on-call shell, a subset of bash, and its small languages: globs, braces,
- * arithmetic and printf formats. Nothing here knows a simulation.
+ * arithmetic and printf formats. It is independent of the simulation.
  */
 @NullMarked
 package dev.skew.rehearse.shell.syntax;

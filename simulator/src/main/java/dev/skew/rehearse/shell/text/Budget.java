@@ -1,9 +1,9 @@
 package dev.skew.rehearse.shell.text;
 
-/** Limits the work of one command. It counts steps, not time, so every machine stops alike. */
+/** Limits the work of one command. It counts steps, not time, so the limit is deterministic. */
 public final class Budget {
 
-  /** The most characters in an output or in a value that a program builds. */
+  /** The maximum length of an output or of a value that a program builds. */
   public static final int MAX_LENGTH = 2_000_000;
 
   private static final long MAX_STEPS = 5_000_000;

@@ -42,8 +42,8 @@ final class Counting {
   private Counting() {}
 
   private static void wc(Invocation io, Arguments args) {
-    List<String> asked = Stream.of("-l", "-w", "-m", "-c").filter(args::has).toList();
-    List<String> columns = asked.isEmpty() ? List.of("-l", "-w", "-c") : asked;
+    List<String> requested = Stream.of("-l", "-w", "-m", "-c").filter(args::has).toList();
+    List<String> columns = requested.isEmpty() ? List.of("-l", "-w", "-c") : requested;
     List<Source> sources = io.sources(args.operands(), 1);
     boolean hasTotal = args.operands().size() > 1;
     int width = 1;

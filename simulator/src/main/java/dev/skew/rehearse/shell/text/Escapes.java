@@ -1,6 +1,6 @@
 package dev.skew.rehearse.shell.text;
 
-/** Backslash escapes as C has them. */
+/** C-style backslash escapes. */
 public final class Escapes {
 
   private static final String LETTERS = "abfnrtv";

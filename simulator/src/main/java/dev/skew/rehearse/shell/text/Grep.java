@@ -37,7 +37,7 @@ final class Grep {
   private final Regex regex;
   private final long before;
   private final long after;
-  private final long most;
+  private final long maxCount;
 
   /** With a pattern that has {@code \K}, the group after it; otherwise the whole match. */
   private final int shownGroup;
@@ -50,7 +50,7 @@ final class Grep {
     this.args = args;
     this.before = args.number("-B", args.number("-C", 0));
     this.after = args.number("-A", args.number("-C", 0));
-    this.most = args.number("-m", -1);
+    this.maxCount = args.number("-m", -1);
     if (before < 0 || after < 0) {
       throw args.error(Math.min(before, after) + ": invalid context length argument");
     }
@@ -95,7 +95,7 @@ final class Grep {
             Objects.toString(parts.group(3), ""));
   }
 
-  static ToolSpec tool(String name, String about) {
+  static ToolSpec tool(String name, String summary) {
     Options options =
         Options.gnu("grep")
             .exitCode(2)
@@ -112,7 +112,7 @@ final class Grep {
             .numeric("-C")
             .unsupported("-b -z -Z -T -d -D -U --byte-offset --null --null-data --label")
             .unsupported("--include --exclude --exclude-dir --binary-files --group-separator");
-    return Invocation.tool(name, about, USAGE.formatted(name), options, Grep::run);
+    return Invocation.tool(name, summary, USAGE.formatted(name), options, Grep::run);
   }
 
   private static void run(Invocation io, Arguments args) throws OptionException {
@@ -177,7 +177,7 @@ final class Grep {
     BitSet selected = new BitSet();
     boolean isInverted = args.has("-v");
     long count = 0;
-    for (int i = 0; i < lines.size() && count != most; i++) {
+    for (int i = 0; i < lines.size() && count != maxCount; i++) {
       if (regex.isFoundIn(lines.get(i)) != isInverted) {
         selected.set(i);
         count++;

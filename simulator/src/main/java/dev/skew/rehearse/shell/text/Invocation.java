@@ -52,10 +52,11 @@ public final class Invocation {
   }
 
   /** Declares a tool that every host has. */
-  public static ToolSpec tool(String name, String about, String usage, Options options, Body body) {
+  public static ToolSpec tool(
+      String name, String summary, String usage, Options options, Body body) {
     return new ToolSpec(
             name,
-            about,
+            summary,
             usage,
             ToolSpec.EVERYWHERE,
             session ->

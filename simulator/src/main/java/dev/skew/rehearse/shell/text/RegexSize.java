@@ -26,8 +26,8 @@ final class RegexSize {
     Matcher token = TOKEN.matcher(re2);
     while (token.find()) {
       if (token.group(1) != null) {
-        String most = token.group(2) == null || token.group(2).isEmpty() ? "1" : token.group(2);
-        long times = Math.max(Long.parseLong(token.group(1)), Long.parseLong(most));
+        String max = token.group(2) == null || token.group(2).isEmpty() ? "1" : token.group(2);
+        long times = Math.max(Long.parseLong(token.group(1)), Long.parseLong(max));
         size += last * Math.max(0, times - 1);
         last *= Math.max(1, times);
       } else if (token.group().equals("(")) {

@@ -97,8 +97,8 @@ final class RegexTranslator {
         && bounds.lookingAt()
         && (!bounds.group(1).isEmpty() || bounds.group(2) != null)) {
       at = bounds.end();
-      String least = bounds.group(1).isEmpty() ? "0" : bounds.group(1);
-      repeat("{" + least + (bounds.group(2) == null ? "" : bounds.group(2)) + "}");
+      String min = bounds.group(1).isEmpty() ? "0" : bounds.group(1);
+      repeat("{" + min + (bounds.group(2) == null ? "" : bounds.group(2)) + "}");
     } else if (syntax == Syntax.BASIC && item >= 0) {
       throw new ToolException(2, "Unmatched \\{");
     } else {

@@ -92,7 +92,7 @@ final class Tabulating {
     }
   }
 
-  /** The delimiters are used in turn; {@code \0} stands for none. */
+  /** Cycles through the delimiters; {@code \0} means none. */
   private static String joined(List<String> cells, String delimiters) {
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < cells.size(); i++) {

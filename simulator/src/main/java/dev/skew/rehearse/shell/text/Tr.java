@@ -44,9 +44,9 @@ final class Tr {
     if (count < (deletes == squeezes ? 2 : 1)) {
       throw args.error("missing operand");
     }
-    int most = deletes && !squeezes ? 1 : 2;
-    if (count > most) {
-      throw args.error("extra operand '" + args.operand(most) + "'");
+    int maxOperands = deletes && !squeezes ? 1 : 2;
+    if (count > maxOperands) {
+      throw args.error("extra operand '" + args.operand(maxOperands) + "'");
     }
     String listed = expand(args.operand(0), args);
     String first = args.has("-c") ? ascii(c -> listed.indexOf(c) < 0) : listed;

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /** The notifications of a backtest, and the firing intervals that its routing blocked. */
 record BacktestDelivery(List<Page> notifications, List<Blocked> undelivered) {
-  /** Firing intervals of one alert name that notified nobody for one reason. */
+  /** The firing intervals of one alert name that were undelivered for one reason. */
   record Blocked(String alert, String reason, int count) {}
 
   static BacktestDelivery of(Backtest backtest, Routing routing) {

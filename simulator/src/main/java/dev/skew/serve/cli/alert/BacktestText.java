@@ -15,7 +15,7 @@ import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.backtest.RuleResult;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -83,17 +83,17 @@ final class BacktestText {
     for (RuleResult.Status status : RuleResult.Status.values()) {
       long count = results.stream().filter(each -> each.status() == status).count();
       if (count > 0) {
-        counts.add(count + " " + words(status));
+        counts.add(count + " " + label(status));
       }
     }
     line("");
     line(
-        Words.count(results.size(), "alerting rule")
+        DisplayText.count(results.size(), "alerting rule")
             + ": "
             + String.join(", ", counts)
             + (skipped.isEmpty()
                 ? ""
-                : "; " + Words.count(skipped.size(), "unsupported rule") + " skipped"));
+                : "; " + DisplayText.count(skipped.size(), "unsupported rule") + " skipped"));
   }
 
   private void plot() {
@@ -125,7 +125,7 @@ final class BacktestText {
     return printable(cut) + " ".repeat(width + 2 - cut.length());
   }
 
-  /** Rules that share a name are told apart by severity. */
+  /** Rules that share a name are distinguished by severity. */
   private String name(RuleResult result) {
     String name = result.rule().name();
     AlertTemplate severity = result.rule().labels().get("severity");
@@ -135,14 +135,14 @@ final class BacktestText {
 
   private static String status(RuleResult result) {
     if (result.firings().isEmpty()) {
-      return words(result.status());
+      return label(result.status());
     }
     return result.tested().isEmpty()
         ? "fired, not tested"
-        : "fired " + Words.count(result.firings().size(), "time");
+        : "fired " + DisplayText.count(result.firings().size(), "time");
   }
 
-  private static String words(RuleResult.Status status) {
+  private static String label(RuleResult.Status status) {
     return status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
@@ -186,13 +186,14 @@ final class BacktestText {
         .forEach(
             (receiver, pages) ->
                 section(
-                    Words.count(pages.size(), "notification") + " to " + receiver,
+                    DisplayText.count(pages.size(), "notification") + " to " + receiver,
                     pages,
                     BacktestText::notification));
     section(
         "Not delivered",
         delivery.undelivered(),
-        each -> each.alert() + ", " + Words.count(each.count(), "time") + ": " + each.reason());
+        each ->
+            each.alert() + ", " + DisplayText.count(each.count(), "time") + ": " + each.reason());
   }
 
   private static String notification(Page page) {

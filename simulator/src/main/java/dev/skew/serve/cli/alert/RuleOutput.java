@@ -2,7 +2,7 @@ package dev.skew.serve.cli.alert;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleSource;
-import dev.skew.rehearse.tune.BetterFile;
+import dev.skew.rehearse.tune.RuleFileUpdater;
 import dev.skew.rehearse.tune.Tuning;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.input.InputFiles;
@@ -26,13 +26,13 @@ final class RuleOutput {
     this.files = files;
   }
 
-  /** Checks the target without writing, so that a mistake is reported before a long run. */
+  /** Checks the target without writing, so that an error is reported before a long run. */
   static RuleOutput of(RuleFiles rules, Path target) throws BadInputException {
     boolean isFile =
         !Files.isDirectory(target)
             && (Files.exists(target) || target.toString().matches("(?i).*\\.(ya?ml|json)"));
     boolean hasDirectory =
-        Files.isDirectory(target) || rules.named().stream().anyMatch(Files::isDirectory);
+        Files.isDirectory(target) || rules.paths().stream().anyMatch(Files::isDirectory);
     List<Path> files;
     if (rules.files().size() == 1 && (isFile || !hasDirectory)) {
       files = List.of(target);
@@ -57,7 +57,7 @@ final class RuleOutput {
   List<Path> write(Tuning tuning) throws BadInputException {
     List<RuleSource> edited;
     try {
-      edited = BetterFile.of(rules.sources(), tuning);
+      edited = RuleFileUpdater.of(rules.sources(), tuning);
     } catch (BadFileException e) {
       List<String> problems = new ArrayList<>(List.of(target + ": not written"));
       e.problems().forEach(problem -> problems.add(problem.toString()));
@@ -92,7 +92,7 @@ final class RuleOutput {
   private static Path commonDirectory(RuleFiles rules) {
     List<Path> directories = new ArrayList<>();
     rules.files().forEach(file -> directories.add(parent(file.path())));
-    rules.named().stream()
+    rules.paths().stream()
         .filter(Files::isDirectory)
         .forEach(directory -> directories.add(absolute(directory)));
     Path common = directories.get(0);

@@ -14,7 +14,7 @@ import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.RuleDirectory;
 import dev.skew.serve.cli.input.RuleFiles;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -66,7 +66,10 @@ public final class TestRulesCommand implements Callable<Integer> {
       checks += report.checks();
       failures += report.failures().size();
     }
-    console.out().println(Words.count(checks, "check") + ", " + Words.count(failures, "failure"));
+    console
+        .out()
+        .println(
+            DisplayText.count(checks, "check") + ", " + DisplayText.count(failures, "failure"));
     return failures == 0 ? ExitCode.MET : ExitCode.FAILED;
   }
 
@@ -105,15 +108,15 @@ public final class TestRulesCommand implements Callable<Integer> {
     return tests.run(rules.groups(), rules.merged().skipped());
   }
 
-  /** The files of a pattern beside the file of tests, in the order of their names. */
+  /** The files that match a pattern relative to the test file, sorted by name. */
   private static List<Path> matching(Path file, String pattern)
       throws BadInputException, IOException {
     Path wanted = file.toAbsolutePath().resolveSibling(pattern).normalize();
-    Path folder = wanted.getParent();
+    Path directory = wanted.getParent();
     List<Path> found = new ArrayList<>();
-    if (folder != null && Files.isDirectory(folder)) {
+    if (directory != null && Files.isDirectory(directory)) {
       try (DirectoryStream<Path> matches =
-          Files.newDirectoryStream(folder, String.valueOf(wanted.getFileName()))) {
+          Files.newDirectoryStream(directory, String.valueOf(wanted.getFileName()))) {
         matches.forEach(found::add);
       }
     }

@@ -7,7 +7,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.Gate;
 import dev.skew.rehearse.tune.Requirement;
 import dev.skew.rehearse.tune.RoutineRates;
-import dev.skew.rehearse.tune.RuleBook;
+import dev.skew.rehearse.tune.RuleSet;
 import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.Tuning;
 import dev.skew.rehearse.tune.Tuning.Seeds;
@@ -19,9 +19,9 @@ import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.TuneReport;
 import dev.skew.serve.result.TuneSections;
-import dev.skew.serve.result.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** Judges alert rules by many futures, and looks for better ones. */
+/** Evaluates alert rules over many runs and recommends better settings. */
 @Command(
     name = "tune",
     description = {
@@ -121,13 +121,13 @@ public final class TuneCommand implements Callable<Integer> {
       paramLabel = "PATH",
       description =
           "Write a copy of the rules with the recommendations applied: a file, or a directory for several files.")
-  private @Nullable Path better;
+  private @Nullable Path outputPath;
 
   @Option(
       names = "--report",
       paramLabel = "FILE.html",
       description = "Also write an HTML report with charts.")
-  private @Nullable Path page;
+  private @Nullable Path reportFile;
 
   @Option(
       names = "--export",
@@ -172,28 +172,28 @@ public final class TuneCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    requirePossible();
+    validateOptions();
     Map<String, Double> rates = rates();
     TuneScenarios.Selection selection = scenarios.read(services, console);
     RuleFiles files = read(rules, selection);
     Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
     routes.notes().forEach(console::note);
-    RuleBook book = RuleBook.of(files.merged(), routes);
-    Optional<RuleBook> old =
+    RuleSet ruleSet = RuleSet.of(files.merged(), routes);
+    Optional<RuleSet> old =
         against.isEmpty()
             ? Optional.empty()
-            : Optional.of(RuleBook.of(read(against, selection).merged(), routes));
-    Optional<TuningPlan> plan = scenarios.plan(selection, book, old, console);
+            : Optional.of(RuleSet.of(read(against, selection).merged(), routes));
+    Optional<TuningPlan> plan = scenarios.plan(selection, ruleSet, old, console);
     if (scenarios.isDryRun()) {
       new TuneText(console).write(TuneSections.plan(plan.orElseThrow()));
       return ExitCode.MET;
     }
-    RuleOutput output = better == null ? null : RuleOutput.of(files, better);
+    RuleOutput output = outputPath == null ? null : RuleOutput.of(files, outputPath);
     TuneExport target = export == null ? null : TuneExport.into(export);
     Seeds halves = Seeds.of(seeds().first(), seeds().last());
     Tuner.Setup setup =
-        plan.map(each -> each.setup(book, halves))
-            .orElseGet(() -> Tuner.Setup.of(book, selection.experiments(), halves))
+        plan.map(each -> each.setup(ruleSet, halves))
+            .orElseGet(() -> Tuner.Setup.of(ruleSet, selection.experiments(), halves))
             .rates(rates);
     Tuner tuner = tuner(old.map(setup::against).orElse(setup), selection.profile());
     Tuning tuning = new TuneRunner(tuner, console, services.wallNanos()).run(Threads.count(jobs));
@@ -201,11 +201,11 @@ public final class TuneCommand implements Callable<Integer> {
     TuneReport report =
         TuneReport.of(files.merged(), tuning, gate, plan, selection.profile(), routes);
     format.write(report, isDetailed, console);
-    if (page != null) {
-      TuneExport.write(page, report.html());
+    if (reportFile != null) {
+      TuneExport.write(reportFile, report.html());
     }
     if (output != null) {
-      sayHowToCheck(output.write(tuning), tuning);
+      printValidationHint(output.write(tuning), tuning);
     }
     if (target != null) {
       target.write(tuning, services.runner(), files, console);
@@ -229,7 +229,7 @@ public final class TuneCommand implements Callable<Integer> {
   private Tuner tuner(Tuner.Setup base, MonitoringProfile profile) throws BadInputException {
     Tuner.Setup setup =
         quietSeeds == null ? base : base.quietSeeds(quietSeeds.first(), quietSeeds.last());
-    List<RuleGroup> groups = new ArrayList<>(setup.book().groups());
+    List<RuleGroup> groups = new ArrayList<>(setup.ruleSet().groups());
     setup.old().ifPresent(old -> groups.addAll(old.groups()));
     setup.experiments().stream()
         .limit(1)
@@ -244,30 +244,31 @@ public final class TuneCommand implements Callable<Integer> {
     }
   }
 
-  private void sayHowToCheck(List<Path> written, Tuning tuning) {
+  private void printValidationHint(List<Path> written, Tuning tuning) {
     if (format != TuneFormat.TEXT) {
       return;
     }
-    String target = String.valueOf(written.size() == 1 ? written.get(0) : better);
+    String target = String.valueOf(written.size() == 1 ? written.get(0) : outputPath);
     if (tuning.additions().isEmpty()
         && tuning.rules().stream().allMatch(rule -> rule.advice().isEmpty())) {
       console.out().printf("%nRules written to %s, unchanged.%n", target);
       return;
     }
     StringBuilder options = new StringBuilder();
-    if (!rules.contains(better)) {
-      rules.forEach(path -> options.append(" --against ").append(Words.quoted(path.toString())));
+    if (!rules.contains(outputPath)) {
+      rules.forEach(
+          path -> options.append(" --against ").append(DisplayText.quoted(path.toString())));
     }
     options.append(scenarios.arguments());
-    options.append(routing == null ? "" : " --routing " + Words.quoted(routing.toString()));
-    options.append(routine == null ? "" : " --routine " + Words.quoted(routine));
+    options.append(routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()));
+    options.append(routine == null ? "" : " --routine " + DisplayText.quoted(routine));
     console
         .out()
         .printf(
             "%nRecommended rules written to %s. To validate them on new seeds:%n  %s tune %s%s --seeds %d..%d%n",
             target,
             services.program(),
-            Words.quoted(target),
+            DisplayText.quoted(target),
             options,
             seeds().last() + 1,
             seeds().last() + seeds().count());
@@ -276,23 +277,24 @@ public final class TuneCommand implements Callable<Integer> {
     }
   }
 
-  /** Before the runs, so that a bad path costs nothing. */
-  private static void requireFolderOf(String option, @Nullable Path file) throws BadInputException {
-    Path folder = file == null ? null : file.toAbsolutePath().normalize().getParent();
-    if (file != null && (folder == null || !Files.isDirectory(folder))) {
+  /** Called before the runs, so that a bad path fails fast. */
+  private static void requireParentDirectory(String option, @Nullable Path file)
+      throws BadInputException {
+    Path directory = file == null ? null : file.toAbsolutePath().normalize().getParent();
+    if (file != null && (directory == null || !Files.isDirectory(directory))) {
       throw new BadInputException(option + " " + file + ": directory does not exist");
     }
   }
 
-  private void requirePossible() throws BadInputException {
-    requireFolderOf("--write", better);
-    requireFolderOf("--report", page);
+  private void validateOptions() throws BadInputException {
+    requireParentDirectory("--write", outputPath);
+    requireParentDirectory("--report", reportFile);
     Threads.count(jobs);
     if (scenarios.isDryRun()
         && (!requirements.isEmpty()
             || format != TuneFormat.TEXT
-            || better != null
-            || page != null
+            || outputPath != null
+            || reportFile != null
             || export != null)) {
       throw new BadInputException(
           "--dry-run has no results; remove --require, --format, --write, --report and --export");

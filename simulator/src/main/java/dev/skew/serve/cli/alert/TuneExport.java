@@ -4,15 +4,15 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
-import dev.skew.rehearse.tune.Trial;
 import dev.skew.rehearse.tune.Tuning;
 import dev.skew.rehearse.tune.TuningPlan;
+import dev.skew.rehearse.tune.TuningTrial;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.Export;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.RuleFiles;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,25 +21,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Writes what rules did wrong, so that it can be seen again without this program. */
-record TuneExport(Path folder) {
+/** Exports plans, missed faults and false positives as files; the latter reproduce without Skew. */
+record TuneExport(Path directory) {
 
-  /** Before the runs, so that a bad path costs nothing. */
-  static TuneExport into(Path folder) throws BadInputException {
+  /** Called before the runs, so that a bad path fails fast. */
+  static TuneExport into(Path directory) throws BadInputException {
     try {
-      Files.createDirectories(folder);
-      return new TuneExport(folder);
+      Files.createDirectories(directory);
+      return new TuneExport(directory);
     } catch (IOException e) {
       throw new BadInputException(
-          folder + ": cannot create directory: " + InputFiles.reason(folder, e));
+          directory + ": cannot create directory: " + InputFiles.reason(directory, e));
     }
   }
 
   /** Each scenario of a plan, and under {@code faults} one for each fault on its own. */
   void write(TuningPlan plan, Console console) throws BadInputException {
-    Path single = into(folder.resolve("faults")).folder();
+    Path single = into(directory.resolve("faults")).directory();
     for (PlannedScenario each : plan.scenarios()) {
-      Path file = folder.resolve(each.name() + ".yaml");
+      Path file = directory.resolve(each.name() + ".yaml");
       write(file, each.text());
       for (PlannedFault fault : each.faults()) {
         write(single.resolve(fault.name() + ".yaml"), each.withFaults(List.of(fault)).text());
@@ -47,7 +47,8 @@ record TuneExport(Path folder) {
       console
           .err()
           .println(
-              "plan written; use it with --per-entry --scenario " + Words.quoted(file.toString()));
+              "plan written; use it with --per-entry --scenario "
+                  + DisplayText.quoted(file.toString()));
     }
   }
 
@@ -59,18 +60,18 @@ record TuneExport(Path folder) {
     }
   }
 
-  /** A test for promtool and the telemetry of each mistake. */
+  /** Writes a promtool test and the telemetry for each kind of detection error. */
   void write(Tuning tuning, SimulationRunner runner, RuleFiles rules, Console console)
       throws BadInputException {
-    if (tuning.mistakes().isEmpty()) {
-      console.err().println("no missed faults or false positives to export to " + folder);
+    if (tuning.detectionErrors().isEmpty()) {
+      console.err().println("no missed faults or false positives to export to " + directory);
     }
 
     Set<List<String>> written = new HashSet<>();
-    for (Tuning.Mistake each : tuning.mistakes()) {
-      Trial trial = each.trial();
+    for (Tuning.DetectionError each : tuning.detectionErrors()) {
+      TuningTrial trial = each.trial();
       if (!written.add(List.of(trial.scenario().name(), trial.label()))) {
-        continue; // the first of each kind is enough to learn from
+        continue; // the first of each kind is enough
       }
       Monitoring monitoring = trial.monitoring();
       runner.run(trial.request(), monitoring);
@@ -78,10 +79,10 @@ record TuneExport(Path folder) {
           "%s-%d-%s"
               .formatted(
                   trial.scenario().name(), each.seed(), trial.label().replaceAll("[^\\w-]+", "-"));
-      for (Export.Form form : List.of(Export.Form.PROMTOOL, Export.Form.OPENMETRICS)) {
-        Path file = folder.resolve(form.fileName(name));
+      for (Export.Format form : List.of(Export.Format.PROMTOOL, Export.Format.OPENMETRICS)) {
+        Path file = directory.resolve(form.fileName(name));
         new Export(form, Optional.of(file)).write(monitoring, rules, name);
-        console.err().println("%s: written to %s".formatted(each.what(), file));
+        console.err().println("%s: written to %s".formatted(each.description(), file));
       }
     }
   }

@@ -28,7 +28,7 @@ enum TuneFormat {
   /** Checks are test cases, untested rules are skipped cases, and the text report is the output. */
   private static void junit(TuneReport report, boolean isDetailed, Console console) {
     Map<String, String> failures = new LinkedHashMap<>();
-    report.judged().forEach(each -> failures.put(each.what(), each.failure()));
+    report.gateResults().forEach(each -> failures.put(each.subject(), each.failure()));
     Map<String, String> skipped = new LinkedHashMap<>();
     report
         .untested()

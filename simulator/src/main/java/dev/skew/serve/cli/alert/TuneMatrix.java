@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.rehearse.tune.FaultResponse;
-import dev.skew.rehearse.tune.Figures;
 import dev.skew.rehearse.tune.Tuning;
+import dev.skew.rehearse.tune.TuningFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -45,7 +45,7 @@ record TuneMatrix(List<FaultResponse> rows, Tuning tuning) {
 
   private String paged(FaultResponse row) {
     return row.firstPage(tuning)
-            .map(cell -> Figures.delay(cell.seconds()) + partial(cell))
+            .map(cell -> TuningFormat.delay(cell.seconds()) + partial(cell))
             .orElse(row.level() == FaultResponse.Level.NOT_TESTED ? "not tested" : "never")
         + " ";
   }
@@ -64,7 +64,7 @@ record TuneMatrix(List<FaultResponse> rows, Tuning tuning) {
   }
 
   private static String partial(FaultResponse.Cell cell) {
-    return cell.found().times() < cell.found().of() ? "?" : "";
+    return cell.found().detectedCount() < cell.found().total() ? "?" : "";
   }
 
   private List<String> column(String heading, Function<FaultResponse, String> text) {

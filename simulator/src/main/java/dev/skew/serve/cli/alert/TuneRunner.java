@@ -1,11 +1,11 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.rehearse.tune.Trial;
 import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.Tuning;
+import dev.skew.rehearse.tune.TuningTrial;
+import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
-import dev.skew.serve.cli.console.StudyProgress;
 import dev.skew.serve.cli.console.Sweep;
 import java.util.Iterator;
 import java.util.List;
@@ -21,21 +21,21 @@ final class TuneRunner {
   private final Tuner tuner;
   private final Console console;
   private final LongSupplier wallNanos;
-  private final StudyProgress progress;
+  private final BatchProgress progress;
   private long loggedNanos;
 
   TuneRunner(Tuner tuner, Console console, LongSupplier wallNanos) {
     this.tuner = tuner;
     this.console = console;
     this.wallNanos = wallNanos;
-    this.progress = new StudyProgress(console, tuner.runs(), "run", wallNanos);
+    this.progress = new BatchProgress(console, tuner.runs(), "run", wallNanos);
     this.loggedNanos = wallNanos.getAsLong() - LOG_INTERVAL_NANOS;
   }
 
   Tuning run(int jobs) throws Sweep.RunFailedException, InterruptedException {
     try {
       progress.show();
-      for (List<Trial> batch = tuner.next(); !batch.isEmpty(); batch = tuner.next()) {
+      for (List<TuningTrial> batch = tuner.next(); !batch.isEmpty(); batch = tuner.next()) {
         log();
         run(batch, jobs);
       }
@@ -46,9 +46,9 @@ final class TuneRunner {
     }
   }
 
-  private void run(List<Trial> batch, int jobs)
+  private void run(List<TuningTrial> batch, int jobs)
       throws Sweep.RunFailedException, InterruptedException {
-    Iterator<Trial> finished = batch.iterator();
+    Iterator<TuningTrial> finished = batch.iterator();
     try {
       new Sweep(new SeedRange(0, batch.size() - 1), jobs)
           .run(

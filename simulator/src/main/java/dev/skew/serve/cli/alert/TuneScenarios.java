@@ -4,7 +4,7 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.Experiment;
-import dev.skew.rehearse.tune.RuleBook;
+import dev.skew.rehearse.tune.RuleSet;
 import dev.skew.rehearse.tune.TuningPlan;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
@@ -13,7 +13,7 @@ import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
 import dev.skew.serve.cli.input.ScenarioFile;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,12 +116,12 @@ final class TuneScenarios {
 
   /** The automatic plan, saved if requested; empty if the user gave scenarios. */
   Optional<TuningPlan> plan(
-      Selection selection, RuleBook book, Optional<RuleBook> against, Console console)
+      Selection selection, RuleSet ruleSet, Optional<RuleSet> against, Console console)
       throws BadInputException {
     if (!files.isEmpty()) {
       return Optional.empty();
     }
-    TuningPlan plan = TuningPlan.of(book, against, selection.profile(), selection.model());
+    TuningPlan plan = TuningPlan.of(ruleSet, against, selection.profile(), selection.model());
     try {
       plan = plan.only(faults);
     } catch (IllegalArgumentException e) {
@@ -136,7 +136,7 @@ final class TuneScenarios {
   /** The options with a leading space, for printed commands. */
   String arguments() {
     return files.stream()
-            .map(file -> " --scenario " + Words.quoted(file.toString()))
+            .map(file -> " --scenario " + DisplayText.quoted(file.toString()))
             .collect(Collectors.joining())
         + (isPerEntry ? " --per-entry" : "")
         + (faults.isEmpty() ? "" : " --faults " + String.join(",", faults))

@@ -1,11 +1,11 @@
 package dev.skew.serve.cli.assess;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.ledger.ConflictCounter;
+import dev.skew.rehearse.ledger.ConflictCounts;
 import dev.skew.rehearse.ledger.Decision;
 import dev.skew.rehearse.ledger.Ledger;
 import dev.skew.rehearse.ledger.LedgerJson;
-import dev.skew.rehearse.ledger.Tally;
-import dev.skew.rehearse.ledger.Toll;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -18,7 +18,7 @@ import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.ModelOption;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prices a decision that trades truth for speed. */
+/** Estimates the cost of a decision that trades consistency for speed. */
 @Command(
     name = "debt",
     description = {
@@ -94,7 +94,10 @@ public final class DebtCommand implements Callable<Integer> {
                   decision.applyTo(workload.toString(), text),
                   without.model());
       return Ledger.of(
-          decision, without.duration(), tolls("without", without), tolls("with", with));
+          decision,
+          without.duration(),
+          measureCosts("without", without),
+          measureCosts("with", with));
     } finally {
       console.clearLive();
     }
@@ -111,20 +114,21 @@ public final class DebtCommand implements Callable<Integer> {
     return BuiltIns.find(builtIn, List.of(BuiltIns.Kind.SCENARIO)).orElse(sibling);
   }
 
-  private List<Toll> tolls(String side, Scenario scenario) throws BadInputException {
-    List<Toll> tolls = new ArrayList<>();
+  private List<ConflictCounts> measureCosts(String side, Scenario scenario)
+      throws BadInputException {
+    List<ConflictCounts> costs = new ArrayList<>();
     for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
       console.live("%s the decision, seed %d of %s".formatted(side, seed, seeds.last()));
-      Tally tally = new Tally();
+      ConflictCounter tally = new ConflictCounter();
       Report report = services.runner().run(RunRequest.of(scenario, seed), tally);
       if (report.virtualNanos() < scenario.duration().toNanos()) {
         throw new BadInputException(
             ("%s the decision, seed %d stopped on an invariant violation at %s; list the "
                     + "violation under expect in the scenario")
-                .formatted(side, seed, Words.clock(report.virtualNanos())));
+                .formatted(side, seed, DisplayText.clock(report.virtualNanos())));
       }
-      tolls.add(tally.of(report));
+      costs.add(tally.counts(report));
     }
-    return tolls;
+    return costs;
   }
 }

@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.assess;
 
 import dev.skew.rehearse.ledger.Account;
+import dev.skew.rehearse.ledger.ConflictCounts;
 import dev.skew.rehearse.ledger.Decision;
 import dev.skew.rehearse.ledger.Estimate;
 import dev.skew.rehearse.ledger.Ledger;
-import dev.skew.rehearse.ledger.Toll;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.world.fault.Quantities;
@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A ledger for people: both sides beside each other, each figure above its interval. */
+/** Prints a cost estimate as a table, with and without the decision. */
 final class DebtText {
 
   private final Console console;
@@ -33,16 +33,26 @@ final class DebtText {
     }
     out.println();
     row("", "baseline", "with the decision");
-    both(ledger, "conflicts per day", account -> amount(account.daily(Toll::conflicts)));
-    both(ledger, "manual fixes per day", account -> amount(account.daily(Toll::manualFixes)));
-    both(ledger, "lost updates per day", account -> amount(account.daily(Toll::lostUpdates)));
-    both(ledger, "lost writes per day", account -> amount(account.daily(Toll::lostWrites)));
-    both(ledger, "cost per day", account -> amount(account.dailyCost()));
-    both(
+    compare(
+        ledger, "conflicts per day", account -> amount(account.daily(ConflictCounts::conflicts)));
+    compare(
+        ledger,
+        "manual fixes per day",
+        account -> amount(account.daily(ConflictCounts::manualFixes)));
+    compare(
+        ledger,
+        "lost updates per day",
+        account -> amount(account.daily(ConflictCounts::lostUpdates)));
+    compare(
+        ledger,
+        "lost writes per day",
+        account -> amount(account.daily(ConflictCounts::lostWrites)));
+    compare(ledger, "cost per day", account -> amount(account.dailyCost()));
+    compare(
         ledger,
         "debt after " + Quantities.duration(decision.after()),
         each -> amount(each.totalDebt()));
-    both(ledger, "budget exhausted on", DebtText::bankruptcy);
+    compare(ledger, "budget exhausted on", DebtText::exhaustionDate);
     out.println();
     out.printf(
         "The decision costs %s per day. Brackets show 95 %% confidence intervals over"
@@ -50,12 +60,12 @@ final class DebtText {
         console.paint(Paint.STRONG, amount(ledger.interest())), ledger.with().days().size());
   }
 
-  private void both(Ledger ledger, String what, Function<Account, String> figure) {
-    row(what, figure.apply(ledger.without()), figure.apply(ledger.with()));
+  private void compare(Ledger ledger, String label, Function<Account, String> figure) {
+    row(label, figure.apply(ledger.without()), figure.apply(ledger.with()));
   }
 
-  private void row(String what, String without, String with) {
-    out.println(String.format("%-20s  %-32s  %s", what, without, with).stripTrailing());
+  private void row(String label, String without, String with) {
+    out.println(String.format("%-20s  %-32s  %s", label, without, with).stripTrailing());
   }
 
   private static String amount(Estimate estimate) {
@@ -63,20 +73,20 @@ final class DebtText {
         .formatted(number(estimate.mean()), number(estimate.low()), number(estimate.high()));
   }
 
-  /** Whole numbers from a hundred on; nobody believes more digits. */
+  /** Rounds to whole numbers from 100 on, to avoid false precision. */
   private static String number(double value) {
     return value == 0 || Math.abs(value) >= 100
         ? String.format(Locale.ROOT, "%,.0f", value)
         : String.format(Locale.ROOT, "%.2f", value);
   }
 
-  private static String bankruptcy(Account account) {
+  private static String exhaustionDate(Account account) {
     Estimate cost = account.dailyCost();
     return "%s [%s, %s]"
         .formatted(
-            date(account.bankruptcy(cost.mean())),
-            date(account.bankruptcy(cost.high())),
-            date(account.bankruptcy(cost.low())));
+            date(account.budgetExhaustedOn(cost.mean())),
+            date(account.budgetExhaustedOn(cost.high())),
+            date(account.budgetExhaustedOn(cost.low())));
   }
 
   private static String date(Optional<LocalDate> date) {

@@ -2,15 +2,15 @@ package dev.skew.serve.cli.assess;
 
 import dev.skew.rehearse.scenario.NodeSettings.Profile;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Services;
-import dev.skew.serve.cli.console.StudyProgress;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.system.etcd.fidelity.FidelityReport;
 import dev.skew.system.etcd.fidelity.RecordingException;
-import dev.skew.system.etcd.fidelity.RecordingFolder;
+import dev.skew.system.etcd.fidelity.RecordingSet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class FidelityCommand implements Callable<Integer> {
 
-  private static final int SEEDS_MAX = 10_000;
+  private static final int MAX_SEEDS = 10_000;
 
   private final Services services;
   private final Console console;
@@ -44,7 +44,7 @@ public final class FidelityCommand implements Callable<Integer> {
       paramLabel = "DIR",
       arity = "0..1",
       description = "Directory of recorded CSV files (default: the built-in recordings).")
-  private @Nullable Path folder;
+  private @Nullable Path directory;
 
   @Option(
       names = "--machines",
@@ -81,23 +81,23 @@ public final class FidelityCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    if (seeds < 1 || seeds > SEEDS_MAX) {
-      throw new BadInputException("--seeds must be between 1 and " + SEEDS_MAX + ", got " + seeds);
+    if (seeds < 1 || seeds > MAX_SEEDS) {
+      throw new BadInputException("--seeds must be between 1 and " + MAX_SEEDS + ", got " + seeds);
     }
     int threads = Threads.count(jobs);
     Profile profile = profile();
-    RecordingFolder recordings = read();
+    RecordingSet recordings = read();
 
-    StudyProgress progress =
-        new StudyProgress(
+    BatchProgress progress =
+        new BatchProgress(
             console, recordings.experiments().size(), "experiment", services.wallNanos());
     progress.show();
     FidelityReport report =
         services.study().run(recordings, profile, seeds, threads, progress::onDone);
     console.clearLive();
 
-    String answer = format.isJson() ? report.toJson() : report.toText();
-    console.out().println(answer.strip());
+    String output = format.isJson() ? report.toJson() : report.toText();
+    console.out().println(output.strip());
     return report.passes() ? ExitCode.MET : ExitCode.FAILED;
   }
 
@@ -112,18 +112,18 @@ public final class FidelityCommand implements Callable<Integer> {
         "--machines must be one of " + String.join(", ", names) + ", got '" + machines + "'");
   }
 
-  private RecordingFolder read() throws BadInputException {
-    RecordingFolder recordings;
+  private RecordingSet read() throws BadInputException {
+    RecordingSet recordings;
     try {
-      recordings = folder == null ? RecordingFolder.builtIn() : RecordingFolder.read(folder);
+      recordings = directory == null ? RecordingSet.builtIn() : RecordingSet.read(directory);
     } catch (RecordingException e) {
       throw new BadInputException(e.problems());
     }
     if (only == null) {
       return recordings;
     }
-    RecordingFolder some = recordings.only(only);
-    if (some.experiments().isEmpty()) {
+    RecordingSet selected = recordings.only(only);
+    if (selected.experiments().isEmpty()) {
       List<String> names = recordings.experiments().stream().map(each -> each.name()).toList();
       throw new BadInputException(
           "--only: no experiment name contains '"
@@ -131,6 +131,6 @@ public final class FidelityCommand implements Callable<Integer> {
               + "'; available experiments:\n  "
               + String.join("\n  ", names));
     }
-    return some;
+    return selected;
   }
 }

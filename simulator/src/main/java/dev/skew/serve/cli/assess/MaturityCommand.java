@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Tells how ready a team is. */
+/** Scores a team's readiness. */
 @Command(
     name = "maturity",
     description = {
@@ -71,12 +71,12 @@ public final class MaturityCommand implements Callable<Integer> {
     }
     String text = InputFiles.text(file, "a list of answers");
     Answers read = Answers.read(file.toString(), text);
-    return remote.isNamed()
+    return remote.isSpecified()
         ? remote.openServer(console).put("/api/maturity/answers", text)
         : json(Maturity.of(List.of(), read, Instant.EPOCH));
   }
 
-  /** As a server would answer. */
+  /** The same JSON that a server returns. */
   private static JsonNode json(Maturity maturity) {
 
     try {

@@ -5,13 +5,11 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import java.util.Locale;
 
-/** A score for a terminal: what there is, who says so, and what earns the next point. */
+/** Prints a maturity score with each item's evidence and next step. */
 record MaturityText(Console console) {
 
   /**
-   * Prints a score.
-   *
-   * @param score as a server tells it
+   * @param score in the server's JSON format
    */
   void write(JsonNode score) {
     console
@@ -28,7 +26,7 @@ record MaturityText(Console console) {
       if (!item.path("area").asText().equals(area)) {
         area = item.path("area").asText();
         console.out().println();
-        console.out().println(console.paint(Paint.STRONG, capitalised(area)));
+        console.out().println(console.paint(Paint.STRONG, capitalized(area)));
       }
       item(item);
     }
@@ -69,7 +67,7 @@ record MaturityText(Console console) {
     }
   }
 
-  private static String capitalised(String word) {
+  private static String capitalized(String word) {
     return word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
   }
 }

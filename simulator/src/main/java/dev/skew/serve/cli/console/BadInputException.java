@@ -3,7 +3,7 @@ package dev.skew.serve.cli.console;
 import dev.skew.kernel.text.BadFileException;
 import java.util.List;
 
-/** What the user gave cannot be used; each problem says where, what, and what would be right. */
+/** Thrown for invalid user input; each problem gives its location, the error and a fix. */
 public final class BadInputException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -5,28 +5,27 @@ import java.io.InputStream;
 import java.io.PrintStream;
 
 /**
- * Where answers, and words about them, go. Both output streams are unbuffered.
+ * The standard streams and terminal capabilities. Both output streams are unbuffered.
  *
- * @param in what is typed, or piped in
- * @param out answers
- * @param err everything else: problems, progress
- * @param colours whether a person looks at {@code out} and wants colours
- * @param isLive whether a person looks at {@code err}, so that a line may be written over
- * @param isTyped whether a person types what {@code in} gives, and waits for a prompt
+ * @param out results
+ * @param err errors and progress
+ * @param colors whether {@code out} is a terminal with colors enabled
+ * @param isLive whether {@code err} is a terminal, so that a line can be overwritten
+ * @param isInteractive whether {@code in} is a terminal, so that a prompt is needed
  * @param columns width of the terminal on {@code out}; 0 for a file or a pipe
  */
 public record Console(
     InputStream in,
     PrintStream out,
     PrintStream err,
-    boolean colours,
+    boolean colors,
     boolean isLive,
-    boolean isTyped,
+    boolean isInteractive,
     int columns) {
 
   private static final String CLEAR_LINE = "\r\u001b[K";
 
-  /** Writes a line over the one before it, where somebody watches. */
+  /** Overwrites the progress line, if standard error is a terminal. */
   public void live(String text) {
     if (isLive) {
       err.print(CLEAR_LINE + text);
@@ -34,7 +33,7 @@ public record Console(
     }
   }
 
-  /** Takes the live line away before something else is written. */
+  /** Clears the progress line before other output. */
   public void clearLive() {
     live("");
   }
@@ -68,10 +67,10 @@ public record Console(
   }
 
   public String paint(Paint paint, String text) {
-    return colours ? "\u001b[" + paint.code + "m" + text + "\u001b[0m" : text;
+    return colors ? "\u001b[" + paint.code + "m" + text + "\u001b[0m" : text;
   }
 
-  /** Colours that can be told apart on dark and on light ground. */
+  /** Colors that are legible on dark and light backgrounds. */
   public enum Paint {
     GOOD("32"),
     BAD("31"),

@@ -4,8 +4,8 @@ import dev.skew.observe.dashboard.DashboardText;
 import dev.skew.observe.dashboard.Severity;
 import dev.skew.serve.cli.console.Console.Paint;
 
-/** Dashboards in the colours of a terminal that has some. */
-public record ConsoleInk(Console console) implements DashboardText.Ink {
+/** Colors dashboard text for the console. */
+public record ConsoleInk(Console console) implements DashboardText.Styler {
 
   @Override
   public String title(String text) {

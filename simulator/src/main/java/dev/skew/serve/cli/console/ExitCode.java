@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.console;
 
-/** What the process tells whoever started it. */
+/** The exit codes of the process. */
 public final class ExitCode {
 
   public static final int MET = 0;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.serve.result.FinishedRun;
-import dev.skew.serve.result.Results;
+import dev.skew.serve.result.ResultWriter;
 import dev.skew.serve.result.RunJson;
 import dev.skew.serve.result.SweepSummary;
 import java.io.IOException;
@@ -14,8 +14,8 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 
-/** Results for programs: one JSON object a line. */
-public final class JsonResults implements Results {
+/** Writes results as JSON, one object per line. */
+public final class JsonResults implements ResultWriter {
 
   private static final JsonFactory JSON =
       JsonFactory.builder().enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN).build();
@@ -24,9 +24,7 @@ public final class JsonResults implements Results {
   private final String replayCommand;
 
   /**
-   * Writes to {@code out}.
-   *
-   * @param replayCommand runs one seed of a sweep again, when the seed is put behind it
+   * @param replayCommand reproduces a run of a sweep when the seed is appended
    */
   public JsonResults(PrintStream out, String replayCommand) {
     this.out = out;
@@ -34,7 +32,7 @@ public final class JsonResults implements Results {
   }
 
   @Override
-  public void single(FinishedRun run) {
+  public void writeSingle(FinishedRun run) {
     line(
         json -> {
           RunJson.write(json, run);
@@ -43,12 +41,12 @@ public final class JsonResults implements Results {
   }
 
   @Override
-  public void ofSweep(FinishedRun run) {
+  public void writeSweepRun(FinishedRun run) {
     line(json -> RunJson.write(json, run));
   }
 
   @Override
-  public void summary(SweepSummary summary) {
+  public void writeSummary(SweepSummary summary) {
     line(
         json -> {
           json.writeObjectFieldStart("summary");
@@ -65,9 +63,9 @@ public final class JsonResults implements Results {
           } else {
             json.writeNullField("firstFailingSeed");
           }
-          json.writeBooleanField("interrupted", !summary.isWhole());
+          json.writeBooleanField("interrupted", !summary.isComplete());
           json.writeObjectFieldStart("criteria");
-          for (SweepSummary.Judged criterion : summary.criteria()) {
+          for (SweepSummary.CriterionCounts criterion : summary.criteria()) {
             json.writeObjectFieldStart(criterion.name());
             json.writeNumberField("met", criterion.count(Judgement.MET));
             json.writeNumberField("notMet", criterion.count(Judgement.NOT_MET));
@@ -76,7 +74,7 @@ public final class JsonResults implements Results {
           }
           json.writeEndObject();
           json.writeArrayFieldStart("someSeed");
-          for (Map.Entry<String, Integer> expectation : summary.metInSome().entrySet()) {
+          for (Map.Entry<String, Integer> expectation : summary.someSeedHits().entrySet()) {
             json.writeStartObject();
             json.writeStringField("what", expectation.getKey());
             json.writeBooleanField("met", expectation.getValue() > 0);

@@ -1,16 +1,16 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.serve.result.JunitResults;
-import dev.skew.serve.result.Results;
+import dev.skew.serve.result.ResultWriter;
 import java.util.Locale;
 
-/** For whom results are written. */
+/** The output formats of run results. */
 public enum OutputFormat {
   TEXT,
   JSON,
   JUNIT;
 
-  public Results results(Console console, String replayCommand) {
+  public ResultWriter results(Console console, String replayCommand) {
     return switch (this) {
       case TEXT -> new TextResults(console, replayCommand);
       case JSON -> new JsonResults(console.out(), replayCommand);
@@ -18,7 +18,7 @@ public enum OutputFormat {
     };
   }
 
-  /** As it is typed. */
+  /** The option value. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

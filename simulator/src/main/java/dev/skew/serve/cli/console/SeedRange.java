@@ -4,10 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
-/** Seeds from the first to the last, both included. */
+/** An inclusive range of seeds. */
 public record SeedRange(long first, long last) {
 
-  static final long COUNT_MAX = 1_000_000;
+  static final long MAX_COUNT = 1_000_000;
 
   private static final Pattern FORM = Pattern.compile("(-?\\d{1,18})\\.\\.(-?\\d{1,18})");
 
@@ -27,9 +27,9 @@ public record SeedRange(long first, long last) {
       throw new TypeConversionException(
           "'" + text + "' ends before it starts; use " + range.last + ".." + range.first);
     }
-    if (range.count() > COUNT_MAX) {
+    if (range.count() > MAX_COUNT) {
       throw new TypeConversionException(
-          "'" + text + "' has " + range.count() + " seeds; the limit is " + COUNT_MAX);
+          "'" + text + "' has " + range.count() + " seeds; the limit is " + MAX_COUNT);
     }
     return range;
   }

@@ -8,17 +8,17 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.system.etcd.fidelity.FidelityReport;
-import dev.skew.system.etcd.fidelity.RecordingFolder;
+import dev.skew.system.etcd.fidelity.RecordingSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands stand on.
+ * The dependencies of the commands.
  *
  * @param version of this program
  * @param program how it was started, for commands that the user may copy
- * @param wallNanos the machine's clock, only for saying how long something took
+ * @param wallNanos the wall clock, only for measuring elapsed time
  */
 public record Services(
     SimulationRunner runner,
@@ -33,11 +33,11 @@ public record Services(
   public interface ScenarioParser {
 
     /**
-     * Understands a scenario.
+     * Parses a scenario.
      *
      * @param file its name, for messages
      * @param model overrides the file's own; null for no override
-     * @throws BadInputException with everything that is wrong with it
+     * @throws BadInputException with all its problems
      */
     Scenario parse(String file, String text, @Nullable Model model) throws BadInputException;
   }
@@ -47,7 +47,7 @@ public record Services(
   public interface Study {
 
     FidelityReport run(
-        RecordingFolder folder,
+        RecordingSet recordings,
         NodeSettings.Profile machines,
         int seeds,
         int jobs,
@@ -56,7 +56,7 @@ public record Services(
 
   /** Runs a simulation and measures its wall time. */
   public FinishedRun run(RunRequest request, RunListener listener) {
-    long beganNanos = wallNanos.getAsLong();
-    return new FinishedRun(runner.run(request, listener), wallNanos.getAsLong() - beganNanos);
+    long startNanos = wallNanos.getAsLong();
+    return new FinishedRun(runner.run(request, listener), wallNanos.getAsLong() - startNanos);
   }
 }

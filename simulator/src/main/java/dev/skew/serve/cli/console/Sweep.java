@@ -9,12 +9,12 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
- * Runs many seeds, several at a time, and hands the results on in the order of the seeds. Each run
- * stays on one thread; what it computes does not depend on how many run beside it.
+ * Runs seeds in parallel and delivers the results in seed order. Each run stays on one thread, and
+ * its result does not depend on the parallelism.
  */
 public final class Sweep {
 
-  /** Finished runs that wait for a slower one before them: enough to keep every thread busy. */
+  /** Runs submitted ahead of the oldest unfinished one, enough to keep every thread busy. */
   private static final int AHEAD_PER_JOB = 8;
 
   private final SeedRange seeds;
@@ -26,11 +26,11 @@ public final class Sweep {
   }
 
   /**
-   * Runs all seeds, or as many as are wanted.
+   * Runs all seeds unless stopped early.
    *
-   * @param run does one of them, on a thread of the sweep
-   * @param accept gets each result, on the calling thread, and says whether to go on
-   * @throws RunFailedException when a run could not be brought to its end
+   * @param run runs one seed, on a worker thread
+   * @param accept receives each result on the calling thread; false stops the sweep
+   * @throws RunFailedException if a run throws
    */
   public <T> void run(LongFunction<T> run, Predicate<T> accept)
       throws RunFailedException, InterruptedException {
@@ -38,13 +38,13 @@ public final class Sweep {
     try {
       Deque<Pending<T>> pending = new ArrayDeque<>();
       long next = seeds.first();
-      boolean wanted = true;
-      while (wanted && (next <= seeds.last() || !pending.isEmpty())) {
+      boolean shouldContinue = true;
+      while (shouldContinue && (next <= seeds.last() || !pending.isEmpty())) {
         while (next <= seeds.last() && pending.size() < jobs * AHEAD_PER_JOB) {
           long seed = next++;
           pending.add(new Pending<>(seed, threads.submit(() -> run.apply(seed))));
         }
-        wanted = accept.test(pending.remove().await());
+        shouldContinue = accept.test(pending.remove().await());
       }
     } finally {
       threads.shutdownNow();
@@ -62,7 +62,7 @@ public final class Sweep {
     }
   }
 
-  /** A run that ended in an error of ours. */
+  /** Thrown when a run fails with an internal error. */
   public static final class RunFailedException extends Exception {
 
     private static final long serialVersionUID = 1L;

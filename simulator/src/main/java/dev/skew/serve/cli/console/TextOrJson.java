@@ -2,7 +2,7 @@ package dev.skew.serve.cli.console;
 
 import picocli.CommandLine.Option;
 
-/** For whom a command writes: for people, or for their programs. */
+/** The {@code --format} option of commands that print text or JSON. */
 public final class TextOrJson {
 
   private enum Format {

@@ -14,11 +14,11 @@ import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.report.ReportText;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.JsonNumbers;
-import dev.skew.serve.result.Results;
+import dev.skew.serve.result.ResultWriter;
 import dev.skew.serve.result.SweepSummary;
-import dev.skew.serve.result.Words;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
@@ -27,8 +27,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Results for people: the history first, then what was expected of it, the verdict last. */
-public final class TextResults implements Results {
+/** Prints results as text: the timeline, then the expectations, then the verdict. */
+public final class TextResults implements ResultWriter {
 
   private static final String SEVERITY = "severity";
 
@@ -37,9 +37,7 @@ public final class TextResults implements Results {
   private final String replayCommand;
 
   /**
-   * Writes to {@code console}.
-   *
-   * @param replayCommand runs one seed of a sweep again, when the seed is put behind it
+   * @param replayCommand reproduces a run of a sweep when the seed is appended
    */
   public TextResults(Console console, String replayCommand) {
     this.console = console;
@@ -48,7 +46,7 @@ public final class TextResults implements Results {
   }
 
   @Override
-  public void single(FinishedRun run) {
+  public void writeSingle(FinishedRun run) {
     Report report = run.report();
     out.println(console.paint(Paint.STRONG, report.scenario()) + ", seed " + report.seed());
     timeline(report.timeline());
@@ -61,7 +59,7 @@ public final class TextResults implements Results {
   }
 
   @Override
-  public void ofSweep(FinishedRun run) {
+  public void writeSweepRun(FinishedRun run) {
     Report report = run.report();
     console.clearLive();
     out.printf(
@@ -70,27 +68,27 @@ public final class TextResults implements Results {
   }
 
   @Override
-  public void summary(SweepSummary summary) {
+  public void writeSummary(SweepSummary summary) {
     console.clearLive();
     summary
         .firstFailingSeed()
         .ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
     out.println();
-    if (!summary.isWhole()) {
+    if (!summary.isComplete()) {
       out.printf(
           Locale.ROOT,
           "Stopped early: %,d of %,d runs completed.%n",
           summary.runs(),
-          summary.asked());
+          summary.plannedRuns());
     }
     out.printf(
         Locale.ROOT,
         "%s: %,d passed, %,d failed.%n",
-        Words.count(summary.runs(), "run"),
+        DisplayText.count(summary.runs(), "run"),
         summary.passed(),
         summary.failed());
     summary
-        .metInSome()
+        .someSeedHits()
         .forEach(
             (what, met) ->
                 out.printf(
@@ -98,9 +96,9 @@ public final class TextResults implements Results {
                     met > 0
                         ? console.paint(Paint.GOOD, "met    ")
                         : console.paint(Paint.BAD, "not met"),
-                    Words.count(met, "run"),
+                    DisplayText.count(met, "run"),
                     what));
-    for (SweepSummary.Judged criterion : summary.criteria()) {
+    for (SweepSummary.CriterionCounts criterion : summary.criteria()) {
       out.printf(
           Locale.ROOT,
           "  %s: met in %,d, not met in %,d, not applicable in %,d%n",
@@ -125,7 +123,8 @@ public final class TextResults implements Results {
     out.println();
     out.println("Timeline");
     timeline.forEach(
-        each -> out.printf("  %11s  %s%n", Words.clock(each.atNanos()), marked(console, each)));
+        each ->
+            out.printf("  %11s  %s%n", DisplayText.clock(each.atNanos()), marked(console, each)));
   }
 
   /** The text of an entry, after the mark of its level. */
@@ -148,12 +147,12 @@ public final class TextResults implements Results {
       OptionalLong fired = each.firedAtMillis();
       out.printf(
           "  %11s %11s %11s  %-5s %s%s%n",
-          Words.clock(alerts.nanosAt(each.activeAtMillis())),
+          DisplayText.clock(alerts.nanosAt(each.activeAtMillis())),
           clock(alerts, fired),
           clock(alerts, each.endedAtMillis()),
           each.labels().get(SEVERITY),
           console.paint(fired.isPresent() ? Paint.BAD : Paint.FAINT, each.alertName()),
-          about(each.labels()));
+          instanceLabels(each.labels()));
     }
     pages(alerts);
   }
@@ -172,20 +171,20 @@ public final class TextResults implements Results {
     page.alerts().forEach(each -> names.add(each.labels().get(AlertTransition.ALERT_NAME)));
     out.printf(
         "  %11s  %s notified of %s%n",
-        Words.clock(alerts.nanosAt(page.atMillis())),
+        DisplayText.clock(alerts.nanosAt(page.atMillis())),
         console.paint(Paint.STRONG, page.receiver()),
         String.join(", ", names));
   }
 
-  /** What tells it from others of its name: not whom it is for. */
-  private static String about(Labels labels) {
-    String about =
+  /** The labels that identify an alert instance, without the routing labels. */
+  private static String instanceLabels(Labels labels) {
+    String text =
         labels.without(Set.of(AlertTransition.ALERT_NAME, SEVERITY, "team", "region")).toString();
-    return about.equals("{}") ? "" : about;
+    return text.equals("{}") ? "" : text;
   }
 
   private static String clock(AlertHistory alerts, OptionalLong millis) {
-    return millis.isPresent() ? Words.clock(alerts.nanosAt(millis.getAsLong())) : "-";
+    return millis.isPresent() ? DisplayText.clock(alerts.nanosAt(millis.getAsLong())) : "-";
   }
 
   private void violations(Report report) {
@@ -200,7 +199,7 @@ public final class TextResults implements Results {
     for (ViolationReport violation : violations) {
       out.printf(
           "  %11s  %s: %s%n",
-          Words.clock(violation.atNanos()),
+          DisplayText.clock(violation.atNanos()),
           console.paint(Paint.WORST, violation.invariant()),
           violation.detail().replace("\n", "\n               "));
       for (String event : violation.lastEvents()) {
@@ -268,7 +267,7 @@ public final class TextResults implements Results {
         JsonNumbers.roundedSeconds(report.virtualNanos()).toPlainString(),
         wallSeconds,
         virtualSeconds / wallSeconds,
-        Words.count(report.events(), "event"));
+        DisplayText.count(report.events(), "event"));
   }
 
   private String metWord(ExpectationResult expectation) {

@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.console;
 
-import dev.skew.rehearse.search.Crew;
+import dev.skew.rehearse.search.BatchExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -11,10 +11,10 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Several runs of a search at a time. */
-public final class Threads implements Crew, AutoCloseable {
+/** A thread pool for the parallel runs of a search. */
+public final class Threads implements BatchExecutor, AutoCloseable {
 
-  private static final int JOBS_MAX = 256;
+  private static final int MAX_JOBS = 256;
 
   private final ExecutorService threads;
 
@@ -24,8 +24,8 @@ public final class Threads implements Crew, AutoCloseable {
 
   /** The number of threads for the value of {@code --jobs}. */
   public static int count(@Nullable Integer jobs) throws BadInputException {
-    if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
-      throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
+    if (jobs != null && (jobs < 1 || jobs > MAX_JOBS)) {
+      throw new BadInputException("--jobs must be between 1 and " + MAX_JOBS + ", got " + jobs);
     }
     return jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
   }
@@ -34,7 +34,7 @@ public final class Threads implements Crew, AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      // The process is ending by an interrupt, and the hook is at work already.
+      // The JVM is shutting down, so the hook is already running.
     }
   }
 
@@ -49,9 +49,9 @@ public final class Threads implements Crew, AutoCloseable {
   }
 
   @Override
-  public <T> List<T> all(List<Supplier<T>> work) {
+  public <T> List<T> runAll(List<Supplier<T>> tasks) {
     List<Future<T>> pending = new ArrayList<>();
-    work.forEach(each -> pending.add(threads.submit(each::get)));
+    tasks.forEach(each -> pending.add(threads.submit(each::get)));
     List<T> results = new ArrayList<>();
     for (Future<T> each : pending) {
       results.add(result(each));

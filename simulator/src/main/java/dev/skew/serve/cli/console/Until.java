@@ -4,16 +4,14 @@ import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;
 
-/** A virtual instant as the user named it, counted from the start of a run. */
+/** A virtual time given by the user, from the start of a run. */
 public record Until(Duration sinceStart) {
 
   public long nanos() {
     return sinceStart.toNanos();
   }
 
-  /**
-   * Refuses an instant at which the scenario does not run, in the name of the option that gave it.
-   */
+  /** Rejects a time outside the scenario, naming the option in the error. */
   public void requireWithin(Duration duration, String option) throws BadInputException {
     if (sinceStart.isZero() || sinceStart.compareTo(duration) > 0) {
       throw new BadInputException(
@@ -25,7 +23,7 @@ public record Until(Duration sinceStart) {
     }
   }
 
-  /** As it can be typed. */
+  /** The option value. */
   @Override
   public String toString() {
     return Quantities.duration(sinceStart);

@@ -1,4 +1,4 @@
-/** What all commands share: the console, exit codes, output formats and progress lines. */
+/** Shared by all commands: the console, exit codes, output formats and progress lines. */
 @NullMarked
 package dev.skew.serve.cli.console;
 

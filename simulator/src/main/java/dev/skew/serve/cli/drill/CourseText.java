@@ -6,7 +6,7 @@ import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.course.Level;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.training.Attempt;
 import dev.skew.serve.training.DrillTool;
 import dev.skew.serve.training.Progress;
@@ -16,7 +16,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 
-/** What {@code skew train} prints around a drill. */
+/** The output of {@code skew train} before and after a drill. */
 final class CourseText {
 
   private final Console console;
@@ -34,7 +34,7 @@ final class CourseText {
   void introduce(String briefing) {
     out.println(briefing);
     for (DrillTool tool : DrillTool.values()) {
-      out.printf("  %-9s %s%n", tool.label(), tool.about());
+      out.printf("  %-9s %s%n", tool.label(), tool.description());
     }
     out.printf("  %-9s %s%n%n", "help", "list the tools; Tab completes commands and names");
     out.println("The clock is running. You will be paged here.");
@@ -92,9 +92,9 @@ final class CourseText {
     return new DrillText(console).painted(best.medal())
         + (seconds == null
             ? ""
-            : " in " + Words.shortClock((long) Math.ceil(seconds) * SimTime.SECOND))
+            : " in " + DisplayText.shortClock((long) Math.ceil(seconds) * SimTime.SECOND))
         + ", "
-        + Words.count(result.attempts(), "attempt");
+        + DisplayText.count(result.attempts(), "attempt");
   }
 
   void overview(List<Progress> trainees) {

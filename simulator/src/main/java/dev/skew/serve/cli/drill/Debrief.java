@@ -9,15 +9,15 @@ import java.util.List;
 /**
  * The result of a course drill.
  *
- * @param path what the trainee typed
- * @param reference what the reference responder runs in the same incident
+ * @param path the trainee's commands
+ * @param reference the reference responder's commands in the same incident
  */
 record Debrief(
     CourseDrill drill,
     long seed,
     Score score,
-    List<DrillScript.Typed> path,
-    List<DrillScript.Typed> reference) {
+    List<DrillScript.ShellLine> path,
+    List<DrillScript.ShellLine> reference) {
 
   boolean passes() {
     return score.medal() != Medal.FAIL;

@@ -39,7 +39,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lives through a drill in which everything that is said and done was written down beforehand. */
+/** Runs a scripted drill, or starts or joins a live one on a server. */
 @Command(
     name = "drill",
     description = {
@@ -118,7 +118,7 @@ public final class DrillCommand implements Callable<Integer> {
       throw new BadInputException(
           "--report must end in .html, .md, .json or .jsonl, got " + reviewFile);
     }
-    if (remote.isNamed()) {
+    if (remote.isSelected()) {
       if (recording != null || script != null) {
         throw new BadInputException("--recording and --script cannot be used with a live drill");
       }
@@ -126,11 +126,11 @@ public final class DrillCommand implements Callable<Integer> {
         throw new BadInputException("--responder cannot be used with a live drill");
       }
       if (scenario != null) {
-        return remote.begin(console, scenario, seed == null ? 1 : seed, model.value(), options);
+        return remote.start(console, scenario, seed == null ? 1 : seed, model.value(), options);
       }
       model.requireAbsent();
       options.requireAbsentForSandbox();
-      return remote.takePart(console, format.isJson(), reviewFile);
+      return remote.participate(console, format.isJson(), reviewFile);
     }
     return playLocally(reviewFile);
   }
@@ -139,7 +139,7 @@ public final class DrillCommand implements Callable<Integer> {
     InputRun input = options.apply(input(), console);
     AlertingConfig alerting = options.alerting(input, console);
     PlayedDrill drill = play(input, alerting);
-    List<DrillScript.Typed> reference =
+    List<DrillScript.ShellLine> reference =
         format.isJson() && reviewFile == null ? List.of() : Responder.reference(drill.request());
     console.clearLive();
     boolean diverged = input.reportDivergence(services, console);
@@ -181,7 +181,7 @@ public final class DrillCommand implements Callable<Integer> {
     DrillScript playbook = playbook(base.scenario());
     boolean isReplay = playbook.typed().isEmpty() && request.equals(base);
     return PlayedDrill.of(
-        base, playbook, alerting, isReplay ? input.comparing(base, progress) : progress);
+        base, playbook, alerting, isReplay ? input.withComparison(base, progress) : progress);
   }
 
   private Responder readResponder(Path file) throws BadInputException {
@@ -196,11 +196,11 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private void write(
-      PlayedDrill drill, AlertingConfig alerting, List<DrillScript.Typed> reference, Path file)
+      PlayedDrill drill, AlertingConfig alerting, List<DrillScript.ShellLine> reference, Path file)
       throws BadInputException {
-    boolean tellsWorths = !file.toString().endsWith(".jsonl");
+    boolean includesImpact = !file.toString().endsWith(".jsonl");
     Review written =
-        Review.of(services.runner(), drill.request(), drill.log(), alerting, tellsWorths)
+        Review.of(services.runner(), drill.request(), drill.log(), alerting, includesImpact)
             .withReference(reference);
     InputFiles.write(file, text(file, written));
     if (!format.isJson()) {
@@ -237,13 +237,13 @@ public final class DrillCommand implements Callable<Integer> {
     return RecordingFile.read(Objects.requireNonNull(recording)).open(services, console);
   }
 
-  private DrillScript playbook(Scenario played) throws BadInputException {
+  private DrillScript playbook(Scenario target) throws BadInputException {
     Path file = script;
     if (file == null) {
       return DrillScript.IDLE;
     }
     try {
-      return DrillScript.read(file.toString(), InputFiles.scriptText(file), played);
+      return DrillScript.read(file.toString(), InputFiles.scriptText(file), target);
     } catch (DrillSyntaxException e) {
       throw new BadInputException(e.problems());
     }

@@ -1,22 +1,22 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.drill.DrillScript.Typed;
+import dev.skew.rehearse.drill.DrillOutcome;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
+import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.Hints.Hint;
-import dev.skew.rehearse.drill.Mark;
 import dev.skew.rehearse.drill.Medal;
-import dev.skew.rehearse.drill.Outcome;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A drill's score as people read it. */
+/** Prints a drill's score as text. */
 public final class DrillText {
 
   private static final int COLUMN_WIDTH = 48;
@@ -29,7 +29,7 @@ public final class DrillText {
     this.out = console.out();
   }
 
-  void write(PlayedDrill drill, Score score, List<Typed> reference) {
+  void write(PlayedDrill drill, Score score, List<ShellLine> reference) {
     Report report = drill.report();
     scorecard(score);
     failures(drill);
@@ -48,7 +48,7 @@ public final class DrillText {
   }
 
   /** Prints a drill's own explanation, and the trainee's commands beside the reference ones. */
-  public void debrief(List<String> explanation, List<Typed> path, List<Typed> reference) {
+  public void debrief(List<String> explanation, List<ShellLine> path, List<ShellLine> reference) {
     if (!explanation.isEmpty()) {
       out.printf("%nWhat happened");
     }
@@ -69,9 +69,9 @@ public final class DrillText {
     }
   }
 
-  private static List<String> column(String title, List<Typed> path) {
+  private static List<String> column(String title, List<ShellLine> path) {
     List<String> lines = new ArrayList<>(List.of(title));
-    for (Typed step : path) {
+    for (ShellLine step : path) {
       long seconds = step.atNanos() / SimTime.SECOND;
       String time = "%4d:%02d  ".formatted(seconds / 60, seconds % 60);
       for (String part : wrapped(step.line(), COLUMN_WIDTH - time.length())) {
@@ -97,8 +97,9 @@ public final class DrillText {
   }
 
   private void scorecard(Score score) {
-    for (Score.OfFault each : score.faults()) {
-      out.printf("%10s  %s%n", Words.clock(each.fault().beganNanos()), each.fault().what().label());
+    for (Score.FaultScore each : score.faults()) {
+      out.printf(
+          "%10s  %s%n", DisplayText.clock(each.fault().startNanos()), each.fault().what().label());
       String nodes = String.join(", ", each.fault().nodes());
       out.println(
           "            " + each.fault().command() + (nodes.isEmpty() ? "" : "  [" + nodes + "]"));
@@ -106,29 +107,29 @@ public final class DrillText {
       mark("resolution", each.resolution());
       out.println();
     }
-    score.calm().ifPresent(mark -> mark("diagnosis", mark));
+    score.noFaultDiagnosis().ifPresent(mark -> mark("diagnosis", mark));
     score.dataLoss().ifPresent(mark -> mark("data loss", mark));
     score.outcome().ifPresent(this::outcome);
     if (!score.claims().isEmpty() || !score.hints().isEmpty()) {
       out.println();
       out.println("Claims and hints");
     }
-    for (Score.Judged each : score.claims()) {
+    for (Score.CheckedClaim each : score.claims()) {
       out.printf(
           "%10s  %-9s  %s: %s%n",
-          Words.clock(each.claim().atNanos()),
-          each.isRight() ? "correct" : "incorrect",
+          DisplayText.clock(each.claim().atNanos()),
+          each.isCorrect() ? "correct" : "incorrect",
           each.claim().who(),
           each.claim().line());
     }
     for (Hint hint : score.hints()) {
       out.printf(
           "%10s  hint       %s: %s%n",
-          Words.clock(hint.asked().atNanos()), hint.asked().who(), hint.text());
+          DisplayText.clock(hint.request().atNanos()), hint.request().who(), hint.text());
     }
   }
 
-  private void outcome(Outcome outcome) {
+  private void outcome(DrillOutcome outcome) {
     mark("harm", outcome.harm().mark());
     if (!outcome.figures().isEmpty()) {
       out.println();
@@ -141,21 +142,21 @@ public final class DrillText {
     }
   }
 
-  /** Who wrote a script wants to know which of its lines did nothing. */
+  /** Lists the failed commands, for the script's author. */
   private void failures(PlayedDrill drill) {
-    List<PlayedDrill.Answer> failed =
+    List<PlayedDrill.LineResult> failed =
         drill.answers().stream().filter(each -> each.answer().exitCode() != 0).toList();
     if (!failed.isEmpty()) {
       out.println();
       out.println("Failed commands");
     }
-    for (PlayedDrill.Answer each : failed) {
-      out.printf("%10s  %s%n", Words.clock(each.typed().atNanos()), each.typed().line());
+    for (PlayedDrill.LineResult each : failed) {
+      out.printf("%10s  %s%n", DisplayText.clock(each.typed().atNanos()), each.typed().line());
       each.answer().text().lines().limit(3).forEach(line -> out.println("            " + line));
     }
   }
 
-  private void mark(String what, Mark mark) {
+  private void mark(String what, Grade mark) {
     mark(what, mark.medal().label(), mark.evidence());
   }
 

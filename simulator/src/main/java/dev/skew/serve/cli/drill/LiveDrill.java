@@ -56,7 +56,7 @@ final class LiveDrill implements Session, AutoCloseable {
   private void install(DrillTool tool, Supplier<Turn> action) {
     shell.install(
         tool.label(),
-        tool.about(),
+        tool.description(),
         tool.usage(),
         call -> call.words().isEmpty() ? action.get() : Turn.done(tool.unexpectedArguments()));
   }
@@ -65,15 +65,15 @@ final class LiveDrill implements Session, AutoCloseable {
     int known = notices.all(alerts(), false).size();
     return skipUntil(
         () -> notices.all(alerts(), false).size() > known,
-        session.nowNanos() + DrillTool.LONGEST_WAIT.toNanos());
+        session.nowNanos() + DrillTool.MAX_WAIT.toNanos());
   }
 
   private Turn skipUntil(BooleanSupplier condition, long limitNanos) {
-    boolean hasNews = session.isOver() || condition.getAsBoolean();
-    isSkipping = !hasNews && session.nowNanos() < limitNanos;
+    boolean hasNotice = session.isFinished() || condition.getAsBoolean();
+    isSkipping = !hasNotice && session.nowNanos() < limitNanos;
     return isSkipping
         ? new Turn.Sleep(DrillTool.WAIT_STEP, () -> skipUntil(condition, limitNanos))
-        : Turn.done(DrillTool.waited(hasNews));
+        : Turn.done(DrillTool.waited(hasNotice));
   }
 
   @Override
@@ -82,13 +82,13 @@ final class LiveDrill implements Session, AutoCloseable {
   }
 
   @Override
-  public synchronized boolean isLeft() {
-    return shell.isLeft();
+  public synchronized boolean hasExited() {
+    return shell.hasExited();
   }
 
   @Override
-  public synchronized boolean isOver() {
-    return session.isOver();
+  public synchronized boolean hasEnded() {
+    return session.isFinished();
   }
 
   @Override
@@ -97,9 +97,9 @@ final class LiveDrill implements Session, AutoCloseable {
     int shownChars = 0;
     while (true) {
       Step step = step(isInterrupted.getAsBoolean());
-      ShellAnswer news = step.output().after(shownChars);
-      shownChars += news.text().length();
-      output.accept(news);
+      ShellAnswer unseen = step.output().after(shownChars);
+      shownChars += unseen.text().length();
+      output.accept(unseen);
       if (step.isLast()) {
         return step.output().exitCode();
       }
@@ -114,7 +114,7 @@ final class LiveDrill implements Session, AutoCloseable {
       answer = ShellAnswer.NOTHING;
     } else {
       long now = session.nowNanos();
-      session.start(new DrillScript.Typed(now, trainee, line), ended -> answer = ended);
+      session.start(new DrillScript.ShellLine(now, trainee, line), ended -> answer = ended);
       session.advanceTo(now);
     }
   }
@@ -125,7 +125,7 @@ final class LiveDrill implements Session, AutoCloseable {
     if (answer == null && !isInterrupted) {
       advance();
     }
-    if (answer == null && (isInterrupted || session.isOver())) {
+    if (answer == null && (isInterrupted || session.isFinished())) {
       isSkipping = false;
       session.bastion().cancel(trainee);
     }
@@ -134,9 +134,12 @@ final class LiveDrill implements Session, AutoCloseable {
         : new Step(answer, true, false);
   }
 
-  /** Moves by one step at most, so that a suspended process does not lose the drill on waking. */
+  /**
+   * Advances by at most one step, so that the drill does not time out while the process is
+   * suspended.
+   */
   private void advance() {
-    if (session.isOver()) {
+    if (session.isFinished()) {
       return;
     }
     long wall = wallNanos.getAsLong();
@@ -155,7 +158,7 @@ final class LiveDrill implements Session, AutoCloseable {
   @Override
   public synchronized List<Notice> poll() {
     advance();
-    return notices.take(alerts(), session.isOver());
+    return notices.take(alerts(), session.isFinished());
   }
 
   private AlertHistory alerts() {

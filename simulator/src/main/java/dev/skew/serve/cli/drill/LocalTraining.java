@@ -73,7 +73,7 @@ final class LocalTraining implements Training {
   }
 
   @Override
-  public Drill start(Order order) throws BadInputException {
+  public Drill start(DrillRequest order) throws BadInputException {
     try {
       if (order.seed() == null) {
         file.requireWritable();
@@ -86,7 +86,7 @@ final class LocalTraining implements Training {
     return new Started(order, drill, seed);
   }
 
-  private CourseDrill choose(Order order) throws BadInputException {
+  private CourseDrill choose(DrillRequest order) throws BadInputException {
     Course course = Course.standard();
     if (order.drill() != null) {
       return course.find(order.drill()).orElseThrow();
@@ -99,13 +99,13 @@ final class LocalTraining implements Training {
 
   private final class Started implements Drill {
 
-    private final Order order;
+    private final DrillRequest order;
     private final CourseDrill drill;
     private final long seed;
     private final Briefing briefing;
     private final LiveDrill live;
 
-    Started(Order order, CourseDrill drill, long seed) {
+    Started(DrillRequest order, CourseDrill drill, long seed) {
       this.order = order;
       this.drill = drill;
       this.seed = seed;
@@ -126,7 +126,7 @@ final class LocalTraining implements Training {
     }
 
     @Override
-    public String afterLeaving() {
+    public String earlyExitMessage() {
       return "The drill was abandoned and is not recorded.";
     }
 
@@ -145,7 +145,7 @@ final class LocalTraining implements Training {
           Responder.reference(RunRequest.of(drill.scenario(), seed)));
     }
 
-    /** A failure must not cost the trainee the debrief. */
+    /** A failed write must not prevent the debrief. */
     private void add(Score score) {
       try {
         JsonNode json =

@@ -10,7 +10,7 @@ import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A live drill on a server: its trainer begins and scores it, people on call claim and ask. */
+/**
+ * A live drill on a server: the trainer starts and scores it, and trainees submit claims and
+ * request hints.
+ */
 final class RemoteDrill {
 
   @Option(
@@ -36,17 +39,17 @@ final class RemoteDrill {
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
-  /** Whether somebody means a drill on a server. */
-  boolean isNamed() {
-    return remote.isNamed() || claim != null || hint;
+  /** Whether the options select a drill on a server. */
+  boolean isSelected() {
+    return remote.isSpecified() || claim != null || hint;
   }
 
   /**
-   * Begins a drill, and says who needs what for it.
+   * Starts a drill and prints the trainee and trainer commands.
    *
-   * @param scenario a file of this machine, or a name that the server knows
+   * @param scenario a local file, or a name that the server knows
    */
-  int begin(
+  int start(
       Console console, Path scenario, long seed, @Nullable Model model, MonitoringOptions options)
       throws BadInputException {
     if (claim != null || hint) {
@@ -59,16 +62,16 @@ final class RemoteDrill {
     if (model != null) {
       body.put("model", model.number());
     }
-    JsonNode made = server.post("/api/sandboxes", body);
-    String id = made.path("id").asText();
-    String where =
+    JsonNode created = server.post("/api/sandboxes", body);
+    String id = created.path("id").asText();
+    String target =
         "--server "
-            + Words.quoted(String.valueOf(server.server()))
+            + DisplayText.quoted(String.valueOf(server.server()))
             + " --sandbox "
             + id
             + " --token ";
-    String onCall = where + made.path("tokens").path("onCall").asText();
-    String trainer = where + made.path("tokens").path("trainer").asText();
+    String onCall = target + created.path("tokens").path("onCall").asText();
+    String trainer = target + created.path("tokens").path("trainer").asText();
     PrintStream out = console.out();
     out.printf("Drill %s started.%n%n", id);
     out.println("Trainee commands (investigate, submit a diagnosis, request a hint):");
@@ -85,25 +88,25 @@ final class RemoteDrill {
   }
 
   /**
-   * Claims, asks for a hint, or has the score.
+   * Submits a claim, requests a hint or prints the score.
    *
-   * @param report where to write what is read afterwards
+   * @param report where to write the debrief
    */
-  int takePart(Console console, boolean isJson, @Nullable Path report) throws BadInputException {
+  int participate(Console console, boolean isJson, @Nullable Path report) throws BadInputException {
     RemoteSandbox sandbox = remote.open(console);
-    String who = System.getenv().getOrDefault("USER", "");
-    JsonNode answer;
-    String told;
+    String user = System.getenv().getOrDefault("USER", "");
+    JsonNode response;
+    String text;
     if (claim != null) {
-      answer = sandbox.post("/drill/claim", Map.of("who", who, "claim", claim));
-      told = clock(answer.path("at")) + "  " + answer.path("claim").asText();
+      response = sandbox.post("/drill/claim", Map.of("who", user, "claim", claim));
+      text = clock(response.path("at")) + "  " + response.path("claim").asText();
     } else if (hint) {
-      answer = sandbox.post("/drill/hint", Map.of("who", who));
-      told = answer.path("hint").asText();
+      response = sandbox.post("/drill/hint", Map.of("who", user));
+      text = response.path("hint").asText();
     } else {
       return score(console, isJson, sandbox, report);
     }
-    console.out().println(isJson ? answer : told);
+    console.out().println(isJson ? response : text);
     return ExitCode.MET;
   }
 
@@ -123,7 +126,7 @@ final class RemoteDrill {
   }
 
   private static String clock(JsonNode seconds) {
-    return Words.clock(Math.round(seconds.asDouble() * 1e9));
+    return DisplayText.clock(Math.round(seconds.asDouble() * 1e9));
   }
 
   private static void write(RemoteSandbox sandbox, Path file) throws BadInputException {

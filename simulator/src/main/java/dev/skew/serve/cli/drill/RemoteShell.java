@@ -21,11 +21,11 @@ final class RemoteShell implements Session {
   private final String session = UUID.randomUUID().toString();
   private final AtomicInteger noticesSeen = new AtomicInteger();
   private String prompt = "";
-  private boolean isLeft;
+  private boolean hasExited;
   private volatile boolean isOver;
 
   /**
-   * @throws BadInputException when no server answers
+   * @throws BadInputException if the server is unreachable
    */
   RemoteShell(RemoteSandbox sandbox) throws BadInputException {
     this.sandbox = sandbox;
@@ -35,7 +35,7 @@ final class RemoteShell implements Session {
   private JsonNode post(String path, Map<String, ?> body) throws BadInputException {
     JsonNode reply = sandbox.post(path, body);
     prompt = reply.path("prompt").asText();
-    isLeft = reply.path("left").asBoolean();
+    hasExited = reply.path("left").asBoolean();
     if (reply.path("over").asBoolean()) {
       isOver = true;
     }
@@ -48,16 +48,16 @@ final class RemoteShell implements Session {
   }
 
   @Override
-  public boolean isLeft() {
-    return isLeft;
+  public boolean hasExited() {
+    return hasExited;
   }
 
   @Override
-  public boolean isOver() {
+  public boolean hasEnded() {
     return isOver;
   }
 
-  /** Runs a line in one request, for input that is not typed. */
+  /** Runs a line in one request, for non-interactive input. */
   ShellAnswer type(String line) {
     try {
       JsonNode reply = post("/shell", Map.of("line", line, "session", session));
@@ -88,9 +88,9 @@ final class RemoteShell implements Session {
     }
   }
 
-  /** It must be possible to leave when the server is gone. */
+  /** {@code exit} must work even if the server is unreachable. */
   private ShellAnswer failed(String line, BadInputException e) {
-    isLeft = line.strip().equals("exit");
+    hasExited = line.strip().equals("exit");
     return ShellAnswer.failure(1, String.valueOf(e.getMessage()));
   }
 
@@ -126,12 +126,12 @@ final class RemoteShell implements Session {
 
     try {
       JsonNode reply = sandbox.get("/notices?after=" + noticesSeen.get());
-      List<Notice> news = reply.path("notices").valueStream().map(Notice::read).toList();
-      noticesSeen.addAndGet(news.size());
-      if (news.stream().anyMatch(each -> each.kind() == Notice.Kind.END)) {
+      List<Notice> unseen = reply.path("notices").valueStream().map(Notice::read).toList();
+      noticesSeen.addAndGet(unseen.size());
+      if (unseen.stream().anyMatch(each -> each.kind() == Notice.Kind.END)) {
         isOver = true;
       }
-      return news;
+      return unseen;
     } catch (BadInputException e) {
       return List.of(); // the notices are delivered when the server is back
     }

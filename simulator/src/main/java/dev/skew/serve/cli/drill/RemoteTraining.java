@@ -32,24 +32,24 @@ record RemoteTraining(RemoteSandbox server) implements Training {
   }
 
   @Override
-  public Drill start(Order order) throws BadInputException {
+  public Drill start(DrillRequest request) throws BadInputException {
     Map<String, Object> body = new HashMap<>();
-    body.put("trainee", order.trainee());
-    body.put("surprise", order.isSurprise());
-    if (order.drill() != null) {
-      body.put("drill", order.drill());
+    body.put("trainee", request.trainee());
+    body.put("surprise", request.isSurprise());
+    if (request.drill() != null) {
+      body.put("drill", request.drill());
     }
-    if (order.seed() != null) {
-      body.put("seed", order.seed());
+    if (request.seed() != null) {
+      body.put("seed", request.seed());
     }
     JsonNode started = server.post("/api/course/attempts", body);
     RemoteSandbox sandbox =
-        server.withToken(started.path("token").asText()).inside(started.path("id").asText());
+        server.withToken(started.path("token").asText()).forSandbox(started.path("id").asText());
     RemoteShell shell = new RemoteShell(sandbox);
     JsonNode name = started.at("/drill/name");
     Briefing briefing =
         name.isMissingNode() ? Briefing.SURPRISE : Briefing.of(find(name.asText()), false);
-    return new Started(sandbox, shell, briefing.plainText());
+    return new RemoteDrill(sandbox, shell, briefing.plainText());
   }
 
   private static CourseDrill find(String name) throws BadInputException {
@@ -61,11 +61,11 @@ record RemoteTraining(RemoteSandbox server) implements Training {
                     "the server's course has a drill that this version of Skew lacks: " + name));
   }
 
-  private record Started(RemoteSandbox sandbox, RemoteShell session, String briefing)
+  private record RemoteDrill(RemoteSandbox sandbox, RemoteShell session, String briefing)
       implements Drill {
 
     @Override
-    public String afterLeaving() {
+    public String earlyExitMessage() {
       return "The drill continues on the server, which scores it when it ends.";
     }
 
@@ -77,12 +77,17 @@ record RemoteTraining(RemoteSandbox server) implements Training {
           find(drill.at("/course/name").asText()),
           drill.at("/course/seed").asLong(),
           score,
-          drill.at("/course/path").valueStream().map(Started::typed).toList(),
-          sandbox.get("/drill/reference").path("path").valueStream().map(Started::typed).toList());
+          drill.at("/course/path").valueStream().map(RemoteDrill::readCommand).toList(),
+          sandbox
+              .get("/drill/reference")
+              .path("path")
+              .valueStream()
+              .map(RemoteDrill::readCommand)
+              .toList());
     }
 
-    private static DrillScript.Typed typed(JsonNode json) {
-      return new DrillScript.Typed(
+    private static DrillScript.ShellLine readCommand(JsonNode json) {
+      return new DrillScript.ShellLine(
           Math.round(json.path("at").asDouble() * 1e9),
           json.path("who").asText(),
           json.path("line").asText());

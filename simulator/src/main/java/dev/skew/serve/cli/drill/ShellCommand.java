@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.rehearse.shell.Desk;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Sits down at a run as somebody on call does. */
+/** Opens an on-call shell on a local run or a remote sandbox. */
 @Command(
     name = "shell",
     description = {
@@ -93,33 +93,34 @@ public final class ShellCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException, IOException {
-    if (remote.isNamed()) {
+    if (remote.isSpecified()) {
       source.requireNoModel();
       options.requireAbsentForSandbox();
       RemoteShell shell = new RemoteShell(remote.open(console));
-      return sitDown(shell, shell::type, "Type 'help' for commands or 'exit' to quit.\n");
+      return runSession(shell, shell::type, "Type 'help' for commands or 'exit' to quit.\n");
     }
     InputRun input = options.apply(source.open(services, console), console);
     RunRequest request = input.request();
     at.requireWithin(request.scenario().duration(), "--at");
     RunProgress progress = new RunProgress(console, at.nanos(), services.wallNanos());
-    InputRun past = input.until(OptionalLong.of(Math.min(at.nanos(), input.endNanos())));
+    InputRun untilStart = input.until(OptionalLong.of(Math.min(at.nanos(), input.endNanos())));
     LastCheckpoint last = new LastCheckpoint();
     AlertingConfig alerting = options.alerting(input, console);
     NoticeWatch notices = new NoticeWatch();
     RunListener listener =
-        past.comparing(past.request(), new Listeners(List.of(progress, last, notices)));
-    try (Desk desk =
-        new Desk(request, at.nanos(), RunbookFiles.read(runbooks), alerting, listener)) {
+        untilStart.withComparison(
+            untilStart.request(), new Listeners(List.of(progress, last, notices)));
+    try (SingleUserShell desk =
+        new SingleUserShell(request, at.nanos(), RunbookFiles.read(runbooks), alerting, listener)) {
       console.clearLive();
-      boolean diverged = past.reportDivergence(services, console);
+      boolean diverged = untilStart.reportDivergence(services, console);
       String when = Quantities.duration(at.sinceStart());
       int exitCode =
-          sitDown(
-              new DeskSession(desk, notices, request.endNanos()),
+          runSession(
+              new LocalShellSession(desk, notices, request.endNanos()),
               desk::type,
               "Paused at " + when + ". Type 'help' for commands or 'exit' to quit.\n");
-      if (!diverged && last.atNanos > past.endNanos()) {
+      if (!diverged && last.atNanos > untilStart.endNanos()) {
         // Typed commands may have changed the run, so the time since --at needs its own replay.
         diverged = input.until(OptionalLong.of(last.atNanos)).reportDivergence(services, console);
       }
@@ -128,57 +129,57 @@ public final class ShellCommand implements Callable<Integer> {
   }
 
   /**
-   * @param batch runs a line to its end, for input that does not come from a terminal
+   * @param batch runs a line to completion, for non-terminal input
    */
-  private int sitDown(Session session, Function<String, ShellAnswer> batch, String greeting)
+  private int runSession(Session session, Function<String, ShellAnswer> batch, String greeting)
       throws IOException, BadInputException {
     int exitCode;
     if (line != null) {
-      exitCode = answer(batch, line);
+      exitCode = execute(batch, line);
     } else {
       prompt(greeting);
       exitCode =
           LineEditor.isAvailable(console)
               ? LineEditor.run(session, console)
-              : converse(session, batch);
+              : runFromInput(session, batch);
     }
     return exitCode == 0 ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private int converse(Session session, Function<String, ShellAnswer> batch)
+  private int runFromInput(Session session, Function<String, ShellAnswer> batch)
       throws IOException, BadInputException {
-    TypedLines lines = new TypedLines(console.in());
-    String typed = read(lines, session.prompt());
-    if (typed == null) {
-      return answer(batch, "help"); // Without input, list the commands.
+    CommandLineReader lines = new CommandLineReader(console.in());
+    String command = read(lines, session.prompt());
+    if (command == null) {
+      return execute(batch, "help"); // Without input, list the commands.
     }
 
     int exitCode = 0;
-    while (typed != null) {
-      exitCode = answer(batch, typed);
-      typed = session.isLeft() ? null : read(lines, session.prompt());
+    while (command != null) {
+      exitCode = execute(batch, command);
+      command = session.hasExited() ? null : read(lines, session.prompt());
     }
     return exitCode;
   }
 
-  private @Nullable String read(TypedLines lines, String prompt)
+  private @Nullable String read(CommandLineReader lines, String prompt)
       throws IOException, BadInputException {
     prompt(prompt);
     return lines.nextCommand(() -> prompt("> "));
   }
 
-  /** On standard error, as other shells do it, so that it does not get into what is piped on. */
+  /** Prompts on standard error, as other shells do, to keep piped output clean. */
   private void prompt(String text) {
-    if (console.isTyped()) {
+    if (console.isInteractive()) {
       console.err().print(text);
     }
   }
 
-  private int answer(Function<String, ShellAnswer> batch, String typed) {
-    ShellAnswer answer = batch.apply(typed);
-    answer
+  private int execute(Function<String, ShellAnswer> batch, String command) {
+    ShellAnswer result = batch.apply(command);
+    result
         .chunks()
         .forEach(each -> (each.isError() ? console.err() : console.out()).print(each.text()));
-    return answer.exitCode();
+    return result.exitCode();
   }
 }

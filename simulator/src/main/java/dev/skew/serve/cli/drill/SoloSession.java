@@ -15,7 +15,7 @@ final class SoloSession implements Session {
   private final Session drill;
   private final String bastionPrompt;
   private boolean isWarned;
-  private boolean isLeft;
+  private boolean hasExited;
   private volatile boolean isRunning;
 
   SoloSession(Session drill) {
@@ -33,13 +33,13 @@ final class SoloSession implements Session {
   }
 
   @Override
-  public boolean isLeft() {
-    return isLeft;
+  public boolean hasExited() {
+    return hasExited;
   }
 
   @Override
-  public boolean isOver() {
-    return drill.isOver();
+  public boolean hasEnded() {
+    return drill.hasEnded();
   }
 
   @Override
@@ -49,29 +49,29 @@ final class SoloSession implements Session {
         line.matches("\\s*(exit|logout)(\\s+\\d+)?\\s*")
             && userAndHost(prompt()).equals(bastionPrompt);
     int exitCode = 0;
-    if (exits && !isWarned && !isOver()) {
+    if (exits && !isWarned && !hasEnded()) {
       output.accept(
           ShellAnswer.failure(
               1, "The drill is still running. Exit again to end it and be scored."));
-    } else if (!isOver()) {
+    } else if (!hasEnded()) {
       exitCode = exits ? 0 : drill.run(line, output, isInterrupted);
-      if (exits || drill.isLeft()) {
+      if (exits || drill.hasExited()) {
         finish(output, isInterrupted);
       }
     }
     isWarned = exits;
-    isLeft |= isOver();
-    isRunning = isLeft;
+    hasExited |= hasEnded();
+    isRunning = hasExited;
     return exitCode;
   }
 
-  /** Skips to the end of the drill, unless interrupted, and leaves. */
+  /** Skips to the end of the drill, unless interrupted, and exits. */
   void finish(Consumer<ShellAnswer> output, BooleanSupplier isInterrupted) {
-    if (!isOver()) {
+    if (!hasEnded()) {
       output.accept(ShellAnswer.failure(0, "Skipping to the end. Ctrl-C quits without a score."));
       drill.run(DrillTool.FINISH.label(), output, isInterrupted);
     }
-    isLeft = true;
+    hasExited = true;
   }
 
   @Override

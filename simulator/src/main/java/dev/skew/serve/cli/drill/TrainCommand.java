@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.shell.ShellAnswer;
@@ -46,10 +46,10 @@ public final class TrainCommand implements Callable<Integer> {
   private boolean isSurprise;
 
   @Option(names = "--list", description = "List the drills with your best results.")
-  private boolean lists;
+  private boolean showsList;
 
   @Option(names = "--overview", description = "Summarize the progress of all trainees.")
-  private boolean summarizes;
+  private boolean showsOverview;
 
   @Option(
       names = "--trainee",
@@ -75,34 +75,36 @@ public final class TrainCommand implements Callable<Integer> {
     validate();
     Training training = options.open(services, console);
     CourseText text = new CourseText(console, course, services.program());
-    if (summarizes) {
+    if (showsOverview) {
       text.overview(training.trainees());
       return ExitCode.MET;
     }
-    String who = trainee();
-    if (lists) {
-      text.progress(training.progress(who));
+    String traineeName = trainee();
+    if (showsList) {
+      text.progress(training.progress(traineeName));
       return ExitCode.MET;
     }
 
-    try (Training.Drill drill = training.start(new Training.Order(who, name, isSurprise, seed))) {
+    try (Training.Drill drill =
+        training.start(new Training.DrillRequest(traineeName, name, isSurprise, seed))) {
       text.introduce(drill.briefing());
       play(new SoloSession(drill.session()));
-      if (!drill.session().isOver()) {
-        console.err().println(drill.afterLeaving());
+      if (!drill.session().hasEnded()) {
+        console.err().println(drill.earlyExitMessage());
         return ExitCode.FAILED;
       }
       console.live("Scoring the drill...");
       Debrief debrief = drill.debrief();
       console.clearLive();
       text.debrief(debrief);
-      text.next(training.progress(who));
+      text.next(training.progress(traineeName));
       return debrief.passes() ? ExitCode.MET : ExitCode.FAILED;
     }
   }
 
   private void validate() throws BadInputException {
-    if (Stream.of(name != null, isSurprise, lists, summarizes).filter(each -> each).count() > 1) {
+    if (Stream.of(name != null, isSurprise, showsList, showsOverview).filter(each -> each).count()
+        > 1) {
       throw new BadInputException("specify only one of DRILL, --surprise, --list and --overview");
     }
     if (seed != null && name == null) {
@@ -112,7 +114,7 @@ public final class TrainCommand implements Callable<Integer> {
     if (name != null && !names.contains(name)) {
       throw new BadInputException(
           "unknown drill '%s'%s\nList the drills with: %s train --list"
-              .formatted(name, Nearest.hint(name, names), services.program()));
+              .formatted(name, Suggestions.hint(name, names), services.program()));
     }
   }
 
@@ -132,8 +134,8 @@ public final class TrainCommand implements Callable<Integer> {
       LineEditor.run(session, console);
       return;
     }
-    TypedLines lines = new TypedLines(console.in());
-    while (!session.isLeft()) {
+    CommandLineReader lines = new CommandLineReader(console.in());
+    while (!session.hasExited()) {
       String command = lines.nextCommand(() -> {});
       if (command == null) {
         session.finish(this::print, () -> false);

@@ -6,16 +6,17 @@ import dev.skew.serve.training.Progress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where course drills run and progress is kept: in this process, or on a server. */
+/** Runs course drills and stores progress, in this process or on a server. */
 interface Training {
 
   /**
-   * Which drill to play.
+   * Selects the drill to play.
    *
    * @param drill null for the next one or a surprise
    * @param seed null for a fresh one
    */
-  record Order(String trainee, @Nullable String drill, boolean isSurprise, @Nullable Long seed) {}
+  record DrillRequest(
+      String trainee, @Nullable String drill, boolean isSurprise, @Nullable Long seed) {}
 
   /** A drill that has started. */
   interface Drill extends AutoCloseable {
@@ -24,8 +25,8 @@ interface Training {
 
     Session session();
 
-    /** What becomes of the drill if the trainee leaves before the end. */
-    String afterLeaving();
+    /** The message shown if the trainee exits before the end. */
+    String earlyExitMessage();
 
     /** Scores the drill and records the attempt. Call it once, after the end. */
     Debrief debrief() throws BadInputException;
@@ -38,5 +39,5 @@ interface Training {
 
   List<Progress> trainees() throws BadInputException;
 
-  Drill start(Order order) throws BadInputException;
+  Drill start(DrillRequest request) throws BadInputException;
 }

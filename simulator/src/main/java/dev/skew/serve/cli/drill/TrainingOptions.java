@@ -48,11 +48,11 @@ final class TrainingOptions {
   }
 
   private static Path defaultFile() {
-    String named = variable("SKEW_PROGRESS", "");
+    String configured = variable("SKEW_PROGRESS", "");
     String home = variable("HOME", System.getProperty("user.home"));
-    return named.isEmpty()
+    return configured.isEmpty()
         ? Path.of(variable("XDG_DATA_HOME", home + "/.local/share"), "skew", "progress.jsonl")
-        : Path.of(named);
+        : Path.of(configured);
   }
 
   private static String variable(String name, String fallback) {

@@ -9,7 +9,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class AlertWarnings implements RunListener {
 
   public void print(Console console, long endNanos) {
     AlertAudit audit = new AlertAudit(monitoring, config, errors, endNanos);
-    Set<String> warnings = new LinkedHashSet<>(hasUserRules ? ofRules(audit) : List.of());
+    Set<String> warnings = new LinkedHashSet<>(hasUserRules ? ruleWarnings(audit) : List.of());
     audit.deliveries().stream()
         .filter(AlertDelivery::isBlocked)
         .forEach(each -> warnings.add(each.message()));
@@ -47,7 +47,7 @@ public final class AlertWarnings implements RunListener {
     warnings.forEach(console::warn);
   }
 
-  private List<String> ofRules(AlertAudit audit) {
+  private List<String> ruleWarnings(AlertAudit audit) {
     if (config.alerts().isEmpty()) {
       return List.of("--rules has no alerting rules");
     }
@@ -57,14 +57,15 @@ public final class AlertWarnings implements RunListener {
                 rule ->
                     audit
                         .untested(rule)
-                        .map(why -> rule.name() + " was not tested: " + why)
+                        .map(reason -> rule.name() + " was not tested: " + reason)
                         .stream())
             .distinct()
             .toList();
     List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_RULES_SHOWN)));
     if (all.size() > shown.size()) {
       shown.add(
-          Words.count(all.size() - shown.size(), "more alert") + " not tested; see skew check");
+          DisplayText.count(all.size() - shown.size(), "more alert")
+              + " not tested; see skew check");
     }
     return shown;
   }

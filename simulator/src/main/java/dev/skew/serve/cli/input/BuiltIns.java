@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.serve.cli.console.BadInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -132,7 +132,7 @@ public final class BuiltIns {
     for (Kind kind : kinds) {
       all(kind).forEach(entry -> byLastPart.putIfAbsent(stem(entry.name()), entry.name()));
     }
-    return Nearest.of(stem(typed), byLastPart.keySet()).map(byLastPart::get);
+    return Suggestions.closest(stem(typed), byLastPart.keySet()).map(byLastPart::get);
   }
 
   private static String stem(String path) {

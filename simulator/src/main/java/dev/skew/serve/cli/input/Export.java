@@ -22,13 +22,14 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A form in which the telemetry of a run is written.
+ * A request to export the telemetry of a run.
  *
- * @param file where to; otherwise into the working folder, named after scenario and seed
+ * @param file the destination; by default, a file in the working directory named after the scenario
+ *     and seed
  */
-public record Export(Form form, Optional<Path> file) {
+public record Export(Format format, Optional<Path> file) {
 
-  /** One file for a whole run may take as much as there is. */
+  /** Generous limits, because one query exports the whole run. */
   private static final SqlLimits LIMITS = new SqlLimits(1, 3600, 4096);
 
   private static final String ALL_SAMPLES =
@@ -38,42 +39,40 @@ public record Export(Form form, Optional<Path> file) {
       FROM samples\
       """;
 
-  /** What reads it. */
-  public enum Form {
+  public enum Format {
     OPENMETRICS(".om"),
     PROMTOOL(".tests.yml"),
     PARQUET(".parquet");
 
-    private final String ending;
+    private final String extension;
 
-    Form(String ending) {
-      this.ending = ending;
+    Format(String extension) {
+      this.extension = extension;
     }
 
-    /** For a run of this name. */
     public String fileName(String name) {
-      return name + ending;
+      return name + extension;
     }
 
-    private String word() {
+    private String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
   /**
-   * Writes it and returns the file.
+   * Writes the export and returns its path.
    *
-   * @param name of the run, for people and for a file that has none
+   * @param name the run's name, used in descriptions and in the default file name
    */
   public Path write(Monitoring monitoring, RuleFiles rules, String name) throws BadInputException {
     Path target = target(name);
     try {
-      switch (form) {
+      switch (format) {
         case OPENMETRICS -> writeDump(monitoring.series(), target);
         case PROMTOOL ->
             rules.writeTest(
                 monitoring.scrapedRun(name), target, monitoring.builtInQueries()::adapt);
-        case PARQUET -> writeTable(monitoring.series(), target);
+        case PARQUET -> writeParquet(monitoring.series(), target);
       }
     } catch (IOException e) {
       throw new BadInputException(target + ": cannot be written: " + InputFiles.reason(target, e));
@@ -82,13 +81,13 @@ public record Export(Form form, Optional<Path> file) {
   }
 
   private Path target(String name) {
-    return file.orElse(Path.of(form.fileName(name)));
+    return file.orElse(Path.of(format.fileName(name)));
   }
 
-  /** Before the run, so that a bad path costs nothing. */
-  void requireFolder() throws BadInputException {
-    Path folder = target("run").toAbsolutePath().getParent();
-    if (folder == null || !Files.isDirectory(folder)) {
+  /** Called before the run, so that a bad path fails early. */
+  void requireDirectory() throws BadInputException {
+    Path directory = target("run").toAbsolutePath().getParent();
+    if (directory == null || !Files.isDirectory(directory)) {
       throw new BadInputException(
           target("run") + ": cannot be written: its directory does not exist");
     }
@@ -100,7 +99,7 @@ public record Export(Form form, Optional<Path> file) {
     }
   }
 
-  private static void writeTable(TimeSeriesStore series, Path target) throws BadInputException {
+  private static void writeParquet(TimeSeriesStore series, Path target) throws BadInputException {
     List<Table> tables = List.of(new SampleTable(series));
     SqlDatabase database = new SqlDatabase(tables, 0, LIMITS, Optional.of(target));
     try {
@@ -116,25 +115,26 @@ public record Export(Form form, Optional<Path> file) {
     @Override
     public Export convert(String text) {
       int equals = text.indexOf('=');
-      String word = equals < 0 ? text : text.substring(0, equals);
-      Form form =
-          Arrays.stream(Form.values())
-              .filter(each -> each.word().equals(word))
+      String label = equals < 0 ? text : text.substring(0, equals);
+      Format format =
+          Arrays.stream(Format.values())
+              .filter(each -> each.label().equals(label))
               .findFirst()
-              .orElseThrow(() -> wrong(text));
+              .orElseThrow(() -> invalidFormat(text));
       if (equals < 0) {
-        return new Export(form, Optional.empty());
+        return new Export(format, Optional.empty());
       }
       if (equals == text.length() - 1) {
-        throw wrong(text);
+        throw invalidFormat(text);
       }
-      return new Export(form, Optional.of(Path.of(text.substring(equals + 1))));
+      return new Export(format, Optional.of(Path.of(text.substring(equals + 1))));
     }
 
-    private static TypeConversionException wrong(String text) {
-      String words = Arrays.stream(Form.values()).map(Form::word).collect(Collectors.joining(", "));
+    private static TypeConversionException invalidFormat(String text) {
+      String labels =
+          Arrays.stream(Format.values()).map(Format::label).collect(Collectors.joining(", "));
       return new TypeConversionException(
-          "unknown format '" + text + "'; expected one of " + words + ", optionally with =FILE");
+          "unknown format '" + text + "'; expected one of " + labels + ", optionally with =FILE");
     }
   }
 }

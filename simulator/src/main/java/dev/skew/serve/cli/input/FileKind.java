@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.observe.pager.Routing;
@@ -11,20 +11,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a YAML file is about, which its outermost keys tell. */
+/** The kind of a YAML file, detected from its top-level keys. */
 public enum FileKind {
   SCENARIO,
-  /** Alerting and recording rules, as Prometheus has them. */
+  /** Prometheus alerting and recording rules. */
   RULES,
-  /** What promtool runs. */
+  /** Rule unit tests in promtool's format. */
   RULE_TESTS,
-  /** An Alertmanager's configuration. */
+  /** An Alertmanager configuration. */
   ROUTING,
-  /** A monitoring profile. */
   PROFILE,
-  /** What the truth debt ledger prices. */
+  /** A decision for the truth debt ledger to price. */
   DECISION,
-  /** What to do when something has gone wrong. */
   RUNBOOK;
 
   private static final Pattern KEY = Pattern.compile("^(\\w+) *:", Pattern.MULTILINE);
@@ -42,7 +40,7 @@ public enum FileKind {
           "metric_relabel_configs",
           "jobs");
 
-  /** A file that is none of the others is a scenario, whose reader says what it lacks. */
+  /** Defaults to a scenario, whose reader reports the missing keys. */
   public static FileKind of(String text) {
     Problems problems = new Problems("");
     List<YamlValue> documents = YamlValue.readAll(text, RuleDocument.FILE, problems);
@@ -78,7 +76,8 @@ public enum FileKind {
       return ROUTING;
     }
     // Other tools also use jobs and labels, so most keys must match, allowing for typos.
-    long matching = keys.stream().filter(key -> Nearest.of(key, PROFILE_KEYS).isPresent()).count();
+    long matching =
+        keys.stream().filter(key -> Suggestions.closest(key, PROFILE_KEYS).isPresent()).count();
     return 2 * matching > keys.size() ? PROFILE : SCENARIO;
   }
 }

@@ -3,9 +3,9 @@ package dev.skew.serve.cli.input;
 import dev.skew.observe.promql.Durations;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.history.Endpoint;
 import dev.skew.serve.history.HttpTransport;
 import dev.skew.serve.history.PrometheusClient;
+import dev.skew.serve.history.RemoteEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class HistoryConnection {
       throw new BadInputException(
           "--retries must be between 0 and " + MAX_RETRIES + ", got " + retries);
     }
-    Endpoint endpoint = new Endpoint(url);
+    RemoteEndpoint endpoint = new RemoteEndpoint(url);
     for (String header : headers) {
       String[] parts = header.split("[:=]", 2);
       if (parts.length < 2) {
@@ -109,7 +109,7 @@ public final class HistoryConnection {
   }
 
   /** Options and the URL take precedence over the environment. */
-  private void authenticate(Endpoint endpoint, Map<String, String> environment)
+  private void authenticate(RemoteEndpoint endpoint, Map<String, String> environment)
       throws BadInputException {
     if (tokenFile != null) {
       endpoint.bearerToken(secret("--bearer-token-file", tokenFile));

@@ -17,17 +17,17 @@ public final class HistoryTime {
   private HistoryTime() {}
 
   /** Reads a time; one without a zone is UTC. */
-  public static long parse(String place, String text, long nowMillis) throws BadInputException {
+  public static long parse(String location, String text, long nowMillis) throws BadInputException {
     try {
       long millis = millis(text.strip(), nowMillis);
       if (Math.abs(millis) < YEAR_10000_MILLIS) {
         return millis;
       }
       throw new BadInputException(
-          place + ": '" + text + "' is out of range; Unix timestamps are in seconds");
+          location + ": '" + text + "' is out of range; Unix timestamps are in seconds");
     } catch (DateTimeException | IllegalArgumentException | TypeConversionException e) {
       throw new BadInputException(
-          place
+          location
               + ": '"
               + text
               + "' is not a valid time; expected RFC 3339 (2026-11-02T08:00:00Z), a date"
@@ -55,20 +55,20 @@ public final class HistoryTime {
   }
 
   /** Reads {@code FROM..TO}. */
-  public static TimeRange range(String place, String text, long nowMillis)
+  public static TimeRange range(String location, String text, long nowMillis)
       throws BadInputException {
     String[] ends = text.split("\\.\\.", -1);
     if (ends.length != 2) {
       throw new BadInputException(
-          place
+          location
               + ": expected FROM..TO, such as 2026-11-02T08:00..2026-11-02T09:30, got '"
               + text
               + "'");
     }
     TimeRange range =
-        new TimeRange(parse(place, ends[0], nowMillis), parse(place, ends[1], nowMillis));
+        new TimeRange(parse(location, ends[0], nowMillis), parse(location, ends[1], nowMillis));
     if (range.millis() <= 0) {
-      throw new BadInputException(place + ": the start must be before the end, got " + range);
+      throw new BadInputException(location + ": the start must be before the end, got " + range);
     }
     return range;
   }

@@ -13,11 +13,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what users name, and says in their words why it cannot be read. */
+/** Reads the files that users specify and converts I/O failures to readable errors. */
 public final class InputFiles {
 
-  /** What is written by hand has a hundredth of this. */
-  public static final int TEXT_BYTES_MAX = 1024 * 1024;
+  /** About 100 times the size of a typical handwritten file. */
+  public static final int MAX_TEXT_BYTES = 1024 * 1024;
 
   /** The limit for all files of a command together. */
   public static final int MAX_TOTAL_CHARACTERS = 32 << 20;
@@ -26,7 +26,7 @@ public final class InputFiles {
 
   /**
    * Resolves an argument to the user's file, or else to the built-in file of that name. Names have
-   * no extension, so a built-in never stands in for a missing file such as {@code rules.yml}.
+   * no extension, so a built-in never replaces a missing file such as {@code rules.yml}.
    */
   public static Path locate(Path argument, BuiltIns.Kind... accepted) throws BadInputException {
     if (!Files.notExists(argument) && !Files.isDirectory(argument)) {
@@ -67,12 +67,13 @@ public final class InputFiles {
   }
 
   /** Reads a file, or the built-in of that name. */
-  public static String text(Path file, BuiltIns.Kind kind, String what) throws BadInputException {
-    return text(locate(file, kind), what);
+  public static String text(Path file, BuiltIns.Kind kind, String description)
+      throws BadInputException {
+    return text(locate(file, kind), description);
   }
 
-  public static String text(Path file, String what) throws BadInputException {
-    return text(file, what, TEXT_BYTES_MAX);
+  public static String text(Path file, String description) throws BadInputException {
+    return text(file, description, MAX_TEXT_BYTES);
   }
 
   /** A file of any kind. Its reader may have a lower limit. */
@@ -81,12 +82,12 @@ public final class InputFiles {
         locate(file, BuiltIns.Kind.values()), "an input file", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
-  private static String text(Path file, String what, int maxBytes) throws BadInputException {
+  private static String text(Path file, String description, int maxBytes) throws BadInputException {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(maxBytes + 1);
       if (bytes.length > maxBytes) {
         throw new BadInputException(
-            file + ": exceeds the size limit for " + what + " (" + maxBytes + " bytes)");
+            file + ": exceeds the size limit for " + description + " (" + maxBytes + " bytes)");
       }
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
@@ -96,7 +97,7 @@ public final class InputFiles {
     }
   }
 
-  /** Why a file could not be opened, in few words. */
+  /** A short explanation of why a file could not be opened. */
   public static String reason(Path file, IOException e) {
     if (e instanceof NoSuchFileException) {
       return "no such file";

@@ -105,7 +105,7 @@ public final class InputRun {
   }
 
   /** Adds the comparison to the listener of a simulation, if that replays this run unchanged. */
-  public RunListener comparing(RunRequest simulated, RunListener listener) {
+  public RunListener withComparison(RunRequest simulated, RunListener listener) {
     return !expected.isEmpty() && simulated.equals(request) && replayed.compareAndSet(false, true)
         ? new Listeners(List.of(listener, comparison))
         : listener;
@@ -125,7 +125,7 @@ public final class InputRun {
   public boolean reportDivergence(Services services, Console console) {
     if (!expected.isEmpty() && !isReplayed()) {
       RunProgress progress = new RunProgress(console, endNanos(), services.wallNanos());
-      services.runner().run(request, comparing(request, progress));
+      services.runner().run(request, withComparison(request, progress));
       console.clearLive();
     }
     if (comparison.isEqual()) {

@@ -14,7 +14,7 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,9 +217,9 @@ public final class MonitoringOptions {
   /** The given options, each after a space, for printed commands. */
   public String arguments() {
     return rules.stream()
-            .map(file -> " --rules " + Words.quoted(file.toString()))
+            .map(file -> " --rules " + DisplayText.quoted(file.toString()))
             .collect(Collectors.joining())
-        + (routing == null ? "" : " --routing " + Words.quoted(routing.toString()))
+        + (routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()))
         + profile.argument();
   }
 }

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** A dump of any Prometheus, or of a run. */
+/** An OpenMetrics dump from Prometheus or from a run. */
 public record OpenMetricsFile(Path file) {
 
   public Telemetry open() throws BadInputException {

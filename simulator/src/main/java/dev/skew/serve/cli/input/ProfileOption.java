@@ -6,7 +6,7 @@ import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -59,6 +59,6 @@ public final class ProfileOption {
 
   /** The option with a leading space, for printed commands; empty if it was not given. */
   public String argument() {
-    return file == null ? "" : " --profile " + Words.quoted(file.toString());
+    return file == null ? "" : " --profile " + DisplayText.quoted(file.toString());
   }
 }

@@ -6,7 +6,7 @@ import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import picocli.CommandLine.TypeConversionException;
 
-/** An instant as the user named it, in either form that Prometheus takes. */
+/** A timestamp argument in either format that Prometheus accepts. */
 public record QueryTime(long millis) {
 
   /** Reads {@code 2026-11-02T00:00:15Z} or {@code 1793577615.5}. */

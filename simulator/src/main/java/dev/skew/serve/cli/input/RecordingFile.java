@@ -8,7 +8,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -19,9 +19,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A recording that somebody wants to have again.
+ * A recording to replay.
  *
- * @param file as the user named it
+ * @param file the path as specified by the user
  */
 public record RecordingFile(Path file, Recording recording) {
 
@@ -33,7 +33,7 @@ public record RecordingFile(Path file, Recording recording) {
     }
   }
 
-  /** A recording that is no file. */
+  /** Reads a recording from a string. */
   public static RecordingFile read(Path name, String text) throws BadInputException {
     return read(name, new StringReader(text));
   }
@@ -48,16 +48,16 @@ public record RecordingFile(Path file, Recording recording) {
     }
   }
 
-  void sayWhatIsOdd(Console console, String version) {
+  void printWarnings(Console console, String version) {
     recording
-        .flaw()
+        .damage()
         .ifPresent(
             flaw ->
                 console
                     .err()
                     .printf(
                         "%s: incomplete recording (%s); replayed up to its last checkpoint at %s%n",
-                        file, flaw, Words.clock(recording.wholeUntilNanos())));
+                        file, flaw, DisplayText.clock(recording.lastCheckpointNanos())));
     if (!recording.version().equals(version)) {
       console
           .err()
@@ -67,16 +67,16 @@ public record RecordingFile(Path file, Recording recording) {
     }
   }
 
-  /** What has the same history again, as far as the recording is whole. */
+  /** The request that replays the intact part of the recording. */
   RunRequest request(Services.ScenarioParser parser) throws BadInputException {
     String name = file + " (" + recording.scenarioFile() + ")";
     Scenario scenario = parser.parse(name, recording.scenarioText(), recording.model());
     return recording.request(scenario);
   }
 
-  /** The recorded run with its checkpoints. Warns about a cut file or another version. */
+  /** The recorded run with its checkpoints. Warns about a truncated file or a different version. */
   public InputRun open(Services services, Console console) throws BadInputException {
-    sayWhatIsOdd(console, services.version());
+    printWarnings(console, services.version());
     return new InputRun(
         file.toString(),
         request(services.parser()),

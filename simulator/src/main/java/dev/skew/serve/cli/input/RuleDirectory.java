@@ -75,11 +75,11 @@ public final class RuleDirectory {
     return children;
   }
 
-  private void requireAtMost(int count, int limit, String what) throws BadInputException {
+  private void requireAtMost(int count, int limit, String description) throws BadInputException {
     if (count > limit) {
       throw new BadInputException(
           "%s: contains more than %d %s; name the directory that holds the rules"
-              .formatted(root, limit, what));
+              .formatted(root, limit, description));
     }
   }
 }

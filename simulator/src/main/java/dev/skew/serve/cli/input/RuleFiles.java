@@ -22,40 +22,40 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The alert rules that watch a run.
+ * The alert rules evaluated during a run.
  *
- * @param named by the user; none where the shipped ones are meant
+ * @param paths the paths specified by the user; empty for the built-in rules
  * @param model provides the built-in rules
- * @param files the rule files that the names stand for
- * @param notes on the directories among the names
+ * @param files the rule files that the paths resolve to
+ * @param notes messages about the directories among the paths
  */
 public record RuleFiles(
-    List<Path> named, List<RuleGroup> groups, Model model, List<Entry> files, List<String> notes) {
+    List<Path> paths, List<RuleGroup> groups, Model model, List<Entry> files, List<String> notes) {
 
   public static final RuleFiles NONE = new RuleFiles(List.of(), List.of(), Model.DEFAULT);
 
   public record Entry(Path path, String text, RuleFile rules) {}
 
-  RuleFiles(List<Path> named, List<RuleGroup> groups, Model model) {
-    this(named, groups, model, List.of(), List.of());
+  RuleFiles(List<Path> paths, List<RuleGroup> groups, Model model) {
+    this(paths, groups, model, List.of(), List.of());
   }
 
   /** Reads files, directories and built-in names. */
-  public static RuleFiles read(List<Path> named, Model model, RuleFile.Dialect dialect)
+  public static RuleFiles read(List<Path> paths, Model model, RuleFile.Dialect dialect)
       throws BadInputException {
-    if (named.isEmpty()) {
-      return new RuleFiles(named, model.rules(), model);
+    if (paths.isEmpty()) {
+      return new RuleFiles(paths, model.rules(), model);
     }
     RuleLoader loader = new RuleLoader(dialect);
-    List<Entry> files = loader.load(named);
+    List<Entry> files = loader.load(paths);
     List<RuleGroup> groups =
         files.stream().flatMap(file -> file.rules().groups().stream()).toList();
-    return new RuleFiles(named, groups, model, files, loader.notes());
+    return new RuleFiles(paths, groups, model, files, loader.notes());
   }
 
   /** All groups, notes and skipped rules, under the names that the user gave. */
   public RuleFile merged() {
-    String name = String.join(", ", named.stream().map(Path::toString).toList());
+    String name = String.join(", ", paths.stream().map(Path::toString).toList());
     RuleFile all = RuleFile.merge(name, files.stream().map(Entry::rules).toList());
     List<String> allNotes = new ArrayList<>(notes);
     allNotes.addAll(all.notes());
@@ -87,33 +87,33 @@ public record RuleFiles(
   }
 
   /**
-   * Writes what they find in a run as a file that promtool tests, and the shipped ones beside it.
-   * Rules that promtool cannot load as they are get a plain copy beside the test.
+   * Writes a promtool unit test of the rules' results in a run. Built-in rules, and rules that
+   * promtool cannot load unchanged, are written to plain rule files in the same directory.
    */
   void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn)
       throws IOException {
-    Path folder = target.toAbsolutePath().normalize().getParent();
+    Path directory = target.toAbsolutePath().normalize().getParent();
     List<String> names = new ArrayList<>();
     List<RuleGroup> tested = groups;
-    if (named.isEmpty()) {
+    if (paths.isEmpty()) {
       for (RulePack pack : model.rulePacks()) {
-        names.add(writeBeside(target, pack.fileName(), adaptBuiltIn.apply(model.ruleText(pack))));
+        names.add(writeSibling(target, pack.fileName(), adaptBuiltIn.apply(model.ruleText(pack))));
       }
     } else if (files.stream().allMatch(file -> PlainRules.isPlain(file.rules(), file.text()))) {
-      for (Path each : files.isEmpty() ? named : files.stream().map(Entry::path).toList()) {
+      for (Path each : files.isEmpty() ? paths : files.stream().map(Entry::path).toList()) {
         Path file = each.toAbsolutePath().normalize();
-        names.add((folder == null ? file : folder.relativize(file)).toString());
+        names.add((directory == null ? file : directory.relativize(file)).toString());
       }
     } else {
       tested = PlainRules.withUniqueNames(groups);
-      names.add(writeBeside(target, "plain-rules.yml", PlainRules.text(tested)));
+      names.add(writeSibling(target, "plain-rules.yml", PlainRules.text(tested)));
     }
     try (Writer out = Files.newBufferedWriter(target)) {
       RuleTestWriter.write(run, tested, names, out);
     }
   }
 
-  private static String writeBeside(Path test, String suffix, String text) throws IOException {
+  private static String writeSibling(Path test, String suffix, String text) throws IOException {
     String stem = String.valueOf(test.getFileName()).replaceFirst("(\\.tests)?\\.ya?ml$", "");
     String name = stem + "." + suffix;
     Files.writeString(test.resolveSibling(name), text);

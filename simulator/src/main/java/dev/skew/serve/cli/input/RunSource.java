@@ -10,7 +10,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A whole run that already has its history: of a scenario and a seed, or of a recording. */
+/** Options that select a complete run, by scenario and seed or by recording. */
 public final class RunSource {
 
   @ArgGroup private Source source = new Source();
@@ -20,7 +20,6 @@ public final class RunSource {
 
   @Mixin private ModelOption model = new ModelOption();
 
-  /** Where it comes from. */
   static final class Source {
 
     @Option(
@@ -36,8 +35,8 @@ public final class RunSource {
     private @Nullable Path scenario;
   }
 
-  /** Whether a scenario or a recording was named. */
-  public boolean isNamed() {
+  /** Whether a scenario or a recording was specified. */
+  public boolean isSpecified() {
     return source.recording != null || source.scenario != null;
   }
 

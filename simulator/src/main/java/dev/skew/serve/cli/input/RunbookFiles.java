@@ -9,19 +9,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The runbooks that lie beside a shell. */
+/** Loads the runbooks available in a shell. */
 public final class RunbookFiles {
 
   private RunbookFiles() {}
 
-  /** A user's own with those that come with the program. */
-  public static List<Runbook> read(List<Path> own) throws BadInputException {
+  /** The user's runbooks together with the built-in ones. */
+  public static List<Runbook> read(List<Path> userFiles) throws BadInputException {
     List<Runbook> runbooks = new ArrayList<>();
     List<String> problems = new ArrayList<>();
-    for (Path file : own) {
+    for (Path file : userFiles) {
       try {
         String text = InputFiles.text(file, BuiltIns.Kind.RUNBOOK, "a runbook");
-        runbooks.add(Runbook.read(file.toString(), text, Shell::complaintOn));
+        runbooks.add(Runbook.read(file.toString(), text, Shell::validate));
       } catch (BadFileException e) {
         e.problems().forEach(each -> problems.add(each.toString()));
       }

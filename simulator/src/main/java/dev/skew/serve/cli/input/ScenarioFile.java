@@ -8,16 +8,17 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario together with the text that it was read from.
+ * A scenario and its source text.
  *
- * @param file as the user named it
+ * @param file the path as specified by the user
  */
 public record ScenarioFile(Path file, String text, Scenario scenario) {
 
-  /** Reads a file, or a shipped scenario by its name, as {@code truth-crisis}. */
-  public static ScenarioFile read(Path named, Services.ScenarioParser parser, @Nullable Model model)
+  /** Reads a file, or a built-in scenario by name, such as {@code truth-crisis}. */
+  public static ScenarioFile read(
+      Path argument, Services.ScenarioParser parser, @Nullable Model model)
       throws BadInputException {
-    Path file = InputFiles.locate(named, BuiltIns.Kind.SCENARIO);
+    Path file = InputFiles.locate(argument, BuiltIns.Kind.SCENARIO);
     String text = InputFiles.scenarioText(file);
     return new ScenarioFile(file, text, parser.parse(file.toString(), text, model));
   }

@@ -3,9 +3,9 @@ package dev.skew.serve.cli.input;
 import dev.skew.observe.telemetry.SeriesSource;
 
 /**
- * What queries read.
+ * The time series available to queries.
  *
- * @param firstMillis when the oldest sample was taken, since the epoch
- * @param lastMillis when the newest one was
+ * @param firstMillis the Unix time of the oldest sample
+ * @param lastMillis the Unix time of the newest sample
  */
 public record Telemetry(SeriesSource series, long firstMillis, long lastMillis) {}

@@ -17,10 +17,10 @@ import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
-import dev.skew.serve.cli.input.WhichRun;
+import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.result.AlertJson;
 import dev.skew.serve.result.DashboardJson;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows what somebody on call would see of a run. */
+/** Prints the dashboards of a run. */
 @Command(
     name = "dashboard",
     description = {
@@ -52,7 +52,7 @@ public final class DashboardCommand implements Callable<Integer> {
       description = "Dashboard: ${COMPLETION-CANDIDATES}, or all.")
   private String name = "";
 
-  @Mixin private WhichRun run = new WhichRun();
+  @Mixin private RunSelection run = new RunSelection();
 
   @Mixin private EarlierRuns earlier = new EarlierRuns();
 
@@ -77,7 +77,7 @@ public final class DashboardCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException {
     List<String> names = names();
-    if (earlier.areNamed() && !Trend.DASHBOARDS.containsAll(names)) {
+    if (earlier.isSpecified() && !Trend.DASHBOARDS.containsAll(names)) {
       throw new BadInputException(
           "--before supports only %s, got %s"
               .formatted(String.join(" and ", Trend.DASHBOARDS), name));
@@ -88,14 +88,14 @@ public final class DashboardCommand implements Callable<Integer> {
             ? Optional.of(options.alerting(input, console))
             : Optional.empty();
     RunRequest request = input.request();
-    List<Trend.Run> runs = new ArrayList<>(earlier.live(request, run, services, console));
+    List<Trend.Run> runs = new ArrayList<>(earlier.simulate(request, run, services, console));
     Monitoring monitoring =
         new Monitoring(request, alerting.map(AlertingConfig::rules).orElse(List.of()));
-    long atNanos = WhichRun.observe(input, monitoring, services, console);
+    long atNanos = RunSelection.observe(input, monitoring, services, console);
     boolean diverged = input.reportDivergence(services, console);
 
     long atMillis = monitoring.millisAt(atNanos);
-    if (earlier.areNamed()) {
+    if (earlier.isSpecified()) {
       runs.add(
           new Trend.Run(
               "this run", Trend.figures(monitoring.dashboards(), monitoring.series(), atMillis)));
@@ -117,7 +117,7 @@ public final class DashboardCommand implements Callable<Integer> {
               }
             });
       } else {
-        String when = "at " + Words.clock(atNanos);
+        String when = "at " + DisplayText.clock(atNanos);
         console.out().println(DashboardText.of(view, when, new ConsoleInk(console)));
       }
     }

@@ -9,7 +9,7 @@ import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.RecordingFile;
-import dev.skew.serve.cli.input.WhichRun;
+import dev.skew.serve.cli.input.RunSelection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,11 +18,11 @@ import java.util.Map;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Runs with which another one is compared. */
+/** The {@code --before} option, which selects earlier runs for comparison. */
 final class EarlierRuns {
 
   /** More columns do not fit on a screen. */
-  private static final int MOST = 12;
+  private static final int MAX_RUNS = 12;
 
   @Option(
       names = "--before",
@@ -39,30 +39,33 @@ final class EarlierRuns {
     return diverged;
   }
 
-  boolean areNamed() {
+  boolean isSpecified() {
     return !runs.isEmpty();
   }
 
-  /** Lives through all of them, up to the instant at which the run is looked at. */
-  List<Trend.Run> live(RunRequest run, WhichRun which, Services services, Console console)
+  /** Simulates each earlier run up to the selected time. */
+  List<Trend.Run> simulate(
+      RunRequest run, RunSelection selection, Services services, Console console)
       throws BadInputException {
-    List<Trend.Run> lived = new ArrayList<>();
-    for (Map.Entry<String, InputRun> each : requests(run, which, services, console).entrySet()) {
+    List<Trend.Run> results = new ArrayList<>();
+    for (Map.Entry<String, InputRun> each :
+        requests(run, selection, services, console).entrySet()) {
       InputRun input = each.getValue().withProfile(run.scenario().monitoring());
       Monitoring monitoring = new Monitoring(input.request(), List.of());
-      long atNanos = WhichRun.observe(input, monitoring, services, console);
+      long atNanos = RunSelection.observe(input, monitoring, services, console);
       diverged |= input.reportDivergence(services, console);
-      lived.add(
+      results.add(
           new Trend.Run(
               each.getKey(),
               Trend.figures(
                   monitoring.dashboards(), monitoring.series(), monitoring.millisAt(atNanos))));
     }
-    return lived;
+    return results;
   }
 
   private Map<String, InputRun> requests(
-      RunRequest run, WhichRun which, Services services, Console console) throws BadInputException {
+      RunRequest run, RunSelection selection, Services services, Console console)
+      throws BadInputException {
     Map<String, InputRun> requests = new LinkedHashMap<>();
     for (String each : runs) {
       if (each.matches("-?\\d+(\\.\\.-?\\d+)?")) {
@@ -76,7 +79,7 @@ final class EarlierRuns {
         RecordingFile recorded = RecordingFile.read(Path.of(each));
         requests.put(
             String.valueOf(Path.of(each).getFileName()),
-            which.upToItsInstant(recorded.open(services, console)));
+            selection.untilSelectedTime(recorded.open(services, console)));
       }
     }
     return requests;
@@ -89,9 +92,9 @@ final class EarlierRuns {
     } catch (TypeConversionException e) {
       throw new BadInputException("--before: " + e.getMessage());
     }
-    if (seeds.count() > MOST) {
+    if (seeds.count() > MAX_RUNS) {
       throw new BadInputException(
-          "--before: at most %d runs can be compared, got %s".formatted(MOST, text));
+          "--before: at most %d runs can be compared, got %s".formatted(MAX_RUNS, text));
     }
     return seeds;
   }

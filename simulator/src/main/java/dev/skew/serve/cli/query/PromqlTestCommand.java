@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Holds the PromQL engine against scripts of the format that Prometheus tests itself with. */
+/** Runs scripts in Prometheus's promqltest format against the PromQL engine. */
 @Command(
     name = "promql-test",
     description = {
@@ -57,9 +57,9 @@ public final class PromqlTestCommand implements Callable<Integer> {
       report.failures().forEach(console.out()::println);
       evaluations += report.evaluations();
       conforming += report.conforming();
-      report.skipped().forEach((what, count) -> skipped.merge(what, count, Integer::sum));
+      report.skipped().forEach((feature, count) -> skipped.merge(feature, count, Integer::sum));
     }
-    skipped.forEach((what, count) -> console.out().println("skipped " + count + ": " + what));
+    skipped.forEach((feature, count) -> console.out().println("skipped " + count + ": " + feature));
     console.out().println(conforming + " of " + evaluations + " evaluations conform");
     return conforming == evaluations ? ExitCode.MET : ExitCode.FAILED;
   }

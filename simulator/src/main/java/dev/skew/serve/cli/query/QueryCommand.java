@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.query;
 
 import dev.skew.observe.alert.RuleEngine;
+import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
-import dev.skew.observe.alert.WrittenSeries;
 import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
@@ -23,8 +23,8 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.OpenMetricsFile;
 import dev.skew.serve.cli.input.QueryTime;
 import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.Telemetry;
-import dev.skew.serve.cli.input.WhichRun;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import java.net.URLEncoder;
@@ -40,7 +40,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Answers PromQL from the telemetry of a run, or from any that was kept. */
+/** Evaluates PromQL against the telemetry of a run, a sandbox or a file. */
 @Command(
     name = "query",
     description = {
@@ -108,7 +108,7 @@ public final class QueryCommand implements Callable<Integer> {
 
   @Mixin private TextOrJson format = new TextOrJson();
 
-  @Mixin private WhichRun run = new WhichRun();
+  @Mixin private RunSelection run = new RunSelection();
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
@@ -122,74 +122,75 @@ public final class QueryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    requireOneForm();
-    List<String> asked = asked();
-    if (remote.isNamed() || openMetrics != null) {
+    validateTimeOptions();
+    List<String> queries = readQueries();
+    if (remote.isSpecified() || openMetrics != null) {
       run.requireNoModel();
     }
-    if (remote.isNamed()) {
+    if (remote.isSpecified()) {
       options.requireAbsentForSandbox();
-      return askServer(asked);
+      return queryServer(queries);
     }
     if (options.routingPath() != null) {
       console.note("routing affects notifications, not query results");
     }
-    Telemetry telemetry = telemetry(asked);
-    QueryAnswers answers = answers();
-    int refused = 0;
+    Telemetry telemetry = telemetry(queries);
+    QueryPrinter printer = createPrinter();
+    int failures = 0;
     PromqlEngine engine =
         new PromqlEngine((mode == null ? profile : profile.withMode(mode)).promqlOptions());
-    for (String each : asked) {
+    for (String each : queries) {
       try {
-        answers.answer(each, evaluate(engine, each, telemetry));
+        printer.printResult(each, evaluate(engine, each, telemetry));
       } catch (PromqlException e) {
         console.err().println(each + ": " + e.getMessage());
-        answers.refusal(each, e);
-        refused++;
+        printer.printError(each, e);
+        failures++;
       }
     }
-    if (refused > 0) {
+    if (failures > 0) {
       return ExitCode.BAD_INPUT;
     }
     return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  /** By the sandbox's own clock, as it is with every other source. */
-  private Integer askServer(List<String> asked) throws BadInputException {
-    if (run.isNamed() || openMetrics != null) {
+  /** Queries in the sandbox's virtual time, for consistency with the other sources. */
+  private Integer queryServer(List<String> queries) throws BadInputException {
+    if (run.isSpecified() || openMetrics != null) {
       throw new BadInputException(
           "--server cannot be combined with --scenario, --recording or --openmetrics");
     }
     RemoteSandbox sandbox = remote.open(console);
-    QueryAnswers answers = answers();
-    for (String each : asked) {
+    QueryPrinter printer = createPrinter();
+    for (String each : queries) {
       StringBuilder path = new StringBuilder("/prometheus-virtual/api/v1/");
       path.append(step == null ? "query?query=" : "query_range?query=");
       path.append(URLEncoder.encode(each, StandardCharsets.UTF_8));
       if (step == null) {
-        parameter(path, "time", time);
+        appendParameter(path, "time", time);
       } else {
-        double now = Instant.parse(sandbox.get("").path("date").asText()).toEpochMilli() / 1e3;
-        double began = now - sandbox.get("").path("virtualSeconds").asDouble();
+        double nowSeconds =
+            Instant.parse(sandbox.get("").path("date").asText()).toEpochMilli() / 1e3;
+        double startSeconds = nowSeconds - sandbox.get("").path("virtualSeconds").asDouble();
         path.append("&step=").append(step.millis() / 1e3);
-        path.append("&start=").append(start == null ? began : start.millis() / 1e3);
-        path.append("&end=").append(end == null ? now : end.millis() / 1e3);
+        path.append("&start=").append(start == null ? startSeconds : start.millis() / 1e3);
+        path.append("&end=").append(end == null ? nowSeconds : end.millis() / 1e3);
       }
-      answers.answer(each, QueryJson.read(sandbox.get(path.toString()).path("data")));
+      printer.printResult(each, QueryJson.read(sandbox.get(path.toString()).path("data")));
     }
     return ExitCode.MET;
   }
 
-  private static void parameter(StringBuilder path, String name, @Nullable QueryTime value) {
+  private static void appendParameter(StringBuilder path, String name, @Nullable QueryTime value) {
     if (value != null) {
       path.append('&').append(name).append('=').append(value.millis() / 1e3);
     }
   }
 
-  private QueryAnswers answers() {
+  private QueryPrinter createPrinter() {
     return format.isJson()
-        ? new JsonAnswers(console.out())
-        : new TextAnswers(console, expressions != null);
+        ? new JsonQueryPrinter(console.out())
+        : new TextQueryPrinter(console, expressions != null);
   }
 
   private PromqlResult evaluate(PromqlEngine engine, String text, Telemetry telemetry) {
@@ -203,7 +204,7 @@ public final class QueryCommand implements Callable<Integer> {
         engine.parse(text), telemetry.series(), startMillis, endMillis, step.millis());
   }
 
-  private void requireOneForm() throws BadInputException {
+  private void validateTimeOptions() throws BadInputException {
     if (step == null && (start != null || end != null)) {
       throw new BadInputException("--start and --end require --step");
     }
@@ -213,7 +214,7 @@ public final class QueryCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> asked() throws BadInputException {
+  private List<String> readQueries() throws BadInputException {
     if (expression != null && expressions == null) {
       return List.of(expression);
     }
@@ -226,23 +227,23 @@ public final class QueryCommand implements Callable<Integer> {
     throw new BadInputException("specify either an expression or --expressions FILE");
   }
 
-  private Telemetry telemetry(List<String> asked) throws BadInputException {
-    if (openMetrics == null && !run.isNamed()) {
+  private Telemetry telemetry(List<String> queries) throws BadInputException {
+    if (openMetrics == null && !run.isSpecified()) {
       throw new BadInputException(
           "no data source; specify --scenario, --recording, --openmetrics or --server");
     }
-    if (openMetrics != null && run.isNamed()) {
+    if (openMetrics != null && run.isSpecified()) {
       throw new BadInputException(
           "--openmetrics cannot be combined with --scenario or --recording");
     }
     if (openMetrics != null && run.hasTime()) {
       console.warn("--at is ignored with --openmetrics; use --time");
     }
-    return openMetrics == null ? scraped(asked) : stored(openMetrics);
+    return openMetrics == null ? scrapeRun(queries) : loadFile(openMetrics);
   }
 
   /** The samples of a file, and the series that {@code --rules} derive from them. */
-  private Telemetry stored(Path file) throws BadInputException {
+  private Telemetry loadFile(Path file) throws BadInputException {
     profile = options.profile().value();
     if (options.profile().isGiven()) {
       console.note(
@@ -265,7 +266,7 @@ public final class QueryCommand implements Callable<Integer> {
           "%s: --rules would need more than %d evaluations per group; use a shorter file or a longer interval"
               .formatted(file, MAX_EVALUATIONS));
     }
-    WrittenSeries series = new WrittenSeries(samples.series());
+    RuleOutputOverlay series = new RuleOutputOverlay(samples.series());
     RuleEngine engine =
         new RuleEngine(
             rules.groups(),
@@ -282,16 +283,17 @@ public final class QueryCommand implements Callable<Integer> {
     return query.contains("ALERTS") || RECORDED_NAME.matcher(query).find();
   }
 
-  /** Lives through a run once more, and scrapes it this time. */
-  private Telemetry scraped(List<String> asked) throws BadInputException {
+  /** Simulates the run and scrapes it. */
+  private Telemetry scrapeRun(List<String> queries) throws BadInputException {
     InputRun input = options.apply(run.open(services, console), console);
     RunRequest request = input.request();
     profile = request.scenario().monitoring();
     boolean needsRules =
-        options.customizesAlerting(input) || asked.stream().anyMatch(QueryCommand::readsRuleOutput);
+        options.customizesAlerting(input)
+            || queries.stream().anyMatch(QueryCommand::readsRuleOutput);
     Monitoring monitoring =
         new Monitoring(request, needsRules ? options.alerting(input, console).rules() : List.of());
-    long endNanos = WhichRun.observe(input, monitoring, services, console);
+    long endNanos = RunSelection.observe(input, monitoring, services, console);
     diverged = input.reportDivergence(services, console);
     return new Telemetry(
         monitoring.series(), monitoring.millisAt(0), monitoring.millisAt(endNanos));

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A span between two evaluations, in either form that Prometheus takes. */
+/** The step of a range query, in either format that Prometheus accepts. */
 record QueryStep(long millis) {
 
   /** Reads {@code 1m} or {@code 60}. */

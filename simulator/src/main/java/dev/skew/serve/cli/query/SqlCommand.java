@@ -11,10 +11,10 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
-import dev.skew.serve.cli.input.WhichRun;
+import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.SqlJson;
-import dev.skew.serve.result.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Asks the tables that operators of a cluster would have. */
+/** Runs a SQL query against the operational tables of a run. */
 @Command(
     name = "sql",
     description = {
@@ -52,7 +52,7 @@ public final class SqlCommand implements Callable<Integer> {
       description = "SQL query; read from standard input if omitted or -.")
   private String query = STANDARD_INPUT;
 
-  @Mixin private WhichRun run = new WhichRun();
+  @Mixin private RunSelection run = new RunSelection();
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
@@ -66,7 +66,7 @@ public final class SqlCommand implements Callable<Integer> {
       names = "--format",
       paramLabel = "FORMAT",
       description = "Output format: text, json or csv (default: ${DEFAULT-VALUE}).")
-  private AnswerFormat format = AnswerFormat.TEXT;
+  private SqlOutputFormat format = SqlOutputFormat.TEXT;
 
   @Option(
       names = "--export",
@@ -82,14 +82,14 @@ public final class SqlCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException, IOException {
     checkExport();
-    String question = question();
-    if (remote.isNamed()) {
-      return askServer(question);
+    String sql = readQuery();
+    if (remote.isSpecified()) {
+      return queryServer(sql);
     }
     InputRun input = run.open(services, console);
 
     SiteRecorder recorder = new SiteRecorder(input.request().scenario());
-    WhichRun.observe(input, recorder, services, console);
+    RunSelection.observe(input, recorder, services, console);
     boolean diverged = input.reportDivergence(services, console);
 
     SqlDatabase database =
@@ -99,27 +99,26 @@ public final class SqlCommand implements Callable<Integer> {
             SqlLimits.STANDARD,
             Optional.ofNullable(export));
     try {
-      answer(database, question);
+      execute(database, sql);
     } catch (SqlQueryException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
     return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  private Integer askServer(String question) throws BadInputException {
-    if (run.isNamed() || export != null) {
+  private Integer queryServer(String sql) throws BadInputException {
+    if (run.isSpecified() || export != null) {
       throw new BadInputException(
-          (run.isNamed() ? "--scenario or --recording" : "--export")
+          (run.isSpecified() ? "--scenario or --recording" : "--export")
               + " cannot be combined with --server");
     }
     run.requireNoModel();
-    JsonNode answer =
-        remote.open(console).post("/sql", Map.of("query", question, "values", values));
-    new SqlResults(console).write(SqlJson.read(answer), format);
+    JsonNode response = remote.open(console).post("/sql", Map.of("query", sql, "values", values));
+    new SqlResultPrinter(console).write(SqlJson.read(response), format);
     return ExitCode.MET;
   }
 
-  /** Before the run, so that a bad path costs nothing. */
+  /** Called before the run, so that a bad path fails early. */
   private void checkExport() throws BadInputException {
     if (export == null) {
       return;
@@ -133,19 +132,19 @@ public final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  private void answer(SqlDatabase database, String question) throws SqlQueryException {
+  private void execute(SqlDatabase database, String sql) throws SqlQueryException {
     if (export == null) {
-      new SqlResults(console).write(database.ask(question, values), format);
+      new SqlResultPrinter(console).write(database.execute(sql, values), format);
     } else {
-      String rows = Words.count(database.export(question, values), "row");
+      String rows = DisplayText.count(database.export(sql, values), "row");
       console.out().println(rows + " written to " + export);
     }
   }
 
-  private String question() throws BadInputException, IOException {
+  private String readQuery() throws BadInputException, IOException {
     String text =
         query.equals(STANDARD_INPUT)
-            ? new String(console.in().readNBytes(InputFiles.TEXT_BYTES_MAX), StandardCharsets.UTF_8)
+            ? new String(console.in().readNBytes(InputFiles.MAX_TEXT_BYTES), StandardCharsets.UTF_8)
             : query;
     if (text.isBlank()) {
       throw new BadInputException("the query is empty; try SHOW TABLES");

@@ -7,7 +7,7 @@ import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,10 @@ final class DraftText {
   /** Names no fault, because the reader may be the trainee. */
   void drill(Path file) {
     line("Wrote " + file + ". Its timeline gives the cause away, so trainees should not open it.");
-    line("Score a response with: skew drill " + Words.quoted(file.toString()) + " --script FILE");
+    line(
+        "Score a response with: skew drill "
+            + DisplayText.quoted(file.toString())
+            + " --script FILE");
   }
 
   void scenario(Path file, Timeline timeline, Draft draft) {
@@ -61,12 +64,12 @@ final class DraftText {
         "Wrote %s: %s with commands, %s%s."
             .formatted(
                 file,
-                Words.count(commands.size(), "row"),
-                Words.count(timeline.rows().size() - commands.size(), "annotation"),
+                DisplayText.count(commands.size(), "row"),
+                DisplayText.count(timeline.rows().size() - commands.size(), "annotation"),
                 extra == 0
                     ? ""
-                    : ", " + Words.count(extra, "command") + " from the metrics alone"));
-    line("Review the suggestions, then: skew run " + Words.quoted(file.toString()));
+                    : ", " + DisplayText.count(extra, "command") + " from the metrics alone"));
+    line("Review the suggestions, then: skew run " + DisplayText.quoted(file.toString()));
   }
 
   static void json(JsonGenerator json, Path file, Timeline timeline, Draft draft)

@@ -34,7 +34,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Changes what is done to a run from an instant on, and compares the two futures. */
+/**
+ * Forks a run at a given time with different commands and compares the branch with the baseline.
+ */
 @Command(
     name = "fork",
     description = {
@@ -103,8 +105,8 @@ public final class ForkCommand implements Callable<Integer> {
     } else {
       new ForkText(console).write(comparison);
     }
-    if (remote.isNamed()) {
-      found();
+    if (remote.isSpecified()) {
+      createBranchSandbox();
       if (!options.arguments().isEmpty()) {
         console.note(
             "the new sandbox keeps the monitoring of its parent; only this comparison uses"
@@ -116,10 +118,10 @@ public final class ForkCommand implements Callable<Integer> {
   }
 
   private InputRun input() throws BadInputException {
-    if (!remote.isNamed()) {
+    if (!remote.isSpecified()) {
       return source.open(services, console);
     }
-    if (source.isNamed()) {
+    if (source.isSpecified()) {
       throw new BadInputException("--server cannot be combined with --scenario or --recording");
     }
     source.requireNoModel();
@@ -128,15 +130,15 @@ public final class ForkCommand implements Callable<Integer> {
         .untilEnd();
   }
 
-  /** Has the other future go on beside the first one, for whoever wants to try more. */
-  private void found() throws BadInputException {
+  /** Creates a sandbox for the branch on the server, for further experiments. */
+  private void createBranchSandbox() throws BadInputException {
     List<Map<String, String>> commands = new ArrayList<>();
     for (String each : with) {
       TimedCommand command = command(each);
-      String instant = Quantities.duration(Duration.ofNanos(command.atNanos()));
-      commands.add(Map.of("at", instant, "command", command.line()));
+      String time = Quantities.duration(Duration.ofNanos(command.atNanos()));
+      commands.add(Map.of("at", time, "command", command.line()));
     }
-    JsonNode made =
+    JsonNode created =
         remote
             .open(console)
             .post(
@@ -147,13 +149,14 @@ public final class ForkCommand implements Callable<Integer> {
         .err()
         .printf(
             "the branch is paused at %s in sandbox %s; trainer token: %s%n",
-            at, made.path("id").asText(), made.path("tokens").path("trainer").asText());
+            at, created.path("id").asText(), created.path("tokens").path("trainer").asText());
   }
 
   private RunComparison compare(InputRun input, AlertingConfig alerting) throws BadInputException {
     RunRequest base = input.request();
     SimulationRunner runner =
-        (request, listener) -> services.runner().run(request, input.comparing(request, listener));
+        (request, listener) ->
+            services.runner().run(request, input.withComparison(request, listener));
     try {
       Fork fork = Fork.of(base, at.nanos(), with.stream().map(this::command).toList(), without);
       RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
@@ -175,7 +178,7 @@ public final class ForkCommand implements Callable<Integer> {
     }
   }
 
-  /** A command begins with a word, an instant with a digit. */
+  /** Parses a command with an optional leading time. */
   private TimedCommand command(String text) {
     String[] parts = text.strip().split("\\s+", 2);
     return parts.length == 2 && parts[0].matches(Quantities.DURATION_PATTERN)

@@ -5,15 +5,15 @@ import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.rehearse.whatif.Act;
 import dev.skew.rehearse.whatif.EventDifference;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.rehearse.whatif.MeasureDifference.Change;
 import dev.skew.rehearse.whatif.RunComparison;
+import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.report.ReportText;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.PrintStream;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Two futures side by side for people: what was changed first, the verdicts last. */
+/** Prints a comparison of baseline and branch: the changes first, the verdicts last. */
 final class ForkText {
 
   private static final Comparator<MeasureDifference> LARGEST_FIRST =
-      Comparator.comparingDouble(MeasureDifference::share).reversed();
+      Comparator.comparingDouble(MeasureDifference::relativeSize).reversed();
 
   private final Console console;
   private final PrintStream out;
@@ -47,7 +47,10 @@ final class ForkText {
       row("baseline", "branch", "");
       events("Timeline", comparison.timeline());
       if (base.virtualNanos() != forked.virtualNanos()) {
-        row(Words.clock(base.virtualNanos()), Words.clock(forked.virtualNanos()), "end of the run");
+        row(
+            DisplayText.clock(base.virtualNanos()),
+            DisplayText.clock(forked.virtualNanos()),
+            "end of the run");
       }
       events("Alerts that fired", comparison.alerts());
       events("Notifications", comparison.notifications());
@@ -58,7 +61,7 @@ final class ForkText {
     out.println();
     out.println("baseline   " + verdict(base));
     out.println("branch     " + verdict(forked));
-    balance(comparison.measures());
+    printTally(comparison.measures());
   }
 
   private void changes(RunComparison comparison) {
@@ -67,12 +70,12 @@ final class ForkText {
         "%s, seed %d, forked at %s%n",
         console.paint(Paint.STRONG, base.scenario()),
         base.seed(),
-        Words.clock(comparison.fork().atNanos()));
-    for (Act act : comparison.fork().without()) {
-      out.printf("  %11s  without  %s%n", Words.clock(act.atNanos()), act.line());
+        DisplayText.clock(comparison.fork().atNanos()));
+    for (ScheduledAction action : comparison.fork().without()) {
+      out.printf("  %11s  without  %s%n", DisplayText.clock(action.atNanos()), action.line());
     }
     for (TimedCommand command : comparison.fork().with()) {
-      out.printf("  %11s  with     %s%n", Words.clock(command.atNanos()), command.line());
+      out.printf("  %11s  with     %s%n", DisplayText.clock(command.atNanos()), command.line());
     }
   }
 
@@ -80,7 +83,7 @@ final class ForkText {
     if (!differences.isEmpty()) {
       title(title);
       differences.forEach(
-          each -> row(clock(each.baseNanos()), clock(each.forkedNanos()), each.what()));
+          each -> row(clock(each.baseNanos()), clock(each.forkedNanos()), each.description()));
     }
   }
 
@@ -97,11 +100,11 @@ final class ForkText {
               row(
                   amount(each.name(), each.base()),
                   amount(each.name(), each.forked()),
-                  word(each.change()) + "  " + each.name()));
+                  label(each.change()) + "  " + each.name()));
     }
   }
 
-  /** Both runs have the same, since both have the same scenario's. */
+  /** Both lists hold the same expectations, because the runs share a scenario. */
   private void expectations(List<ExpectationResult> base, List<ExpectationResult> forked) {
     boolean isFirst = true;
     for (int i = 0; i < base.size(); i++) {
@@ -110,7 +113,7 @@ final class ForkText {
           title("Expectations");
         }
         isFirst = false;
-        row(word(base.get(i).met()), word(forked.get(i).met()), base.get(i).what());
+        row(label(base.get(i).met()), label(forked.get(i).met()), base.get(i).what());
       }
     }
   }
@@ -128,8 +131,8 @@ final class ForkText {
         + ReportText.reasons(report);
   }
 
-  /** What somebody takes away who reads one line. */
-  private void balance(List<MeasureDifference> differences) {
+  /** Prints a one-line count of better and worse measures. */
+  private void printTally(List<MeasureDifference> differences) {
     List<Change> changes =
         differences.stream()
             .filter(MeasureDifference::isNotable)
@@ -138,8 +141,8 @@ final class ForkText {
     int better = Collections.frequency(changes, Change.BETTER);
     int worse = Collections.frequency(changes, Change.WORSE);
     if (better + worse > 0) {
-      String balance = Words.count(better, "measure") + " better, " + worse + " worse";
-      out.println("           " + console.paint(Paint.STRONG, balance));
+      String tally = DisplayText.count(better, "measure") + " better, " + worse + " worse";
+      out.println("           " + console.paint(Paint.STRONG, tally));
     }
   }
 
@@ -148,11 +151,11 @@ final class ForkText {
     out.println(title);
   }
 
-  private void row(String base, String forked, String what) {
-    out.println(String.format("  %12s %12s  %s", base, forked, what).stripTrailing());
+  private void row(String base, String forked, String description) {
+    out.println(String.format("  %12s %12s  %s", base, forked, description).stripTrailing());
   }
 
-  private String word(Change change) {
+  private String label(Change change) {
     return switch (change) {
       case WORSE -> console.paint(Paint.BAD, "worse ");
       case BETTER -> console.paint(Paint.GOOD, "better");
@@ -160,7 +163,7 @@ final class ForkText {
     };
   }
 
-  private static String word(boolean isMet) {
+  private static String label(boolean isMet) {
     return isMet ? "met" : "NOT MET";
   }
 
@@ -169,6 +172,6 @@ final class ForkText {
   }
 
   private static String clock(OptionalLong nanos) {
-    return nanos.isPresent() ? Words.clock(nanos.getAsLong()) : "-";
+    return nanos.isPresent() ? DisplayText.clock(nanos.getAsLong()) : "-";
   }
 }

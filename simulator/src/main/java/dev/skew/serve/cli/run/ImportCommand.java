@@ -2,8 +2,8 @@ package dev.skew.serve.cli.run;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Nearest;
-import dev.skew.rehearse.incident.Reenactment;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.incident.IncidentComparison;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
@@ -25,8 +25,8 @@ import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
-import dev.skew.serve.cli.input.WhichRun;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Reads what was written down of an incident, and lays it beside a run. */
+/** Imports an incident timeline, and drafts a scenario from it or compares it with a run. */
 @Command(
     name = "import",
     description = {
@@ -68,7 +68,7 @@ public final class ImportCommand implements Callable<Integer> {
       paramLabel = "TIME",
       description =
           "Virtual time at which the incident starts, such as 30s (default: 0s; a drafted or built-in incident is aligned with its scenario).")
-  private @Nullable Until begins;
+  private @Nullable Until start;
 
   @Mixin private DraftOptions output = new DraftOptions();
 
@@ -94,19 +94,19 @@ public final class ImportCommand implements Callable<Integer> {
       throw new BadInputException(
           "missing FILE; name a timeline, or metrics with --metrics or --prometheus");
     }
-    if ((writes || hasMetrics) && (source.isNamed() || begins != null)) {
+    if ((writes || hasMetrics) && (source.isSpecified() || start != null)) {
       throw new BadInputException(
           "--scenario, --recording and --begins compare a timeline with an existing run, and cannot be combined with --write or metrics");
     }
     boolean diverged = false;
     List<Timeline> timelines = files.isEmpty() ? List.of(new Timeline("", List.of())) : read();
-    if (source.isNamed()) {
-      diverged = compare(only(timelines));
+    if (source.isSpecified()) {
+      diverged = compare(requireSingle(timelines));
     } else {
       source.requireNoModel();
       options.requireAbsent("there is no run to monitor without --scenario or --recording");
       if (writes || hasMetrics) {
-        draft(only(timelines), writes, hasMetrics);
+        draft(requireSingle(timelines), writes, hasMetrics);
       } else {
         timelines.forEach(this::show);
       }
@@ -116,8 +116,8 @@ public final class ImportCommand implements Callable<Integer> {
 
   private List<Timeline> read() throws BadInputException, BadFileException {
     TimelineReader.Result found = files.read();
-    found.remarks().forEach(console.err()::println);
-    return chosen(found.incidents());
+    found.warnings().forEach(console.err()::println);
+    return selectIncident(found.incidents());
   }
 
   private void draft(Timeline timeline, boolean writes, boolean hasMetrics)
@@ -172,7 +172,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private List<Timeline> chosen(List<Timeline> all) throws BadInputException {
+  private List<Timeline> selectIncident(List<Timeline> all) throws BadInputException {
     String name = incident;
     if (name == null) {
       return all;
@@ -180,12 +180,12 @@ public final class ImportCommand implements Callable<Integer> {
     List<Timeline> chosen = all.stream().filter(each -> each.incident().equals(name)).toList();
     if (chosen.isEmpty()) {
       throw new BadInputException(
-          files.name() + ": unknown incident " + name + Nearest.hint(name, names(all)));
+          files.name() + ": unknown incident " + name + Suggestions.hint(name, names(all)));
     }
     return chosen;
   }
 
-  private Timeline only(List<Timeline> timelines) throws BadInputException {
+  private Timeline requireSingle(List<Timeline> timelines) throws BadInputException {
     if (timelines.size() > 1) {
       throw new BadInputException(
           "%s contains %d incidents; select one with --incident: %s"
@@ -213,39 +213,41 @@ public final class ImportCommand implements Callable<Integer> {
     InputRun input = options.apply(source.open(services, console), console);
     AlertingConfig alerting = options.alerting(input, console);
     LongUnaryOperator clock = clock(timeline, input.request().scenario());
-    RunRequest request = Reenactment.request(timeline, input.request(), clock);
+    RunRequest request = IncidentComparison.request(timeline, input.request(), clock);
     Monitoring monitoring = new Monitoring(request, alerting.rules());
-    Report report = WhichRun.live(request, input.comparing(request, monitoring), services, console);
-    Reenactment compared = Reenactment.of(timeline, report, monitoring, clock);
-    Reenactment both =
+    Report report =
+        RunSelection.simulate(
+            request, input.withComparison(request, monitoring), services, console);
+    IncidentComparison compared = IncidentComparison.of(timeline, report, monitoring, clock);
+    IncidentComparison comparison =
         options.customizesAlerting(input)
             ? compared.withNotifications(monitoring.alerts(alerting, report.virtualNanos()))
             : compared;
     if (!format.isJson()) {
-      new ImportText(console).write(report, both);
+      new ImportText(console).write(report, comparison);
     } else {
-      console.printJson(json -> write(json, report, both));
+      console.printJson(json -> write(json, report, comparison));
     }
     return input.reportDivergence(services, console);
   }
 
   /** Maps the offsets of rows to virtual time. */
   private LongUnaryOperator clock(Timeline timeline, Scenario scenario) {
-    Until given = begins;
+    Until given = start;
     if (given == null && files.isBuiltIn(scenario.name())) {
       return BuiltInIncidents.clock(scenario.name()).orElse(LongUnaryOperator.identity());
     }
-    long beginsNanos = given == null ? Draft.beginsNanos(timeline, scenario) : given.nanos();
-    return offset -> beginsNanos + offset;
+    long startNanos = given == null ? Draft.incidentStartNanos(timeline, scenario) : given.nanos();
+    return offset -> startNanos + offset;
   }
 
-  private static void write(JsonGenerator json, Report report, Reenactment both)
+  private static void write(JsonGenerator json, Report report, IncidentComparison comparison)
       throws IOException {
     json.writeStringField("scenario", report.scenario());
     json.writeNumberField("seed", report.seed());
     json.writeStringField("traceHash", report.traceHash());
     json.writeArrayFieldStart("moments");
-    for (Reenactment.Moment each : both.moments()) {
+    for (IncidentComparison.Entry each : comparison.entries()) {
       json.writeStartObject();
       json.writeNumberField("at", each.atNanos() / 1e9);
       Row row = each.row();
@@ -254,8 +256,8 @@ public final class ImportCommand implements Callable<Integer> {
         TimelineJson.write(json, row);
         json.writeEndObject();
       }
-      if (!each.shown().isEmpty()) {
-        json.writeStringField("run", each.shown());
+      if (!each.simulated().isEmpty()) {
+        json.writeStringField("run", each.simulated());
       }
       Double value = each.value();
       Double deviation = each.deviation();

@@ -1,25 +1,25 @@
 package dev.skew.serve.cli.run;
 
-import dev.skew.rehearse.incident.Reenactment;
-import dev.skew.rehearse.incident.Reenactment.Moment;
+import dev.skew.rehearse.incident.IncidentComparison;
+import dev.skew.rehearse.incident.IncidentComparison.Entry;
 import dev.skew.rehearse.incident.Row;
-import dev.skew.rehearse.incident.Row.Measured;
+import dev.skew.rehearse.incident.Row.Measurement;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.world.fault.Quantities;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An incident's timeline for people, alone or with a run beside it. */
+/** Prints an incident's timeline, alone or compared with a run. */
 final class ImportText {
 
-  /** Characters of each of the two columns. */
-  private static final int COLUMN = 46;
+  /** The width of each of the two columns, in characters. */
+  private static final int COLUMN_WIDTH = 46;
 
   private final Console console;
   private final PrintStream out;
@@ -35,23 +35,23 @@ final class ImportText {
     out.println(
         console.paint(Paint.STRONG, name)
             + ", "
-            + Words.count(timeline.rows().size(), "row")
+            + DisplayText.count(timeline.rows().size(), "row")
             + (first == null ? "" : " from " + first));
     for (Row each : timeline.rows()) {
       out.printf(
           "%14s  %-10s %-12s %s%n",
-          clock(each.offsetNanos()), each.kind(), each.actor(), said(each));
+          clock(each.offsetNanos()), each.kind(), each.actor(), describe(each));
     }
     out.println();
   }
 
-  void write(Report report, Reenactment both) {
+  void write(Report report, IncidentComparison comparison) {
     line("", "incident", "simulation", "deviation");
-    for (Moment each : both.moments()) {
+    for (Entry each : comparison.entries()) {
       Row row = each.row();
       Double deviation = each.deviation();
-      List<String> left = wrapped(row == null ? "" : said(row));
-      List<String> right = wrapped(each.shown());
+      List<String> left = wrap(row == null ? "" : describe(row));
+      List<String> right = wrap(each.simulated());
       for (int i = 0; i < Math.max(left.size(), right.size()); i++) {
         line(
             i == 0 ? clock(each.atNanos()) : "",
@@ -69,9 +69,9 @@ final class ImportText {
     out.println("%14s  %-46s  %-46s  %s".formatted(at, left, right, deviation).stripTrailing());
   }
 
-  private static String said(Row row) {
+  private static String describe(Row row) {
     List<String> parts = new ArrayList<>(List.of(row.message(), row.fault()));
-    Measured measured = row.measured();
+    Measurement measured = row.measured();
     if (measured != null) {
       parts.add(measured.expression() + " is " + Quantities.number(measured.value()));
     }
@@ -84,15 +84,15 @@ final class ImportText {
   }
 
   private static String clock(long nanos) {
-    return (nanos < 0 ? "-" : "") + Words.clock(Math.abs(nanos));
+    return (nanos < 0 ? "-" : "") + DisplayText.clock(Math.abs(nanos));
   }
 
-  /** At least one line; a word that is longer than a line has one of its own. */
-  private static List<String> wrapped(String text) {
+  /** Returns at least one line; an overlong word gets its own line. */
+  private static List<String> wrap(String text) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
     for (String word : text.split("\\s+", -1)) {
-      if (line.length() > 0 && line.length() + 1 + word.length() > COLUMN) {
+      if (line.length() > 0 && line.length() + 1 + word.length() > COLUMN_WIDTH) {
         lines.add(line.toString());
         line.setLength(0);
       }

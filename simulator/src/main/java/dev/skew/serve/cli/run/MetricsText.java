@@ -102,8 +102,8 @@ final class MetricsText {
     return Units.time(time.toEpochMilli());
   }
 
-  private static String percent(double share) {
-    return String.format(Locale.ROOT, "%.1f%%", 100 * share);
+  private static String percent(double fraction) {
+    return String.format(Locale.ROOT, "%.1f%%", 100 * fraction);
   }
 
   /** Writes the fields of the report into the current JSON object. */

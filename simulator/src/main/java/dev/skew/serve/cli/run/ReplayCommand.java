@@ -17,10 +17,10 @@ import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.DivergenceText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.RunJson;
-import dev.skew.serve.result.Words;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lives through a recording again and compares. */
+/** Replays a recording and compares its checkpoints. */
 @Command(
     name = "replay",
     description = {
@@ -98,7 +98,7 @@ public final class ReplayCommand implements Callable<Integer> {
         alerting.map(config -> new Monitoring(request, config.rules()));
     try (RunFiles files = RunFiles.open(trace, null)) {
       List<RunListener> listeners =
-          files.and(new RunProgress(console, endNanos, services.wallNanos()));
+          files.listenersWith(new RunProgress(console, endNanos, services.wallNanos()));
       listeners.add(comparison);
       monitoring.ifPresent(listeners::add);
       alerting.ifPresent(listeners::add);
@@ -116,12 +116,12 @@ public final class ReplayCommand implements Callable<Integer> {
       json(run, recording, comparison);
       return;
     }
-    new TextResults(console, "").single(run);
+    new TextResults(console, "").writeSingle(run);
     String verdict =
         comparison.isEqual()
             ? console.paint(Console.Paint.GOOD, "replay matches the recording")
             : console.paint(Console.Paint.WORST, DivergenceText.of(comparison));
-    String matched = Words.count(comparison.equalCheckpoints(), "checkpoint");
+    String matched = DisplayText.count(comparison.equalCheckpoints(), "checkpoint");
     console.out().println();
     console.out().println(verdict + " (" + matched + " verified)");
   }
@@ -134,7 +134,7 @@ public final class ReplayCommand implements Callable<Integer> {
           json.writeObjectFieldStart("replay");
           json.writeBooleanField("equal", comparison.isEqual());
           json.writeNumberField("equalCheckpoints", comparison.equalCheckpoints());
-          json.writeBooleanField("whole", recording.flaw().isEmpty());
+          json.writeBooleanField("whole", recording.damage().isEmpty());
           json.writeStringField("recordedBy", recording.version());
           if (!comparison.isEqual()) {
             json.writeStringField("difference", DivergenceText.of(comparison));

@@ -16,15 +16,15 @@ import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.AlertWarnings;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ScenarioFile;
-import dev.skew.serve.cli.input.Watching;
 import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.report.RunPage;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.SweepSummary;
-import dev.skew.serve.result.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lives through a scenario, once or for many seeds. */
+/** Runs a scenario with one seed or a range of seeds. */
 @Command(
     name = "run",
     description = {
@@ -107,14 +107,14 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private ModelOption model = new ModelOption();
 
-  @Mixin private Watching watching = new Watching();
+  @Mixin private AlertAndExportOptions monitoringOptions = new AlertAndExportOptions();
 
   public RunCommand(Services services, Console console) {
     this.services = services;
     this.console = console;
   }
 
-  /** One seed or many, never both. */
+  /** The mutually exclusive {@code --seed} and {@code --seeds} options. */
   static final class Seeds {
 
     @Option(
@@ -122,7 +122,7 @@ public final class RunCommand implements Callable<Integer> {
         paramLabel = "N",
         defaultValue = "1",
         description = "Seed of a single run (default: ${DEFAULT-VALUE}).")
-    private long one = 1;
+    private long single = 1;
 
     @Option(names = "--seeds", paramLabel = "A..B", description = "Run every seed from A to B.")
     private @Nullable SeedRange range;
@@ -135,10 +135,11 @@ public final class RunCommand implements Callable<Integer> {
     if (range == null) {
       return runOne(readScenario());
     }
-    String ofOneRun = outputs().keySet().stream().findFirst().orElse(watching.option());
-    if (!ofOneRun.isEmpty()) {
+    String singleRunOption =
+        outputs().keySet().stream().findFirst().orElse(monitoringOptions.enablingOption());
+    if (!singleRunOption.isEmpty()) {
       throw new BadInputException(
-          ofOneRun + " requires a single run; use --seed instead of --seeds");
+          singleRunOption + " requires a single run; use --seed instead of --seeds");
     }
     return sweep(readScenario(), range, threads);
   }
@@ -157,7 +158,7 @@ public final class RunCommand implements Callable<Integer> {
     if (until != null) {
       until.requireWithin(file.scenario().duration(), "--until");
     }
-    return watching.options().profile().apply(file, console);
+    return monitoringOptions.options().profile().apply(file, console);
   }
 
   private RunRequest request(ScenarioFile file, long seed) {
@@ -166,14 +167,14 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private int runOne(ScenarioFile file) throws BadInputException, IOException {
-    RunRequest request = request(file, seeds.one);
-    RunListener judging = watching.read(file.scenario(), console);
-    Optional<Monitoring> monitoring = watching.of(request);
-    Optional<AlertWarnings> warnings = monitoring.flatMap(watching::warnings);
+    RunRequest request = request(file, seeds.single);
+    RunListener alerting = monitoringOptions.read(file.scenario(), console);
+    Optional<Monitoring> monitoring = monitoringOptions.createMonitoring(request);
+    Optional<AlertWarnings> warnings = monitoring.flatMap(monitoringOptions::warnings);
     boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
     Optional<RunOverview> overview =
         isSummary || report != null
-            ? Optional.of(watching.overview(request, monitoring))
+            ? Optional.of(monitoringOptions.overview(request, monitoring))
             : Optional.empty();
     RunFiles.requireWritable(file.file(), outputs());
     RunFiles files = RunFiles.open(trace, record);
@@ -183,23 +184,24 @@ public final class RunCommand implements Callable<Integer> {
           file,
           request,
           services.version(),
-          watching.ruleFiles(),
-          watching.options().routingSource(),
-          watching.ignored());
+          monitoringOptions.ruleFiles(),
+          monitoringOptions.options().routingSource(),
+          monitoringOptions.ignored());
       long durationNanos = request.untilNanos().orElse(file.scenario().duration().toNanos());
       List<RunListener> listeners =
-          files.and(new RunProgress(console, durationNanos, services.wallNanos()));
+          files.listenersWith(new RunProgress(console, durationNanos, services.wallNanos()));
       monitoring.ifPresent(listeners::add);
       warnings.ifPresent(listeners::add);
       overview.ifPresent(listeners::add);
-      listeners.add(judging);
+      listeners.add(alerting);
       run = services.run(request, new Listeners(listeners));
       files.end();
     }
     console.clearLive();
     if (monitoring.isPresent()) {
-      run = watching.seenBy(monitoring.get(), run);
-      watching.keep(monitoring.get(), run.report().scenario(), seeds.one, console);
+      run = monitoringOptions.withAlerts(monitoring.get(), run);
+      monitoringOptions.writeExports(
+          monitoring.get(), run.report().scenario(), seeds.single, console);
     }
     if (warnings.isPresent()) {
       warnings.get().print(console, run.report().virtualNanos());
@@ -207,7 +209,7 @@ public final class RunCommand implements Callable<Integer> {
     if (isSummary) {
       summarize(run, overview.orElseThrow());
     } else {
-      format.results(console, "").single(run);
+      format.results(console, "").writeSingle(run);
     }
     if (report != null) {
       Files.writeString(
@@ -216,7 +218,7 @@ public final class RunCommand implements Callable<Integer> {
               run.report(),
               file.scenario().description(),
               overview.orElseThrow(),
-              replayCommand() + " " + seeds.one));
+              replayCommand() + " " + seeds.single));
       console.err().println("report written to " + report);
     }
     return run.passed() ? ExitCode.MET : ExitCode.FAILED;
@@ -227,19 +229,19 @@ public final class RunCommand implements Callable<Integer> {
       new TextResults(console, "").alerts(run.alerts());
       console.out().println();
     }
-    String again = replayCommand() + " " + seeds.one;
-    List<String> steps = new ArrayList<>(List.of(again + " --verbose"));
+    String command = replayCommand() + " " + seeds.single;
+    List<String> steps = new ArrayList<>(List.of(command + " --verbose"));
     if (report == null) {
-      steps.add(again + " --report report.html");
+      steps.add(command + " --report report.html");
     }
     long seconds = overview.incidentNanos(run.report().virtualNanos()) / SimTime.SECOND;
     if (seconds > 0) {
       String source =
           " --scenario %s%s --seed %d --at %ds"
               .formatted(
-                  Words.quoted(scenario.toString()),
-                  model.argument() + watching.options().profile().argument(),
-                  seeds.one,
+                  DisplayText.quoted(scenario.toString()),
+                  model.argument() + monitoringOptions.options().profile().argument(),
+                  seeds.single,
                   seconds);
       steps.add(services.program() + " dashboard truth-health" + source);
       steps.add(services.program() + " shell" + source);
@@ -249,18 +251,18 @@ public final class RunCommand implements Callable<Integer> {
 
   private int sweep(ScenarioFile file, SeedRange range, int threads)
       throws BadInputException, Sweep.RunFailedException, InterruptedException {
-    RunListener judging = watching.read(file.scenario(), console);
+    RunListener alerting = monitoringOptions.read(file.scenario(), console);
     SweepSummary summary = new SweepSummary(range.count());
     SweepOutput output =
         new SweepOutput(
             format.results(console, replayCommand()), summary, console, services.wallNanos());
-    Thread sayWhatIsKnown = new Thread(output::close, "interrupted");
-    Runtime.getRuntime().addShutdownHook(sayWhatIsKnown);
+    Thread printPartialSummary = new Thread(output::close, "interrupted");
+    Runtime.getRuntime().addShutdownHook(printPartialSummary);
     try {
       output.showProgress();
       new Sweep(range, threads)
           .run(
-              seed -> services.run(request(file, seed), judging),
+              seed -> services.run(request(file, seed), alerting),
               run -> {
                 output.add(run);
                 output.showProgress();
@@ -268,7 +270,7 @@ public final class RunCommand implements Callable<Integer> {
               });
     } finally {
       output.close();
-      Threads.removeShutdownHook(sayWhatIsKnown);
+      Threads.removeShutdownHook(printPartialSummary);
     }
     return summary.isMet() ? ExitCode.MET : ExitCode.FAILED;
   }
@@ -276,9 +278,9 @@ public final class RunCommand implements Callable<Integer> {
   private String replayCommand() {
     return services.program()
         + " run "
-        + Words.quoted(scenario.toString())
+        + DisplayText.quoted(scenario.toString())
         + model.argument()
-        + watching.arguments()
+        + monitoringOptions.arguments()
         + (until == null ? "" : " --until " + until)
         + " --seed";
   }

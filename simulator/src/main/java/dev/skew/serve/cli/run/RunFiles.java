@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The files that a run leaves behind, opened before it begins so that a bad path costs nothing. */
+/** The output files of a run, opened before it starts so that a bad path fails early. */
 final class RunFiles implements Closeable {
 
   private final @Nullable TraceFile trace;
@@ -41,10 +41,11 @@ final class RunFiles implements Closeable {
    * run.
    */
   static void requireWritable(Path scenario, Map<String, Path> outputs) throws BadInputException {
-    Map<Path, String> users = new HashMap<>();
-    users.put(scenario.toAbsolutePath().normalize(), "SCENARIO");
+    Map<Path, String> optionByPath = new HashMap<>();
+    optionByPath.put(scenario.toAbsolutePath().normalize(), "SCENARIO");
     for (Map.Entry<String, Path> output : outputs.entrySet()) {
-      String other = users.put(output.getValue().toAbsolutePath().normalize(), output.getKey());
+      String other =
+          optionByPath.put(output.getValue().toAbsolutePath().normalize(), output.getKey());
       if (other != null) {
         throw new BadInputException(
             other + " and " + output.getKey() + " name the same file; use two different files");
@@ -68,8 +69,8 @@ final class RunFiles implements Closeable {
         record == null ? null : writer(record));
   }
 
-  /** What watches the run for these files, and one more. */
-  List<RunListener> and(RunListener other) {
+  /** The listeners that write these files, followed by {@code other}. */
+  List<RunListener> listenersWith(RunListener other) {
     List<RunListener> all = new ArrayList<>();
     if (trace != null) {
       all.add(trace);
@@ -109,7 +110,7 @@ final class RunFiles implements Closeable {
     }
   }
 
-  /** The run came to its end, and the recording is whole. */
+  /** Marks the recording as complete. */
   void end() {
     if (recording != null) {
       recording.end();

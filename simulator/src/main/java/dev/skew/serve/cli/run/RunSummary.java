@@ -11,8 +11,8 @@ import dev.skew.serve.report.Detection;
 import dev.skew.serve.report.InjectedFault;
 import dev.skew.serve.report.ReportText;
 import dev.skew.serve.report.RunOverview;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
-import dev.skew.serve.result.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -98,7 +98,7 @@ final class RunSummary {
         String.format(
             Locale.ROOT,
             "%s of virtual time in %.1f s, trace hash %s",
-            Words.shortClock(report.virtualNanos()),
+            DisplayText.shortClock(report.virtualNanos()),
             run.wallNanos() / 1e9,
             report.traceHash()));
     return section;
@@ -128,7 +128,7 @@ final class RunSummary {
   private Section alerts() {
     List<Detection> detections = overview.detections();
     if (detections.isEmpty()) {
-      return section("Alerts: " + overview.withoutDetections());
+      return section("Alerts: " + overview.noDetectionsReason());
     }
     int width =
         2 + detections.stream().mapToInt(each -> each.alert().length()).reduce(4, Math::max);
@@ -142,7 +142,7 @@ final class RunSummary {
                   layout,
                   "  " + each.alert(),
                   each.severity(),
-                  Words.shortClock(each.firedNanos()),
+                  DisplayText.shortClock(each.firedNanos()),
                   each.resolved(),
                   each.timeToDetect())));
     }
@@ -161,7 +161,7 @@ final class RunSummary {
       return section("Availability: no requests completed");
     }
     Section section =
-        section("Availability, 0:00 to " + Words.shortClock(overview.durationNanos()));
+        section("Availability, 0:00 to " + DisplayText.shortClock(overview.durationNanos()));
     traffic.forEach(
         (name, series) -> {
           // Rounded down, so that 100 % means no failures.
@@ -206,7 +206,7 @@ final class RunSummary {
             section,
             each.invariant()
                 + " violated at "
-                + Words.clock(each.atNanos())
+                + DisplayText.clock(each.atNanos())
                 + (run.passed() ? " (allowed by the scenario)" : ""),
             each.detail());
       }
@@ -229,7 +229,7 @@ final class RunSummary {
     detail.lines().limit(1).forEach(first -> section.rows.add(console.fit("    " + first)));
   }
 
-  /** Wraps instead of truncating, because a reason ends with its remedy. */
+  /** Wraps instead of truncating, because a reason ends with the suggested fix. */
   private void addWrapped(Section section, String text) {
     String row = "   ";
     for (String word : text.split(" ", -1)) {

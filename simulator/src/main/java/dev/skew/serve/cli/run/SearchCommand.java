@@ -3,7 +3,7 @@ package dev.skew.serve.cli.run;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.search.Finding;
 import dev.skew.rehearse.search.NothingToSearchException;
-import dev.skew.rehearse.search.PromiseKind;
+import dev.skew.rehearse.search.PropertyKind;
 import dev.skew.rehearse.search.Search;
 import dev.skew.rehearse.search.SearchJson;
 import dev.skew.rehearse.search.SearchRequest;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** Looks for faults that break a promise. */
+/** Searches for fault schedules that violate a property. */
 @Command(
     name = "search",
     description = {
@@ -49,7 +49,7 @@ import picocli.CommandLine.TypeConversionException;
     })
 public final class SearchCommand implements Callable<Integer> {
 
-  private static final int RUNS_MAX = 1_000_000;
+  private static final int MAX_RUNS = 1_000_000;
 
   private final Services services;
   private final Console console;
@@ -68,11 +68,11 @@ public final class SearchCommand implements Callable<Integer> {
   @Option(
       names = "--promise",
       paramLabel = "PROPERTY",
-      converter = PromiseConverter.class,
+      converter = PropertyConverter.class,
       description =
           "Property to check: invariant, service-level, medal or alert. Repeatable "
               + "(default: alert with --rules or --routing, otherwise invariant and service-level).")
-  private List<PromiseKind> promises = List.of();
+  private List<PropertyKind> properties = List.of();
 
   @Option(
       names = "--grace",
@@ -115,9 +115,9 @@ public final class SearchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException, BadFileException, IOException {
-    if (runs < 1 || runs > RUNS_MAX) {
+    if (runs < 1 || runs > MAX_RUNS) {
       throw new BadInputException(
-          "--runs must be between 1 and %,d, got %d".formatted(RUNS_MAX, runs));
+          "--runs must be between 1 and %,d, got %d".formatted(MAX_RUNS, runs));
     }
     int threads = Threads.count(jobs);
     ScenarioFile file =
@@ -126,7 +126,7 @@ public final class SearchCommand implements Callable<Integer> {
             .apply(ScenarioFile.read(scenario, services.parser(), model.value()), console);
     SearchRequest request = request(file);
     if (out != null) {
-      createFolder(out);
+      createDirectory(out);
     }
     SearchResult result = search(request, file, threads);
     return result.passed() ? ExitCode.MET : ExitCode.FAILED;
@@ -152,26 +152,26 @@ public final class SearchCommand implements Callable<Integer> {
   private SearchRequest request(ScenarioFile file) throws BadInputException {
     List<Path> rules = monitoring.rulePaths();
     Path routing = monitoring.routingPath();
-    Set<PromiseKind> wanted = EnumSet.noneOf(PromiseKind.class);
-    wanted.addAll(promises);
-    if (wanted.isEmpty()) {
-      wanted.addAll(PromiseKind.usual(!rules.isEmpty() || routing != null));
+    Set<PropertyKind> selected = EnumSet.noneOf(PropertyKind.class);
+    selected.addAll(properties);
+    if (selected.isEmpty()) {
+      selected.addAll(PropertyKind.defaults(!rules.isEmpty() || routing != null));
     }
-    boolean isWatched = wanted.stream().anyMatch(PromiseKind::needsPager);
-    if (!isWatched && (!rules.isEmpty() || routing != null)) {
+    boolean needsAlerts = selected.stream().anyMatch(PropertyKind::needsPager);
+    if (!needsAlerts && (!rules.isEmpty() || routing != null)) {
       throw new BadInputException(
           (rules.isEmpty() ? "--routing" : "--rules")
               + " requires --promise alert or --promise medal");
     }
-    if (isWatched) {
+    if (needsAlerts) {
       grace.requireWithin(file.scenario().duration(), "--grace");
     }
-    RuleFiles files = isWatched ? monitoring.rules(file.scenario(), console) : RuleFiles.NONE;
+    RuleFiles files = needsAlerts ? monitoring.rules(file.scenario(), console) : RuleFiles.NONE;
 
     return new SearchRequest(
         file.file().toString(),
         file.text(),
-        wanted,
+        selected,
         files.groups(),
         rules.isEmpty()
             ? "the built-in rules"
@@ -187,12 +187,12 @@ public final class SearchCommand implements Callable<Integer> {
   private SearchResult search(SearchRequest request, ScenarioFile file, int threads)
       throws BadInputException, BadFileException {
 
-    try (Threads crew = new Threads(threads);
+    try (Threads workers = new Threads(threads);
         SearchProgress progress =
             new SearchProgress(
                 console, runs, services.wallNanos(), result -> write(request, result))) {
       SearchResult result =
-          Search.run(request, file.scenario(), services.runner(), crew, progress::show);
+          Search.run(request, file.scenario(), services.runner(), workers, progress::show);
       progress.end(result);
       return result;
     } catch (NothingToSearchException e) {
@@ -200,34 +200,34 @@ public final class SearchCommand implements Callable<Integer> {
     }
   }
 
-  private SearchText.Replay replay(SearchRequest request) {
-    return new SearchText.Replay(
+  private SearchText.ReproduceCommand replay(SearchRequest request) {
+    return new SearchText.ReproduceCommand(
         services.program(),
         (request.rules().isEmpty() ? "" : " --alerts") + monitoring.arguments());
   }
 
-  private static void createFolder(Path folder) throws BadInputException {
-    boolean isThere;
+  private static void createDirectory(Path directory) throws BadInputException {
+    boolean isWritable;
     try {
-      isThere = Files.isWritable(Files.createDirectories(folder));
+      isWritable = Files.isWritable(Files.createDirectories(directory));
     } catch (IOException e) {
-      isThere = false;
+      isWritable = false;
     }
-    if (!isThere) {
-      throw new BadInputException("--out: %s is not a writable directory".formatted(folder));
+    if (!isWritable) {
+      throw new BadInputException("--out: %s is not a writable directory".formatted(directory));
     }
   }
 
-  /** Reads a promise's name and refuses others in the user's words. */
-  static final class PromiseConverter implements ITypeConverter<PromiseKind> {
+  /** Parses a property name. */
+  static final class PropertyConverter implements ITypeConverter<PropertyKind> {
 
     @Override
-    public PromiseKind convert(String text) {
-      return PromiseKind.of(text)
+    public PropertyKind convert(String text) {
+      return PropertyKind.of(text)
           .orElseThrow(
               () ->
                   new TypeConversionException(
-                      "unknown property '" + text + "'; expected one of " + PromiseKind.LABELS));
+                      "unknown property '" + text + "'; expected one of " + PropertyKind.LABELS));
     }
   }
 }

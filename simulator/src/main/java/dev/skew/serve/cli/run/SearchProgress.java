@@ -3,103 +3,101 @@ package dev.skew.serve.cli.run;
 import dev.skew.rehearse.search.SearchResult;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Threads;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a search has come, how fast it goes and how long it will take. Whoever ends it before its
- * time is told what was found so far.
+ * Shows the progress, rate and remaining time of a search, and prints partial results if it is
+ * interrupted.
  */
 final class SearchProgress implements AutoCloseable {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** A log gets a line so often. */
-  private static final long LOGGED_NANOS = 60_000_000_000L;
+  /** The interval between progress lines when output is not a terminal. */
+  private static final long LOG_INTERVAL_NANOS = 60_000_000_000L;
 
   private final Console console;
-  private final int asked;
+  private final int totalRuns;
   private final LongSupplier wallNanos;
-  private final long beganNanos;
-  private final Consumer<SearchResult> results;
-  private final Thread interrupted = new Thread(this::writeWhatIsKnown, "interrupted");
-  private @Nullable SearchResult known;
+  private final long startNanos;
+  private final Consumer<SearchResult> printer;
+  private final Thread shutdownHook = new Thread(this::writeLatest, "interrupted");
+  private @Nullable SearchResult latest;
   private boolean isWritten;
-  private long loggedNanos;
+  private long lastLogNanos;
 
   /**
-   * Begins.
-   *
-   * @param asked how many runs there will be
-   * @param results writes what was found
+   * @param totalRuns the total number of runs
+   * @param printer prints the result
    */
   SearchProgress(
-      Console console, int asked, LongSupplier wallNanos, Consumer<SearchResult> results) {
+      Console console, int totalRuns, LongSupplier wallNanos, Consumer<SearchResult> printer) {
     this.console = console;
-    this.asked = asked;
+    this.totalRuns = totalRuns;
     this.wallNanos = wallNanos;
-    this.beganNanos = wallNanos.getAsLong();
-    this.loggedNanos = beganNanos;
-    this.results = results;
-    Runtime.getRuntime().addShutdownHook(interrupted);
+    this.startNanos = wallNanos.getAsLong();
+    this.lastLogNanos = startNanos;
+    this.printer = printer;
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
-  /** Takes what is known now, and wants more of it. */
-  synchronized boolean show(SearchResult soFar) {
-    known = soFar;
+  /** Records a partial result and returns whether the search should continue. */
+  synchronized boolean show(SearchResult partial) {
+    latest = partial;
     long nowNanos = wallNanos.getAsLong();
     if (isWritten) {
       return false;
     }
     if (console.isLive()) {
-      console.live(text(soFar));
-    } else if (nowNanos - loggedNanos >= LOGGED_NANOS) {
-      loggedNanos = nowNanos;
-      console.err().println(text(soFar));
+      console.live(text(partial));
+    } else if (nowNanos - lastLogNanos >= LOG_INTERVAL_NANOS) {
+      lastLogNanos = nowNanos;
+      console.err().println(text(partial));
     }
     return true;
   }
 
-  String text(SearchResult soFar) {
-    double seconds = (wallNanos.getAsLong() - beganNanos) / NANOS_PER_SECOND;
-    double rate = soFar.runs() / Math.max(seconds, 1e-9);
-    String pace =
-        soFar.runs() == 0
+  String text(SearchResult partial) {
+    double seconds = (wallNanos.getAsLong() - startNanos) / NANOS_PER_SECOND;
+    double rate = partial.runs() / Math.max(seconds, 1e-9);
+    String estimate =
+        partial.runs() == 0
             ? ""
             : String.format(
                 Locale.ROOT,
                 ", %.1f runs/s, %s left",
                 rate,
-                Words.waiting((asked - soFar.runs()) / rate));
+                DisplayText.roughDuration((totalRuns - partial.runs()) / rate));
     return String.format(
         Locale.ROOT,
         "%,d of %,d runs, %s%s",
-        soFar.runs(),
-        asked,
-        Words.count(soFar.findings().size(), "finding"),
-        pace);
+        partial.runs(),
+        totalRuns,
+        DisplayText.count(partial.findings().size(), "finding"),
+        estimate);
   }
 
-  /** Writes the whole result, unless an interrupt came before it. */
+  /** Prints the final result, unless an interrupt has already printed a partial one. */
   synchronized void end(SearchResult result) {
-    known = result;
-    writeWhatIsKnown();
+    latest = result;
+    writeLatest();
   }
 
-  private synchronized void writeWhatIsKnown() {
-    if (known != null && !isWritten) {
+  private synchronized void writeLatest() {
+    if (latest != null && !isWritten) {
       isWritten = true;
       console.clearLive();
-      results.accept(known);
+      printer.accept(latest);
     }
   }
 
   @Override
   public void close() {
     console.clearLive();
-    Threads.removeShutdownHook(interrupted);
+    Threads.removeShutdownHook(shutdownHook);
   }
 }

@@ -8,8 +8,8 @@ import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.cli.console.TextResults;
-import dev.skew.serve.cli.input.Watching;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.cli.input.AlertAndExportOptions;
+import dev.skew.serve.result.DisplayText;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,53 +18,52 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a search found, for people: each find with its faults, its history and its scenario. */
+/** Prints each finding of a search with its faults, timeline and scenario. */
 final class SearchText {
 
-  private static final int LINES_MAX = 24;
+  private static final int MAX_LINES = 24;
 
   private final Console console;
   private final PrintStream out;
   private final SearchRequest request;
-  private final @Nullable Path folder;
-  private final Replay replay;
+  private final @Nullable Path directory;
+  private final ReproduceCommand replay;
 
   /**
-   * Writes to {@code console}.
-   *
-   * @param folder that has the scenarios, or null where they are to be printed
-   * @param replay has a find again
+   * @param directory the directory of the scenario files, or null to print the scenarios
+   * @param replay builds the command that reproduces a finding
    */
-  SearchText(Console console, SearchRequest request, @Nullable Path folder, Replay replay) {
+  SearchText(
+      Console console, SearchRequest request, @Nullable Path directory, ReproduceCommand replay) {
     this.console = console;
     this.out = console.out();
     this.request = request;
-    this.folder = folder;
+    this.directory = directory;
     this.replay = replay;
   }
 
   /**
-   * The command that runs a find again.
+   * Builds the command that reproduces a finding.
    *
-   * @param program as it was typed
-   * @param watched options that let the same rules watch; empty where none did
+   * @param program the program name as invoked
+   * @param alertOptions the options that select the same alert rules, or an empty string
    */
-  record Replay(String program, String watched) {
+  record ReproduceCommand(String program, String alertOptions) {
 
     /** Alerts that fire with no fault do not count as pages in the replay either. */
     String of(Path file, Finding finding, SearchResult result) {
       return "%s run %s --seed %d%s"
           .formatted(
               program,
-              Words.quoted(file.toString()),
+              DisplayText.quoted(file.toString()),
               finding.seed(),
-              watched + Watching.ignoring(result.noise()));
+              alertOptions + AlertAndExportOptions.ignoreArguments(result.noise()));
     }
   }
 
-  /** What was tried comes first: the end of it all is what stays on a screen. */
+  /** Prints coverage first, so that the findings stay on the screen. */
   void write(SearchResult result) {
-    new TriedText(out).write(result);
+    new SearchCoverageText(out).write(result);
     out.println();
     if (!result.noise().isEmpty()) {
       out.println("Alerts that fire with no fault (not counted as pages):");
@@ -73,7 +72,7 @@ final class SearchText {
     }
     if (!result.blind().isEmpty()) {
       out.println("Alerts not tested in this scenario:");
-      silent(result.blind());
+      printSilentAlerts(result.blind());
       out.println();
     }
     for (int i = 0; i < result.findings().size(); i++) {
@@ -92,63 +91,64 @@ final class SearchText {
         "%s of %s: %s%n",
         result.runs() < request.runs()
             ? String.format(Locale.ROOT, "%,d of %,d runs", result.runs(), request.runs())
-            : Words.count(result.runs(), "run"),
+            : DisplayText.count(result.runs(), "run"),
         result.scenario(),
         findings.isEmpty()
             ? console.paint(
                 result.passed() ? Paint.GOOD : Paint.FAINT,
                 "no violations found" + (result.runs() < request.runs() ? " so far" : ""))
-            : console.paint(Paint.BAD, Words.count(findings.size(), "finding"))
+            : console.paint(Paint.BAD, DisplayText.count(findings.size(), "finding"))
                 + " from "
-                + Words.count(result.broken(), "failing run"));
+                + DisplayText.count(result.failedRuns(), "failing run"));
   }
 
   private void finding(int number, Finding finding, SearchResult result) {
     out.printf(
         "%s  (%s%s)%n",
         console.paint(Paint.STRONG, number + ". " + String.join(" and ", finding.kinds())),
-        Words.count(finding.runs(), "run"),
-        finding.isSmallest() ? "" : ", not fully shrunk");
-    out.println("   " + finding.breach().what());
+        DisplayText.count(finding.runs(), "run"),
+        finding.isMinimal() ? "" : ", not fully shrunk");
+    out.println("   " + finding.violation().description());
     out.println();
-    finding.timeline().stream().limit(LINES_MAX).forEach(this::line);
-    if (finding.timeline().size() > LINES_MAX) {
-      out.printf("   ... and %d more%n", finding.timeline().size() - LINES_MAX);
+    finding.timeline().stream().limit(MAX_LINES).forEach(this::line);
+    if (finding.timeline().size() > MAX_LINES) {
+      out.printf("   ... and %d more%n", finding.timeline().size() - MAX_LINES);
     }
     out.println();
     if (!finding.silent().isEmpty()) {
-      Set<String> blind =
+      Set<String> untested =
           result.blind().stream().map(SilentAlert::name).collect(Collectors.toUnmodifiableSet());
-      List<SilentAlert> sighted =
-          finding.silent().stream().filter(each -> !blind.contains(each.name())).toList();
+      List<SilentAlert> tested =
+          finding.silent().stream().filter(each -> !untested.contains(each.name())).toList();
       boolean anyFired =
-          sighted.stream().anyMatch(each -> each.cause() == SilentAlert.Cause.UNDELIVERED);
+          tested.stream().anyMatch(each -> each.cause() == SilentAlert.Cause.UNDELIVERED);
       out.println("   Paging alerts that did not " + (anyFired ? "reach anyone:" : "fire:"));
-      silent(sighted.isEmpty() ? finding.silent() : sighted);
+      printSilentAlerts(tested.isEmpty() ? finding.silent() : tested);
       out.println();
     }
     scenario(finding, result);
   }
 
-  /** A shell takes it as it stands. */
+  /** Prints commands that can be pasted into a shell. */
   private void scenario(Finding finding, SearchResult result) {
     Path file = Path.of(finding.name() + ".yaml");
-    if (folder == null) {
+    if (directory == null) {
       out.println("cat > " + file + " <<'END'");
       finding.scenario().lines().forEach(line -> out.println(console.paint(Paint.FAINT, line)));
       out.println("END");
       out.println(replay.of(file, finding, result));
     } else {
-      out.println("   " + replay.of(folder.resolve(file), finding, result));
+      out.println("   " + replay.of(directory.resolve(file), finding, result));
     }
     out.println();
   }
 
   private void line(TimelineEntry entry) {
-    out.printf("   %9s  %s%n", Words.clock(entry.atNanos()), TextResults.marked(console, entry));
+    out.printf(
+        "   %9s  %s%n", DisplayText.clock(entry.atNanos()), TextResults.marked(console, entry));
   }
 
-  private void silent(List<SilentAlert> alerts) {
+  private void printSilentAlerts(List<SilentAlert> alerts) {
     alerts.forEach(each -> out.printf("     %s: %s%n", each.name(), each.reason()));
   }
 }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** The timeline files of {@code skew import}, and the options that say how to read their times. */
+/** The timeline files of {@code skew import}, and the options for parsing their timestamps. */
 final class TimelineInput {
 
   private static final Pattern QUERY_RESULT =

@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.Optional;
 
-/** Every trace event as a JSON object on a line of its own. Equal histories give equal bytes. */
+/** Writes trace events as JSON Lines; identical runs produce identical bytes. */
 final class TraceFile implements RunListener, TraceListener, Closeable {
 
   private final Writer out;

@@ -20,7 +20,7 @@ import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
 import dev.skew.serve.result.CheckedRules;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Reads files that people write, and lists everything that is wrong with them. */
+/** Validates input files and lists all their problems. */
 @Command(
     name = "check",
     description = {
@@ -98,7 +98,7 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    CheckInputs inputs = new CheckInputs(named(), routing);
+    CheckInputs inputs = new CheckInputs(inputPaths(), routing);
     MonitoringProfile profile = profile(inputs);
     List<CheckedFile> checked = check(inputs, profile);
     CheckedRules set =
@@ -120,7 +120,7 @@ public final class CheckCommand implements Callable<Integer> {
     int problems = checked.stream().mapToInt(each -> each.problems().size()).sum();
     int findings = checked.stream().mapToInt(each -> each.findings().size()).sum();
     if (problems > 0 && !format.isJson()) {
-      console.err().println(Words.count(problems, "problem"));
+      console.err().println(DisplayText.count(problems, "problem"));
     }
     return problems > 0 ? ExitCode.BAD_INPUT : findings > 0 ? ExitCode.FAILED : ExitCode.MET;
   }
@@ -164,8 +164,8 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  /** Files tell by themselves what they are; who says it as well is right too. */
-  private List<Path> named() throws BadInputException {
+  /** The files to check, without the optional leading word {@code rules} or {@code scenario}. */
+  private List<Path> inputPaths() throws BadInputException {
     List<Path> all = Stream.concat(files.stream(), rules.stream()).toList();
     if (all.isEmpty() && routing == null) {
       throw new BadInputException("missing FILE; name a file, directory or built-in to check");
@@ -194,7 +194,7 @@ public final class CheckCommand implements Callable<Integer> {
         .ifPresent(
             file -> file.skipped().forEach(rule -> console.out().println("warning: " + rule)));
     checked.findings().forEach(console.out()::println);
-    if (checked.isFine()) {
+    if (checked.isClean()) {
       console.out().println(checked.file() + ": " + console.paint(Console.Paint.GOOD, "ok"));
     }
   }
@@ -211,7 +211,7 @@ public final class CheckCommand implements Callable<Integer> {
       json.writeNumberField("column", finding.problem().column());
       json.writeStringField("field", finding.problem().path());
       json.writeStringField("reason", finding.problem().message());
-      json.writeStringField("better", finding.better());
+      json.writeStringField("better", finding.suggestion());
       json.writeEndObject();
     }
     json.writeEndArray();

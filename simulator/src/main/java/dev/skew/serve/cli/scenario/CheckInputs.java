@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the files and directories of {@code skew check}, each file once. */
 final class CheckInputs {
 
-  /** A file of no other kind is taken for a scenario, which in a directory needs evidence. */
+  /**
+   * Unrecognized files default to scenarios, so one in a directory must also have a scenario key.
+   */
   private static final Pattern SCENARIO_KEY =
       Pattern.compile("^(topology|timeline|expect) *:", Pattern.MULTILINE);
 

@@ -22,11 +22,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What there is to say of a file.
+ * The result of checking one file.
  *
- * @param problems for which it cannot be used
- * @param findings of rules that can be used, and do not do what they seem to
- * @param notes that do not affect the exit code
+ * @param problems errors that make the file unusable
+ * @param findings lint findings in valid rules
+ * @param notes messages that do not affect the exit code
  */
 record CheckedFile(
     Path file,
@@ -72,7 +72,7 @@ record CheckedFile(
                     ReferenceSeries.scenario().withMonitoring(MonitoringProfile.read(name, text)))
                 .forEach(warning -> notes.add(name + ": " + warning));
         case DECISION -> Decision.read(name, text);
-        case RUNBOOK -> Runbook.read(name, text, Shell::complaintOn);
+        case RUNBOOK -> Runbook.read(name, text, Shell::validate);
         case SCENARIO ->
             ProfileWarnings.of(scenarios.parse(name, text, model))
                 .forEach(warning -> notes.add(name + ": " + warning));
@@ -91,7 +91,7 @@ record CheckedFile(
         file, problems, rules.map(lint).orElse(List.of()), notes, rules, routing);
   }
 
-  boolean isFine() {
+  boolean isClean() {
     return problems.isEmpty() && findings.isEmpty();
   }
 }

@@ -4,7 +4,7 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Services;
-import dev.skew.serve.result.Words;
+import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -56,8 +56,8 @@ public final class InitCommand implements Callable<Integer> {
     }
     write(targets);
     targets.forEach(file -> console.out().println("created " + file));
-    String scenario = Words.quoted(targets.get(0).toString());
-    String rules = Words.quoted(targets.get(1).toString());
+    String scenario = DisplayText.quoted(targets.get(0).toString());
+    String rules = DisplayText.quoted(targets.get(1).toString());
     console
         .out()
         .printf(

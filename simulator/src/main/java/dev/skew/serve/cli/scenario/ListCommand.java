@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.scenario;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.cli.console.BadInputException;
@@ -93,7 +93,7 @@ public final class ListCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new BadInputException(
-                        "unknown kind " + kind + Nearest.hint(kind, allKinds()))));
+                        "unknown kind " + kind + Suggestions.hint(kind, allKinds()))));
   }
 
   /** The scenarios that have a reference script. A variant in {@code drills/} takes precedence. */

@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.scenario;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
@@ -69,6 +69,6 @@ public final class ShowCommand implements Callable<Integer> {
                     new BadInputException(
                         "--kind: unknown kind "
                             + word
-                            + Nearest.hint(word, BuiltIns.Kind.labels()))));
+                            + Suggestions.hint(word, BuiltIns.Kind.labels()))));
   }
 }

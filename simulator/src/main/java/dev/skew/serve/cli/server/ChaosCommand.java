@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Breaks or mends a sandbox that runs on a server. */
+/** Injects or clears a fault in a remote sandbox. */
 @Command(
     name = "chaos",
     description = {
@@ -36,12 +36,14 @@ public final class ChaosCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException {
     String line = "chaos " + String.join(" ", words);
-    JsonNode done = remote.open(console).post("/commands", Map.of("command", line));
-    for (JsonNode each : done.path("outcome")) {
+    JsonNode response = remote.open(console).post("/commands", Map.of("command", line));
+    for (JsonNode each : response.path("outcome")) {
       String nodes = each.path("nodes").asText();
-      String told = each.path("reason").asText(each.path("answer").asText(nodes));
-      console.out().println(each.path("command").asText() + (told.isEmpty() ? "" : ": " + told));
+      String detail = each.path("reason").asText(each.path("answer").asText(nodes));
+      console
+          .out()
+          .println(each.path("command").asText() + (detail.isEmpty() ? "" : ": " + detail));
     }
-    return done.path("refused").asBoolean() ? ExitCode.FAILED : ExitCode.MET;
+    return response.path("refused").asBoolean() ? ExitCode.FAILED : ExitCode.MET;
   }
 }

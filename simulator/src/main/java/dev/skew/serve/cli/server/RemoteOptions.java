@@ -7,15 +7,15 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A sandbox that runs on a server. */
+/** Options that select a server and one of its sandboxes. */
 public final class RemoteOptions {
 
-  private static final String USUAL_SERVER = "http://127.0.0.1:8321";
+  private static final String DEFAULT_SERVER = "http://127.0.0.1:8321";
 
   @Option(
       names = "--server",
       paramLabel = "URL",
-      description = "URL of a Skew server (default: SKEW_SERVER, or " + USUAL_SERVER + ").")
+      description = "URL of a Skew server (default: SKEW_SERVER, or " + DEFAULT_SERVER + ").")
   private @Nullable URI server;
 
   @Option(
@@ -32,7 +32,7 @@ public final class RemoteOptions {
 
   private boolean diverged;
 
-  /** For a command with options of its own. */
+  /** For a command that declares its own server options. */
   public static RemoteOptions of(URI server, @Nullable String token) {
     RemoteOptions options = new RemoteOptions();
     options.server = server;
@@ -40,30 +40,30 @@ public final class RemoteOptions {
     return options;
   }
 
-  /** Whether somebody means a server. */
-  public boolean isNamed() {
+  /** Whether a server or sandbox was specified. */
+  public boolean isSpecified() {
     return server != null || sandbox != null;
   }
 
-  /** The sandbox that is meant. */
+  /** Returns a client for the selected sandbox. */
   public RemoteSandbox open(Console console) throws BadInputException {
     String id = sandbox == null ? System.getenv("SKEW_SANDBOX") : sandbox;
-    RemoteSandbox whole = openServer(console);
-    return whole.inside(id == null ? only(whole) : id);
+    RemoteSandbox client = openServer(console);
+    return client.forSandbox(id == null ? singleSandboxId(client) : id);
   }
 
-  /** The server alone, for what is about no sandbox. */
+  /** Returns a client for requests that are not specific to a sandbox. */
   public RemoteSandbox openServer(Console console) throws BadInputException {
     URI address = server;
     if (address == null) {
-      address = URI.create(System.getenv().getOrDefault("SKEW_SERVER", USUAL_SERVER));
+      address = URI.create(System.getenv().getOrDefault("SKEW_SERVER", DEFAULT_SERVER));
     }
     if (address.getHost() == null) {
       throw new BadInputException(
-          "--server must be a URL such as " + USUAL_SERVER + ", got " + address);
+          "--server must be a URL such as " + DEFAULT_SERVER + ", got " + address);
     }
-    String shown = token == null ? System.getenv().getOrDefault("SKEW_TOKEN", "") : token;
-    return new RemoteSandbox(address, shown, "", text -> warnOnce(text, console));
+    String effectiveToken = token == null ? System.getenv().getOrDefault("SKEW_TOKEN", "") : token;
+    return new RemoteSandbox(address, effectiveToken, "", text -> warnOnce(text, console));
   }
 
   private void warnOnce(String divergence, Console console) {
@@ -78,7 +78,7 @@ public final class RemoteOptions {
     return diverged;
   }
 
-  private static String only(RemoteSandbox server) throws BadInputException {
+  private static String singleSandboxId(RemoteSandbox server) throws BadInputException {
     JsonNode all = server.get("/api/sandboxes").path("sandboxes");
     if (all.size() != 1) {
       throw new BadInputException(

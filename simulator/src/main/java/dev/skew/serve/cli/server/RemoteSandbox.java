@@ -18,23 +18,23 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Asks a server.
+ * An HTTP client for a Skew server or one of its sandboxes.
  *
  * @param token empty for none
- * @param base what stands before the paths that are asked for
+ * @param base the prefix of request paths
  * @param onDivergence receives the divergence header of each response that has one
  */
 public record RemoteSandbox(URI server, String token, String base, Consumer<String> onDivergence) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
 
   /** Created on first use. A client has its own threads and connections. */
   private static final class Shared {
     static final HttpClient CLIENT = HttpClient.newHttpClient();
   }
 
-  public RemoteSandbox inside(String id) {
+  public RemoteSandbox forSandbox(String id) {
     return new RemoteSandbox(server, token, "/api/sandboxes/" + id, onDivergence);
   }
 
@@ -43,44 +43,43 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
   }
 
   public JsonNode get(String path) throws BadInputException {
-    return ask(request(path).GET().build());
+    return sendForJson(request(path).GET().build());
   }
 
   public String text(String path) throws BadInputException {
     return send(request(path).GET().build());
   }
 
-  /** The same as a text of a content type that the server has to offer. */
+  /** Requests a resource in the given content type. */
   public String text(String path, String contentType) throws BadInputException {
     return send(request(path).header("Accept", contentType).GET().build());
   }
 
   /**
-   * Sends an object.
+   * Posts a JSON object.
    *
-   * @throws BadInputException with the server's reason when it refuses
+   * @throws BadInputException with the server's reason if it rejects the request
    */
   public JsonNode post(String path, Map<String, ?> body) throws BadInputException {
     try {
-      return ask(
+      return sendForJson(
           request(path).POST(BodyPublishers.ofString(JSON.writeValueAsString(body))).build());
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  /** Puts a text in the place of another one. */
   public JsonNode put(String path, String text) throws BadInputException {
-    return ask(request(path).PUT(BodyPublishers.ofString(text)).build());
+    return sendForJson(request(path).PUT(BodyPublishers.ofString(text)).build());
   }
 
   private HttpRequest.Builder request(String path) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(server.resolve(base + path)).timeout(PATIENCE);
+        HttpRequest.newBuilder(server.resolve(base + path)).timeout(REQUEST_TIMEOUT);
     return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
   }
 
-  private JsonNode ask(HttpRequest request) throws BadInputException {
+  private JsonNode sendForJson(HttpRequest request) throws BadInputException {
     return read(send(request));
   }
 
@@ -114,8 +113,8 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
     List<String> reasons = new ArrayList<>();
     problem.path("problems").forEach(each -> reasons.add(each.asText()));
     if (reasons.isEmpty()) {
-      String told = problem.path("detail").asText(problem.path("error").asText());
-      reasons.add(told.isEmpty() ? "the server returned HTTP " + status : told);
+      String detail = problem.path("detail").asText(problem.path("error").asText());
+      reasons.add(detail.isEmpty() ? "the server returned HTTP " + status : detail);
     }
     return reasons;
   }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shares sandboxes over HTTP. */
+/** Starts the HTTP server. */
 @Command(
     name = "serve",
     description = {
@@ -91,22 +91,22 @@ public final class ServeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException {
     System.setProperty("logback.configurationFile", "logback-server.xml");
-    keepThreads();
+    configureCommonPool();
     Server server = start();
     console.out().printf("Skew is listening on %s (press Ctrl-C to stop)%n", server.uri());
     server.whenTerminated().toCompletableFuture().join();
-    Optional<String> complaint = server.complaint();
-    if (complaint.isPresent()) {
-      throw new BadInputException(complaint.get());
+    Optional<String> shutdownReason = server.shutdownReason();
+    if (shutdownReason.isPresent()) {
+      throw new BadInputException(shutdownReason.get());
     }
     return ExitCode.MET;
   }
 
   /**
-   * With two processors or fewer the JDK starts a thread for each step of a {@link
-   * java.util.concurrent.CompletableFuture}, unless it is told to have two that stay.
+   * With two CPUs or fewer, the JDK starts a thread for each {@link
+   * java.util.concurrent.CompletableFuture} stage unless the common pool has a parallelism of two.
    */
-  private static void keepThreads() {
+  private static void configureCommonPool() {
     if (Runtime.getRuntime().availableProcessors() <= 2) {
       System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
     }
@@ -124,23 +124,23 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   private Config config() throws BadInputException {
-    Map<String, Object> given = new LinkedHashMap<>();
-    put(given, "skew.http.interface", host);
-    put(given, "skew.http.port", port);
-    put(given, "skew.http.token", token);
-    put(given, "skew.journal.folder", data);
-    put(given, "skew.scenarios", scenarios);
-    put(given, "skew.runbooks", runbooks);
-    put(given, "skew.cluster.enabled", isInCluster ? true : null);
-    Config named = ConfigFactory.empty();
+    Map<String, Object> overrides = new LinkedHashMap<>();
+    put(overrides, "skew.http.interface", host);
+    put(overrides, "skew.http.port", port);
+    put(overrides, "skew.http.token", token);
+    put(overrides, "skew.journal.folder", data);
+    put(overrides, "skew.scenarios", scenarios);
+    put(overrides, "skew.runbooks", runbooks);
+    put(overrides, "skew.cluster.enabled", isInCluster ? true : null);
+    Config fromFile = ConfigFactory.empty();
     if (file != null) {
       if (!Files.isReadable(file)) {
         throw new BadInputException(file + ": cannot read the configuration file");
       }
-      named = ConfigFactory.parseFile(file.toFile());
+      fromFile = ConfigFactory.parseFile(file.toFile());
     }
-    return ConfigFactory.parseMap(given, "the command line")
-        .withFallback(preferUserScenarios(named, ConfigFactory.load(named)));
+    return ConfigFactory.parseMap(overrides, "the command line")
+        .withFallback(preferUserScenarios(fromFile, ConfigFactory.load(fromFile)));
   }
 
   /**
@@ -155,9 +155,9 @@ public final class ServeCommand implements Callable<Integer> {
         .withFallback(loaded);
   }
 
-  private static void put(Map<String, Object> given, String key, @Nullable Object value) {
+  private static void put(Map<String, Object> overrides, String key, @Nullable Object value) {
     if (value != null) {
-      given.put(key, value instanceof Path path ? path.toString() : value);
+      overrides.put(key, value instanceof Path path ? path.toString() : value);
     }
   }
 }

@@ -12,7 +12,7 @@ import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
-/** Tells JLine whether a command is complete, and how to complete the word before the cursor. */
+/** Detects incomplete commands for JLine and completes the word before the cursor. */
 record CommandParser(Session session) implements Parser, Completer {
 
   @Override

@@ -57,7 +57,7 @@ public final class LineEditor {
 
   /** Whether both standard input and standard output are a terminal. */
   public static boolean isAvailable(Console console) {
-    return console.isTyped() && console.isTerminal();
+    return console.isInteractive() && console.isTerminal();
   }
 
   /** Runs a session in the terminal of this process, and returns the last exit code. */
@@ -82,7 +82,7 @@ public final class LineEditor {
     announcer.start();
     try {
       int exitCode = 0;
-      while (!session.isLeft()) {
+      while (!session.hasExited()) {
         exitCode = readAndRun(exitCode);
       }
       return exitCode;
@@ -110,7 +110,7 @@ public final class LineEditor {
     interrupted.set(false);
     int exitCode = lastExitCode;
     for (String command : CommandParser.commands(text)) {
-      if (!interrupted.get() && !session.isLeft()) {
+      if (!interrupted.get() && !session.hasExited()) {
         exitCode = session.run(command, this::print, interrupted::get);
       }
     }

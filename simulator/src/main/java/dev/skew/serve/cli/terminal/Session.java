@@ -12,11 +12,11 @@ public interface Session {
 
   String prompt();
 
-  /** Whether the user has left the shell. */
-  boolean isLeft();
+  /** Whether the user has exited the shell. */
+  boolean hasExited();
 
   /** Whether the run has ended. */
-  boolean isOver();
+  boolean hasEnded();
 
   /**
    * Runs a command line until it ends or is interrupted.

@@ -3,7 +3,7 @@ package dev.skew.system.etcd.etcdctl;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A table as etcdctl draws it: titles in the middle, cells to the right. */
+/** A table in etcdctl's format, with centered titles and right-aligned cells. */
 final class AsciiTable {
 
   private final List<String> titles;

@@ -27,7 +27,7 @@ record Certificate(String subject, long notBeforeNanos, long notAfterNanos) {
     return new Certificate(subject, validity.notBeforeNanos(), validity.notAfterNanos());
   }
 
-  /** The authority is a year old when a run starts, and valid for ten. */
+  /** The CA certificate, which is one year old at the start of a run and valid for ten years. */
   static Certificate authority(EtcdCluster cluster) {
     long yearNanos = Duration.ofDays(365).toNanos();
     return new Certificate(

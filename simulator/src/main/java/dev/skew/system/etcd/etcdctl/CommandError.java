@@ -22,18 +22,18 @@ final class CommandError extends RuntimeException {
     return new CommandError(BAD_ARGUMENTS, message);
   }
 
-  /** Something that the real tool does and the simulation does not. */
-  static CommandError unsupported(String what) {
-    return new CommandError(1, "not supported in Skew: " + what);
+  /** An error for a feature of the real tool that is not simulated. */
+  static CommandError unsupported(String feature) {
+    return new CommandError(1, "not supported in Skew: " + feature);
   }
 
-  static void require(boolean condition, String otherwise) {
+  static void require(boolean condition, String message) {
     if (!condition) {
-      throw badArguments(otherwise);
+      throw badArguments(message);
     }
   }
 
-  /** Why Go cannot read a word as a number. */
+  /** Go's error for a word that does not parse as a number. */
   static String notANumber(String function, String word) {
     String reason = word.matches("\\d+") ? "value out of range" : "invalid syntax";
     return "strconv.%s: parsing %s: %s".formatted(function, Fields.quoted(word), reason);

@@ -10,7 +10,7 @@ import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Hosts.Reach;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.system.etcd.etcdctl.EtcdctlText.Form;
+import dev.skew.system.etcd.etcdctl.EtcdctlText.Format;
 import dev.skew.system.etcd.server.Certificates;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.GrpcCode;
@@ -28,12 +28,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of etcdctl, with its connections and what its library logs about them.
+ * One invocation of etcdctl, with its connections and client library log messages.
  *
  * @param command such as {@code member add}
- * @param operands those after the command's name
+ * @param operands the operands after the command name
  * @param endpoints such as {@code http://etcd-0:2379}
- * @param timeout of each request
+ * @param timeout per request
  */
 record EtcdClient(
     EtcdCluster cluster,
@@ -42,29 +42,29 @@ record EtcdClient(
     String command,
     List<String> operands,
     List<String> endpoints,
-    Form form,
+    Format format,
     Duration timeout) {
 
   static final String DEADLINE = "context deadline exceeded";
   static final String LEARNER = "etcdserver: rpc not supported for learner";
 
-  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Pattern URL = Pattern.compile("(?:https?://)?([^/]*):(\\d+)/?");
 
   EtcdClient at(List<String> others) {
-    return new EtcdClient(cluster, call, args, command, operands, others, form, timeout);
+    return new EtcdClient(cluster, call, args, command, operands, others, format, timeout);
   }
 
   Hosts hosts() {
     return cluster.hosts();
   }
 
-  /** The machine on which it runs, null for the bastion. */
+  /** The machine that runs the command, or null for the bastion. */
   @Nullable NodeId host() {
     return call.host();
   }
 
-  /** An operand, or the empty text. */
+  /** An operand, or an empty string if it is missing. */
   String operand(int index) {
     return index < operands.size() ? operands.get(index) : "";
   }
@@ -82,14 +82,15 @@ record EtcdClient(
   }
 
   void rejectTable() {
-    if (form == Form.TABLE) {
+    if (format == Format.TABLE) {
       throw new CommandError(CommandError.BAD_FEATURE, "table not supported as output format");
     }
   }
 
   /** The text for the output format of this call. */
   Turn print(String simple, String json, Object fields) {
-    return Turn.print(form == Form.JSON ? json : form == Form.FIELDS ? fields.toString() : simple);
+    return Turn.print(
+        format == Format.JSON ? json : format == Format.FIELDS ? fields.toString() : simple);
   }
 
   /** Runs a request that any one member can answer. */
@@ -97,13 +98,15 @@ record EtcdClient(
     return await(() -> tryMember(request));
   }
 
-  /** Runs a request that needs a quorum, given the member that takes it and that one's leader. */
+  /**
+   * Runs a request that needs a quorum, passing it the receiving member and that member's leader.
+   */
   Turn withQuorum(BiFunction<EtcdServer, EtcdServer, Turn> request) {
     return await(() -> tryQuorum(request));
   }
 
   private Optional<Turn> tryMember(Function<EtcdServer, Turn> request) {
-    return answering().stream()
+    return responsiveMembers().stream()
         .filter(each -> !EtcdCluster.isLearner(each))
         .findFirst()
         .map(request)
@@ -111,8 +114,8 @@ record EtcdClient(
   }
 
   private Optional<Turn> tryQuorum(BiFunction<EtcdServer, EtcdServer, Turn> request) {
-    for (EtcdServer member : answering()) {
-      Optional<EtcdServer> leader = cluster.leaderBehind(member.state().self());
+    for (EtcdServer member : responsiveMembers()) {
+      Optional<EtcdServer> leader = cluster.leaderWithQuorum(member.state().self());
       if (leader.isPresent() && !EtcdCluster.isLearner(member)) {
         return Optional.of(request.apply(member, leader.get()));
       }
@@ -121,27 +124,32 @@ record EtcdClient(
   }
 
   private Optional<Turn> rejectedByLearners() {
-    List<EtcdServer> answering = answering();
-    return !answering.isEmpty() && answering.stream().allMatch(EtcdCluster::isLearner)
+    List<EtcdServer> responsiveMembers = responsiveMembers();
+    return !responsiveMembers.isEmpty()
+            && responsiveMembers.stream().allMatch(EtcdCluster::isLearner)
         ? Optional.of(rejected(LEARNER))
         : Optional.empty();
   }
 
-  /** Waits until the timeout for a request to find the member or leader that it needs. */
+  /**
+   * Retries a request until the member or leader that it needs is available, or the timeout
+   * expires.
+   */
   Turn await(Supplier<Optional<Turn>> request) {
     return attempt(request, timeout);
   }
 
-  private Turn attempt(Supplier<Optional<Turn>> request, Duration left) {
+  private Turn attempt(Supplier<Optional<Turn>> request, Duration remaining) {
     try {
       return request
           .get()
           .orElseGet(
               () -> {
-                if (!cluster.site().hasServerDetails() || left.compareTo(POLL) <= 0) {
-                  return unreachable(left);
+                if (!cluster.site().hasServerDetails() || remaining.compareTo(POLL_INTERVAL) <= 0) {
+                  return unreachable(remaining);
                 }
-                return new Turn.Sleep(POLL, () -> attempt(request, left.minus(POLL)));
+                return new Turn.Sleep(
+                    POLL_INTERVAL, () -> attempt(request, remaining.minus(POLL_INTERVAL)));
               });
     } catch (CommandError e) {
       return e.turn();
@@ -162,7 +170,7 @@ record EtcdClient(
     return Turn.fail(1, rpcWarning(error) + "Error: " + error);
   }
 
-  /** The same for an error that the tool has worked out for a member, which must count it. */
+  /** Like {@link #rejected}, but also counts the error in the member's gRPC metrics. */
   Turn rejectedBy(EtcdServer member, String error) {
     return FailedCalls.count(member, command, error, Duration.ZERO, rejected(error));
   }
@@ -176,19 +184,22 @@ record EtcdClient(
         : "";
   }
 
-  /** The member at an endpoint, if it takes the connection and answers. */
-  Optional<EtcdServer> ask(String endpoint) {
-    return connect(endpoint).filter(EtcdCluster::answers);
+  /** The member at an endpoint, if it accepts the connection and responds. */
+  Optional<EtcdServer> responsiveMember(String endpoint) {
+    return connect(endpoint).filter(EtcdCluster::isResponsive);
   }
 
-  /** The member at an endpoint, if it takes the connection. */
+  /** The member at an endpoint, if it accepts the connection. */
   Optional<EtcdServer> connect(String endpoint) {
     return node(endpoint)
         .filter(node -> hosts().reach(host(), node) == Reach.ANSWERS && !rejectsCertificate(node))
         .flatMap(node -> cluster.server(node));
   }
 
-  /** Every call is a new connection, verified by the clock of the machine that makes it. */
+  /**
+   * Each call opens a new connection, and verifies the certificate against the client machine's
+   * clock.
+   */
   private boolean rejectsCertificate(NodeId node) {
     return cluster
         .server(node)
@@ -197,8 +208,8 @@ record EtcdClient(
         .isPresent();
   }
 
-  /** No member answered in time. */
-  private Turn unreachable(Duration left) {
+  /** The result when no member responds in time. */
+  private Turn unreachable(Duration remaining) {
     String endpoint =
         endpoints.stream()
             .filter(each -> connect(each).isPresent())
@@ -208,14 +219,14 @@ record EtcdClient(
         Turn.done(
             ShellAnswer.failure(
                 1,
-                warningAfter(left, connection(endpoint), dialError(endpoint))
+                warningAfter(remaining, connection(endpoint), dialError(endpoint))
                     + "Error: "
                     + DEADLINE));
-    Optional<EtcdServer> asked = connect(endpoint).filter(EtcdServer::isServing);
+    Optional<EtcdServer> target = connect(endpoint).filter(EtcdServer::isServing);
     return new Turn.Sleep(
-        left,
+        remaining,
         () ->
-            asked
+            target
                 .map(member -> FailedCalls.count(member, command, DEADLINE, timeout, answer))
                 .orElse(answer));
   }
@@ -231,9 +242,9 @@ record EtcdClient(
     return cluster.toolVersion(host()).minor();
   }
 
-  /** The members that answer, in the order of the endpoints. */
-  List<EtcdServer> answering() {
-    return endpoints.stream().map(this::ask).flatMap(Optional::stream).toList();
+  /** The responsive members, in endpoint order. */
+  List<EtcdServer> responsiveMembers() {
+    return endpoints.stream().map(this::responsiveMember).flatMap(Optional::stream).toList();
   }
 
   private Optional<NodeId> node(String endpoint) {
@@ -248,7 +259,7 @@ record EtcdClient(
         : Optional.empty();
   }
 
-  private String refusal(String endpoint) {
+  private String dialFailure(String endpoint) {
     Matcher parts = URL.matcher(endpoint);
     if (!parts.matches()) {
       return ": address " + address(endpoint) + ": missing port in address";
@@ -265,7 +276,7 @@ record EtcdClient(
     return endpoint.replaceFirst("^https?://", "");
   }
 
-  /** Why a connection came to nothing: nobody listens, or nobody says anything. */
+  /** The gRPC error for a failed TLS handshake, a connection timeout or a refused connection. */
   String dialError(String endpoint) {
     if (failsHandshake(endpoint)) {
       return deadline(
@@ -280,7 +291,7 @@ record EtcdClient(
     return deadline(
         "latest balancer error: connection error: desc = \\\"transport: Error while dialing dial"
             + " tcp"
-            + refusal(endpoint)
+            + dialFailure(endpoint)
             + "\\\"");
   }
 
@@ -288,7 +299,7 @@ record EtcdClient(
     return "rpc error: code = DeadlineExceeded desc = " + reason;
   }
 
-  /** How gRPC calls a connection of this client. */
+  /** The gRPC target name of a connection of this client. */
   String connection(String endpoint) {
     String name = endpoint + hosts().premises().dateNanos(host());
     return "endpoint://client-"
@@ -298,9 +309,9 @@ record EtcdClient(
   }
 
   /**
-   * The line that the client's library logs when it gives an attempt up.
+   * The line that the client library logs for a failed attempt.
    *
-   * @param timeouts how many have passed since the call
+   * @param timeouts the number of timeouts that have elapsed since the call
    */
   String warning(int timeouts, String target, String error) {
     return warningAfter(timeout.multipliedBy(timeouts), target, error);
@@ -314,13 +325,13 @@ record EtcdClient(
         .formatted(Dates.iso(atNanos / SimTime.MILLISECOND), target, error);
   }
 
-  /** Gives up after one time-out. */
-  Turn late(String complaint) {
-    return after(1, ShellAnswer.failure(1, complaint));
+  /** Fails after one timeout. */
+  Turn failAfterTimeout(String message) {
+    return afterTimeouts(1, ShellAnswer.failure(1, message));
   }
 
-  /** Answers when so many time-outs have passed. */
-  Turn after(int timeouts, ShellAnswer answer) {
+  /** Returns the output after the given number of timeouts. */
+  Turn afterTimeouts(int timeouts, ShellAnswer answer) {
     return timeouts == 0
         ? Turn.done(answer)
         : new Turn.Sleep(timeout.multipliedBy(timeouts), () -> Turn.done(answer));

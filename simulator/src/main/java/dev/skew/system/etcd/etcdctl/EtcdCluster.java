@@ -21,13 +21,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The etcd members as their own interfaces show them, each for itself. */
+/** The etcd members, each as seen through its own API. */
 public record EtcdCluster(Hosts hosts) {
 
-  /** A gRPC connection, a request and its answer, without the ways between members: the least. */
-  private static final long CALL_NANOS = 1_500_000;
+  /**
+   * The minimum time for a gRPC connection, request and response, excluding round trips between
+   * members.
+   */
+  private static final long MIN_CALL_NANOS = 1_500_000;
 
-  private static final int CALL_SPREAD_NANOS = 3_000_000;
+  private static final int CALL_JITTER_NANOS = 3_000_000;
 
   EtcdSite site() {
     return hosts.premises().find(EtcdSite.class).orElseThrow();
@@ -47,7 +50,7 @@ public record EtcdCluster(Hosts hosts) {
     return site().usesTls() ? "https" : "http";
   }
 
-  /** The machine that has a name, a name in the service's domain or a pod's address. */
+  /** Resolves a host name, a service DNS name or a pod address to a machine. */
   Optional<Machine> resolve(String name, @Nullable NodeId from) {
     if (List.of("127.0.0.1", "localhost", "[::1]", "0.0.0.0", "").contains(name)) {
       return Optional.ofNullable(from).map(hosts::machine);
@@ -64,18 +67,18 @@ public record EtcdCluster(Hosts hosts) {
         : Optional.empty();
   }
 
-  /** The members' list as one member has it, in etcd's order: by id. */
-  List<Member> members(EtcdServer asked) {
-    Configuration configuration = asked.state().configuration();
+  /** One member's view of the member list, sorted by ID as in etcd. */
+  List<Member> members(EtcdServer etcdServer) {
+    Configuration configuration = etcdServer.state().configuration();
     return configuration.members().stream()
         .map(
             node ->
                 new Member(
-                    id(asked, node),
+                    id(etcdServer, node),
                     node,
                     configuration.learners().contains(node),
-                    asked.options().raftOnly()
-                        || asked.store().roster().published().containsKey(node),
+                    etcdServer.options().raftOnly()
+                        || etcdServer.store().roster().published().containsKey(node),
                     scheme()))
         .sorted((one, other) -> Long.compareUnsigned(one.id(), other.id()))
         .toList();
@@ -130,14 +133,14 @@ public record EtcdCluster(Hosts hosts) {
   /**
    * The body of {@code /health}, which has a reason from 3.5. A serializable read needs no leader.
    */
-  String healthPage(NodeId node, boolean checksAlarm, boolean isLinearizable) {
+  String healthBody(NodeId node, boolean checksAlarm, boolean isLinearizable) {
     Optional<EtcdServer> server = server(node);
     String reason = "";
     if (checksAlarm && server.filter(each -> !each.store().alarms().isEmpty()).isPresent()) {
       reason = "ALARM NOSPACE";
-    } else if (isLinearizable && leaderBehind(node).isEmpty()) {
+    } else if (isLinearizable && leaderWithQuorum(node).isEmpty()) {
       reason = "RAFT NO LEADER";
-    } else if (isLinearizable && server.filter(EtcdCluster::answers).isEmpty()) {
+    } else if (isLinearizable && server.filter(EtcdCluster::isResponsive).isEmpty()) {
       reason = "RANGE ERROR:context deadline exceeded";
     }
     return "{\"health\":\"%s\"%s}"
@@ -147,7 +150,7 @@ public record EtcdCluster(Hosts hosts) {
   }
 
   /** The body of {@code /version}. The cluster's version is the lowest among its members. */
-  public String versionPage(NodeId node) {
+  public String versionBody(NodeId node) {
     Version own = toolVersion(node);
     int minor =
         server(node).stream()
@@ -166,19 +169,19 @@ public record EtcdCluster(Hosts hosts) {
     return server.state().configuration().learners().contains(server.state().self());
   }
 
-  /** A member takes no calls before it has published itself, and blocks them during a defrag. */
-  static boolean answers(EtcdServer server) {
+  /** A member accepts no calls before it has published itself, and blocks them during a defrag. */
+  static boolean isResponsive(EtcdServer server) {
     return server.isServing() && !server.backend().isDefragmenting();
   }
 
   /**
-   * What the members' ids hash to ({@code RaftCluster.genID}), with those of spare machines, so
-   * that it stays when one of these joins. A restored cluster has another.
+   * The hash of the member IDs ({@code RaftCluster.genID}), including spares so that it stays the
+   * same when one joins. A restored cluster has a different ID.
    */
-  long clusterId(EtcdServer asked) {
+  long clusterId(EtcdServer etcdServer) {
     long[] ids =
         hosts.withRole("etcd").stream()
-            .mapToLong(each -> id(each.id(), asked.identity().cluster()))
+            .mapToLong(each -> id(each.id(), etcdServer.identity().cluster()))
             .toArray();
     ByteBuffer bytes = ByteBuffer.allocate(8 * ids.length);
     Arrays.stream(ids).boxed().sorted(Long::compareUnsigned).forEach(bytes::putLong);
@@ -190,8 +193,8 @@ public record EtcdCluster(Hosts hosts) {
   }
 
   /** The ID of the member at a node, as a server knows it. */
-  static long id(EtcdServer asked, NodeId node) {
-    return id(node, asked.generation(node));
+  static long id(EtcdServer etcdServer, NodeId node) {
+    return id(node, etcdServer.generation(node));
   }
 
   private static long id(NodeId node, int generation) {
@@ -199,11 +202,11 @@ public record EtcdCluster(Hosts hosts) {
   }
 
   /**
-   * Who would answer for the newest state if a member were asked for it: the leader that it knows,
-   * if that one can be reached and still has a majority behind it.
+   * The leader that would serve a linearizable request to a member: the leader known to the member,
+   * if it is reachable and still has a quorum.
    */
-  public Optional<EtcdServer> leaderBehind(NodeId member) {
-    NodeId leader = server(member).map(asked -> asked.state().leader()).orElse(null);
+  public Optional<EtcdServer> leaderWithQuorum(NodeId member) {
+    NodeId leader = server(member).map(etcdServer -> etcdServer.state().leader()).orElse(null);
     if (leader == null || hosts.reach(member, leader) != Reach.ANSWERS) {
       return Optional.empty();
     }
@@ -217,39 +220,41 @@ public record EtcdCluster(Hosts hosts) {
   }
 
   private boolean follows(NodeId voter, EtcdServer leader) {
-    NodeId leading = leader.state().self();
-    return hosts.reach(leading, voter) == Reach.ANSWERS
+    NodeId leaderId = leader.state().self();
+    return hosts.reach(leaderId, voter) == Reach.ANSWERS
         && server(voter)
             .filter(
                 each ->
                     each.identity().cluster() == leader.identity().cluster()
-                        && leading.equals(each.state().leader()))
+                        && leaderId.equals(each.state().leader()))
             .isPresent();
   }
 
   /**
-   * How long a member takes for a linearizable read: the leader asks a majority whether it still
-   * leads, and a follower asks the leader first. From the round trips that members have measured.
+   * The latency of a linearizable read, from the members' measured round trips: the leader confirms
+   * its leadership with a quorum, and a follower first contacts the leader.
    */
   long readNanos(NodeId member, EtcdServer leader) {
-    NodeId leading = leader.state().self();
+    NodeId leaderId = leader.state().self();
     long[] peers =
         leader.counters().peers().stream()
             .mapToLong(EtcdCluster::roundTripNanos)
             .sorted()
             .toArray();
     int others = leader.state().configuration().quorum() - 1;
-    long majority = others == 0 || peers.length < others ? 0 : peers[others - 1];
-    return callNanos(member) + majority + (member.equals(leading) ? 0 : between(leader, member));
+    long quorumNanos = others == 0 || peers.length < others ? 0 : peers[others - 1];
+    return callNanos(member)
+        + quorumNanos
+        + (member.equals(leaderId) ? 0 : roundTripToMemberNanos(leader, member));
   }
 
-  /** No two calls take the same; whoever asks must not draw from the world's chance, though. */
+  /** Varies per call, without consuming the simulation's random streams. */
   private long callNanos(NodeId member) {
-    Seed chance = new Seed(hosts.premises().nowNanos()).fork("call", member.name());
-    return CALL_NANOS + chance.random().nextInt(CALL_SPREAD_NANOS);
+    Seed seed = new Seed(hosts.premises().nowNanos()).fork("call", member.name());
+    return MIN_CALL_NANOS + seed.random().nextInt(CALL_JITTER_NANOS);
   }
 
-  private static long between(EtcdServer leader, NodeId member) {
+  private static long roundTripToMemberNanos(EtcdServer leader, NodeId member) {
     return leader.counters().peers().stream()
         .filter(peer -> peer.node().equals(member))
         .mapToLong(EtcdCluster::roundTripNanos)

@@ -10,7 +10,7 @@ import dev.skew.rehearse.shell.VirtualFiles;
 import dev.skew.system.etcd.server.MemberId;
 import dev.skew.world.topology.NodeId;
 
-/** {@code etcd} started by hand, which is only needed for {@code --force-new-cluster}. */
+/** {@code etcd} started manually, which is only needed for {@code --force-new-cluster}. */
 record EtcdDaemon(EtcdCluster cluster) implements Tool {
 
   private static final Options OPTIONS =

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** {@code etcdctl endpoint status} and {@code hashkv}, which ask one member after the other. */
+/** {@code etcdctl endpoint status} and {@code hashkv}, which query the members sequentially. */
 record EtcdEndpoints(EtcdClient client) {
 
   private record Hash(MemberStatus member, long hash, long revision, long compactedRevision) {}
@@ -23,43 +23,43 @@ record EtcdEndpoints(EtcdClient client) {
     if (!client.args().has("--cluster")) {
       return command.apply(client);
     }
-    return client.answering().stream()
+    return client.responsiveMembers().stream()
         .filter(each -> !EtcdCluster.isLearner(each))
         .filter(
             each ->
                 client.minor() < 5
-                    || client.cluster().leaderBehind(each.state().self()).isPresent())
+                    || client.cluster().leaderWithQuorum(each.state().self()).isPresent())
         .findFirst()
         .map(
-            asked ->
-                client.cluster().members(asked).stream()
+            server ->
+                client.cluster().members(server).stream()
                     .filter(Member::isStarted)
                     .map(Member::clientUrl)
                     .toList())
         .map(endpoints -> command.apply(client.at(endpoints)))
         .orElseGet(
             () ->
-                client.late(
+                client.failAfterTimeout(
                     "Error: failed to fetch endpoints from etcd cluster member list: "
                         + EtcdClient.DEADLINE));
   }
 
   Turn status() {
-    List<MemberStatus> answers = new ArrayList<>();
-    return each(
+    List<MemberStatus> statuses = new ArrayList<>();
+    return queryEach(
         "status",
         (endpoint, member) -> {
-          answers.add(client.cluster().status(member, endpoint));
+          statuses.add(client.cluster().status(member, endpoint));
           return "";
         },
-        () -> EtcdctlText.status(answers, client.form(), client.minor()));
+        () -> EtcdctlText.status(statuses, client.format(), client.minor()));
   }
 
   /** The hashes are equal where members have the same keys and values at the same revision. */
   Turn hashes() {
     long revision = client.number("--rev");
-    List<Hash> answers = new ArrayList<>();
-    return each(
+    List<Hash> results = new ArrayList<>();
+    return queryEach(
         "hash",
         (endpoint, member) -> {
           KvStore store = member.store();
@@ -69,7 +69,7 @@ record EtcdEndpoints(EtcdClient client) {
                   : EtcdKeys.revisionError(store, revision);
           if (error.isEmpty()) {
             long at = revision == 0 ? store.revision() : revision;
-            answers.add(
+            results.add(
                 new Hash(
                     client.cluster().status(member, endpoint),
                     KvStore.hash(at, EtcdKeys.keysAt(store, revision)),
@@ -78,11 +78,11 @@ record EtcdEndpoints(EtcdClient client) {
           }
           return error;
         },
-        () -> text(answers));
+        () -> text(results));
   }
 
   private String text(List<Hash> hashes) {
-    return switch (client.form()) {
+    return switch (client.format()) {
       case SIMPLE ->
           hashes.stream().map(each -> String.join(", ", cells(each)) + "\n").collect(joining());
       case TABLE -> {
@@ -122,30 +122,30 @@ record EtcdEndpoints(EtcdClient client) {
   }
 
   /**
-   * Asks each endpoint until it answers or its time is up.
+   * Queries each endpoint in turn, waiting for its response or the timeout.
    *
-   * @param request returns the member's error, or the empty text
+   * @param request returns the member's error, or an empty string
    */
-  private Turn each(
-      String what, BiFunction<String, EtcdServer, String> request, Supplier<String> answers) {
+  private Turn queryEach(
+      String subject, BiFunction<String, EtcdServer, String> request, Supplier<String> output) {
     StringBuilder errors = new StringBuilder();
-    int silent = 0;
+    int timeouts = 0;
     for (String endpoint : client.endpoints()) {
       String error =
           client
-              .ask(endpoint)
+              .responsiveMember(endpoint)
               .map(member -> request.apply(endpoint, member))
               .orElse(EtcdClient.DEADLINE);
       if (error.equals(EtcdClient.DEADLINE)) {
         errors.append(
-            client.warning(++silent, "passthrough:///" + endpoint, client.dialError(endpoint)));
+            client.warning(++timeouts, "passthrough:///" + endpoint, client.dialError(endpoint)));
       }
       if (!error.isEmpty()) {
         errors.append(
-            "Failed to get the %s of endpoint %s (%s)\n".formatted(what, endpoint, error));
+            "Failed to get the %s of endpoint %s (%s)\n".formatted(subject, endpoint, error));
       }
     }
-    return client.after(
-        silent, new ShellAnswer(answers.get(), errors.toString(), errors.isEmpty() ? 0 : 1));
+    return client.afterTimeouts(
+        timeouts, new ShellAnswer(output.get(), errors.toString(), errors.isEmpty() ? 0 : 1));
   }
 }

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code etcdctl endpoint health}: whether each member gets an answer to a linearizable read. All
- * are asked at once, and told of as they answer.
+ * {@code etcdctl endpoint health}: sends a linearizable read to all members concurrently and
+ * reports the results in order of completion.
  */
 final class EtcdHealth {
 
   /**
-   * How a member fared.
+   * The result for one member.
    *
-   * @param error empty if it is healthy
-   * @param tookNanos until its answer, or until the client gave up
+   * @param error empty if the member is healthy
+   * @param tookNanos the time until the response or the client's timeout
    */
   record Health(String endpoint, String error, long tookNanos) {
 
@@ -37,7 +37,7 @@ final class EtcdHealth {
       return EtcdctlText.duration(tookNanos);
     }
 
-    private String sentence() {
+    private String line() {
       return isHealthy()
           ? endpoint + " is healthy: successfully committed proposal: took = " + took() + "\n"
           : endpoint + " is unhealthy: failed to commit proposal: " + error + "\n";
@@ -66,10 +66,10 @@ final class EtcdHealth {
     List<Health> all = new ArrayList<>();
     StringBuilder warnings = new StringBuilder();
     for (String endpoint : client.endpoints()) {
-      Optional<EtcdServer> member = client.ask(endpoint);
+      Optional<EtcdServer> member = client.responsiveMember(endpoint);
       Health health =
           member
-              .flatMap(asked -> read(endpoint, asked, cluster, client.minor() >= 5))
+              .flatMap(server -> read(endpoint, server, cluster, client.minor() >= 5))
               .orElse(new Health(endpoint, false, client.timeout().toNanos()));
       all.add(health);
       if (client.failsHandshake(endpoint)) {
@@ -84,9 +84,10 @@ final class EtcdHealth {
       }
     }
     all.sort(Comparator.comparingLong(Health::tookNanos));
-    ShellAnswer answer = answer(all, client.form(), warnings.toString());
-    boolean usesStandardOutput = client.minor() >= 5 && client.form() == EtcdctlText.Form.SIMPLE;
-    return client.after(
+    ShellAnswer answer = answer(all, client.format(), warnings.toString());
+    boolean usesStandardOutput =
+        client.minor() >= 5 && client.format() == EtcdctlText.Format.SIMPLE;
+    return client.afterTimeouts(
         warnings.isEmpty() ? 0 : 1,
         usesStandardOutput ? withHealthyOnStandardOutput(answer) : answer);
   }
@@ -103,25 +104,26 @@ final class EtcdHealth {
 
   /** etcdctl checks for alarms from 3.5. */
   private static Optional<Health> read(
-      String endpoint, EtcdServer asked, EtcdCluster cluster, boolean checksAlarms) {
-    List<String> alarms = checksAlarms ? asked.store().alarms() : List.of();
+      String endpoint, EtcdServer server, EtcdCluster cluster, boolean checksAlarms) {
+    List<String> alarms = checksAlarms ? server.store().alarms() : List.of();
     String alarm = alarms.isEmpty() ? "" : "Active Alarm(s): " + "NOSPACE ".repeat(alarms.size());
-    String error = EtcdCluster.isLearner(asked) ? EtcdClient.LEARNER : alarm;
+    String error = EtcdCluster.isLearner(server) ? EtcdClient.LEARNER : alarm;
     return cluster
-        .leaderBehind(asked.state().self())
+        .leaderWithQuorum(server.state().self())
         .map(
-            leader -> new Health(endpoint, error, cluster.readNanos(asked.state().self(), leader)));
+            leader ->
+                new Health(endpoint, error, cluster.readNanos(server.state().self(), leader)));
   }
 
-  /** The simple form goes to standard error, where 3.4 has it. */
-  static ShellAnswer answer(List<Health> all, EtcdctlText.Form form, String warnings) {
-    boolean isWell = all.stream().allMatch(Health::isHealthy);
-    String end = isWell ? "" : "Error: unhealthy cluster\n";
-    int exitCode = isWell ? 0 : 1;
-    return switch (form) {
+  /** The simple format goes to standard error, as in 3.4. */
+  static ShellAnswer answer(List<Health> all, EtcdctlText.Format format, String warnings) {
+    boolean allHealthy = all.stream().allMatch(Health::isHealthy);
+    String end = allHealthy ? "" : "Error: unhealthy cluster\n";
+    int exitCode = allHealthy ? 0 : 1;
+    return switch (format) {
       case SIMPLE -> {
-        String sentences = all.stream().map(Health::sentence).collect(joining());
-        yield new ShellAnswer("", warnings + sentences + end, exitCode);
+        String lines = all.stream().map(Health::line).collect(joining());
+        yield new ShellAnswer("", warnings + lines + end, exitCode);
       }
       case FIELDS ->
           new ShellAnswer(

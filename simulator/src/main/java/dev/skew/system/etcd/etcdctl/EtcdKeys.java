@@ -26,7 +26,7 @@ record EtcdKeys(EtcdClient client) {
   /** A script has no Ctrl-C. */
   private static final int WATCH_SECONDS = 30;
 
-  private static final String NOT_KEPT =
+  private static final String NOT_RETAINED =
       "revisions before the latest 1024 changes; use a later one";
 
   private static final Map<String, Comparator<Map.Entry<String, KeyValue>>> ORDERS =
@@ -52,13 +52,13 @@ record EtcdKeys(EtcdClient client) {
         throw new CommandError(1, "unknown flag: --count-only");
       }
       require(
-          client.form() == EtcdctlText.Form.FIELDS,
+          client.format() == EtcdctlText.Format.FIELDS,
           "--count-only is only for `--write-out=fields`");
     }
     if (consistency.equals("s")) {
       return client.await(
           () ->
-              client.answering().stream()
+              client.responsiveMembers().stream()
                   .findFirst()
                   .map(member -> read(member, member.store(), range, order)));
     }
@@ -68,7 +68,7 @@ record EtcdKeys(EtcdClient client) {
                 () ->
                     client
                         .cluster()
-                        .leaderBehind(member.state().self())
+                        .leaderWithQuorum(member.state().self())
                         .map(leader -> read(member, leader.store(), range, order))));
   }
 
@@ -118,7 +118,9 @@ record EtcdKeys(EtcdClient client) {
             .add("Count", all.size()));
   }
 
-  /** Why a revision cannot be read, or the empty text. 0 is the current one. */
+  /**
+   * The error for a revision that cannot be read, or an empty string; 0 means the current revision.
+   */
   static String revisionError(KvStore store, long revision) {
     if (revision > store.revision()) {
       return KvStore.FUTURE_REVISION;
@@ -129,11 +131,11 @@ record EtcdKeys(EtcdClient client) {
   static Map<String, KeyValue> keysAt(KvStore store, long revision) {
     return revision == 0
         ? store.keys()
-        : store.keysAt(revision).orElseThrow(() -> CommandError.unsupported(NOT_KEPT));
+        : store.keysAt(revision).orElseThrow(() -> CommandError.unsupported(NOT_RETAINED));
   }
 
   Turn watch() {
-    if (client.form() != EtcdctlText.Form.SIMPLE) {
+    if (client.format() != EtcdctlText.Format.SIMPLE) {
       throw CommandError.unsupported("watch with another format than -w simple");
     }
     if (!client.args().afterDashes().isEmpty()) {
@@ -160,7 +162,7 @@ record EtcdKeys(EtcdClient client) {
   private Turn follow(EtcdServer member, KeyRange range, long first, Duration waited) {
     Optional<List<Change>> changes = member.store().changesFrom(first);
     if (changes.isEmpty()) {
-      return CommandError.unsupported(NOT_KEPT).turn();
+      return CommandError.unsupported(NOT_RETAINED).turn();
     }
     String events =
         changes.get().stream()
@@ -173,14 +175,14 @@ record EtcdKeys(EtcdClient client) {
           ShellAnswer.of(events)
               .then(ShellAnswer.failure(0, "skew: watch ends after " + WATCH_SECONDS + "s")));
     }
-    Supplier<Turn> again =
+    Supplier<Turn> poll =
         () -> {
-          List<EtcdServer> answering = client.answering();
+          List<EtcdServer> responsive = client.responsiveMembers();
           EtcdServer current =
-              answering.isEmpty() || answering.contains(member) ? member : answering.get(0);
+              responsive.isEmpty() || responsive.contains(member) ? member : responsive.get(0);
           return follow(current, range, next, waited.plus(WATCH_INTERVAL));
         };
-    return new Turn.Output(ShellAnswer.of(events), () -> new Turn.Sleep(WATCH_INTERVAL, again));
+    return new Turn.Output(ShellAnswer.of(events), () -> new Turn.Sleep(WATCH_INTERVAL, poll));
   }
 
   private String event(Change change) {

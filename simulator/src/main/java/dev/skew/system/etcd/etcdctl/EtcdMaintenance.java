@@ -46,7 +46,7 @@ record EtcdMaintenance(EtcdClient client) {
     Turn compacted = Turn.print("compacted revision " + revision);
     return client.withQuorum(
         (member, leader) -> {
-          if (revision == 0) { // which the fault command would take for the current revision
+          if (revision == 0) { // the chaos command would interpret 0 as the current revision
             return leader.store().compactedRevision() == 0
                 ? compacted
                 : client.rejectedBy(member, KvStore.COMPACTED);
@@ -61,7 +61,7 @@ record EtcdMaintenance(EtcdClient client) {
     return defragment(client.endpoints(), 0);
   }
 
-  /** A member goes on with its defrag after the client has given up. */
+  /** A member continues its defrag after the client has timed out. */
   private Turn defragment(List<String> endpoints, int exitCode) {
     if (endpoints.isEmpty()) {
       return Turn.done(ShellAnswer.NOTHING.withExitCode(exitCode));
@@ -73,16 +73,16 @@ record EtcdMaintenance(EtcdClient client) {
             new Turn.Output(
                 ShellAnswer.failure(1, "Failed to defragment " + member + " (" + error + ")"),
                 () -> defragment(rest, 1));
-    Optional<EtcdServer> asked = client.connect(endpoints.get(0));
-    if (asked.isEmpty()) {
+    Optional<EtcdServer> server = client.connect(endpoints.get(0));
+    if (server.isEmpty()) {
       return new Turn.Sleep(client.timeout(), () -> failed.apply(EtcdClient.DEADLINE));
     }
-    if (EtcdCluster.isLearner(asked.get())) {
+    if (EtcdCluster.isLearner(server.get())) {
       return failed.apply(EtcdClient.LEARNER);
     }
     return Acts.of(
         "chaos etcd defrag --nodes %s --timeout %s"
-            .formatted(asked.get().state().self(), Quantities.duration(client.timeout())),
+            .formatted(server.get().state().self(), Quantities.duration(client.timeout())),
         outcome ->
             outcome.isDone()
                 ? new Turn.Output(

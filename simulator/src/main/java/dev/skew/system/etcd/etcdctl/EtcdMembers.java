@@ -21,16 +21,16 @@ record EtcdMembers(EtcdClient client) {
   /** From 3.5, the list is a linearizable read. */
   Turn list() {
     Function<EtcdServer, Turn> print =
-        asked ->
+        server ->
             Turn.print(
                 EtcdctlText.members(
-                    members(asked), client.cluster().status(asked, ""), client.form()));
+                    members(server), client.cluster().status(server, ""), client.format()));
     boolean isLocal =
         client.minor() < 5
             || (client.minor() >= 6 && client.args().value("--consistency", "l").equals("s"));
     return isLocal
         ? client.withMember(print)
-        : client.withQuorum((asked, leader) -> print.apply(asked));
+        : client.withQuorum((server, leader) -> print.apply(server));
   }
 
   /** The machine must exist: a spare, or one that was removed. */
@@ -40,37 +40,37 @@ record EtcdMembers(EtcdClient client) {
     String url = peerUrl();
     boolean isVoter = !client.args().has("--learner");
     return client.withMember(
-        asked ->
-            ReconfigCheck.refuseAddition(asked, isVoter)
-                .map(error -> client.rejectedBy(asked, error))
+        server ->
+            ReconfigCheck.refuseAddition(server, isVoter)
+                .map(error -> client.rejectedBy(server, error))
                 .orElseGet(() -> add(url)));
   }
 
   private Turn add(String url) {
     Optional<NodeId> node = client.nodeAt(url, "2380");
     return client.withQuorum(
-        (asked, leader) -> {
-          if (node.filter(asked.state().configuration()::contains).isPresent()) {
-            return client.rejectedBy(asked, URL_EXISTS);
+        (server, leader) -> {
+          if (node.filter(server.state().configuration()::contains).isPresent()) {
+            return client.rejectedBy(server, URL_EXISTS);
           }
-          NodeId added = requireSpare(asked, node);
-          Supplier<Turn> success = () -> added(asked, added, url);
+          NodeId added = requireSpare(server, node);
+          Supplier<Turn> success = () -> added(server, added, url);
           boolean isLearner = client.args().has("--learner");
           String flags =
               (isLearner ? " --learner" : "")
                   + (client.cluster().site().hasConfigFiles() ? " --manual" : "");
-          return asked.options().raftOnly() && !isLearner
+          return server.options().raftOnly() && !isLearner
               ? client.perform("chaos raft add-member --node " + added, success)
-              : client.send(asked, "member-add --node " + added + flags, success);
+              : client.send(server, "member-add --node " + added + flags, success);
         });
   }
 
-  private NodeId requireSpare(EtcdServer asked, Optional<NodeId> atUrl) {
+  private NodeId requireSpare(EtcdServer server, Optional<NodeId> atUrl) {
     String name = client.operand(0);
     List<String> spares =
         client.hosts().withRole("etcd").stream()
             .map(Machine::id)
-            .filter(each -> !asked.state().configuration().contains(each))
+            .filter(each -> !server.state().configuration().contains(each))
             .map(NodeId::name)
             .toList();
     require(
@@ -89,16 +89,16 @@ record EtcdMembers(EtcdClient client) {
                         .formatted(name, client.cluster().scheme(), name)));
   }
 
-  private Turn added(EtcdServer asked, NodeId node, String url) {
+  private Turn added(EtcdServer server, NodeId node, String url) {
     Member added =
         new Member(
-            EtcdCluster.id(asked, node),
+            EtcdCluster.id(server, node),
             node,
             client.args().has("--learner"),
             false,
             client.cluster().scheme());
     String initialCluster =
-        members(asked).stream()
+        members(server).stream()
             .map(
                 each ->
                     each.node().equals(node)
@@ -115,20 +115,20 @@ record EtcdMembers(EtcdClient client) {
         """
             .formatted(node, initialCluster, url);
     return changed(
-        asked,
-        sentence(asked, added, "added to") + variables,
+        server,
+        message(server, added, "added to") + variables,
         "\"member\":" + EtcdctlText.json(added) + ",");
   }
 
   Turn remove() {
     return withTarget(
-        (asked, leader, member) -> {
+        (server, leader, member) -> {
           Supplier<Turn> success =
-              () -> changed(asked, sentence(asked, member, "removed from"), "");
-          if (asked.options().raftOnly()) {
+              () -> changed(server, message(server, member, "removed from"), "");
+          if (server.options().raftOnly()) {
             return client.perform("chaos raft remove-member --node " + member.node(), success);
           }
-          EtcdServer via = survivor(asked, leader, member);
+          EtcdServer via = survivor(server, leader, member);
           return ReconfigCheck.refuseRemoval(via, member.node())
               .map(error -> client.rejectedBy(via, error))
               .orElseGet(() -> client.send(via, "member-remove --node " + member.node(), success));
@@ -136,28 +136,28 @@ record EtcdMembers(EtcdClient client) {
   }
 
   /** A member that removes itself can exit before it answers, so another endpoint is preferred. */
-  private EtcdServer survivor(EtcdServer asked, EtcdServer leader, Member removed) {
-    return client.answering().stream()
+  private EtcdServer survivor(EtcdServer server, EtcdServer leader, Member removed) {
+    return client.responsiveMembers().stream()
         .filter(each -> !each.state().self().equals(removed.node()))
         .filter(
             each ->
                 client
                     .cluster()
-                    .leaderBehind(each.state().self())
+                    .leaderWithQuorum(each.state().self())
                     .filter(leader::equals)
                     .isPresent())
         .findFirst()
-        .orElse(asked);
+        .orElse(server);
   }
 
-  /** Only the leader knows how far a learner is, so the request is forwarded to it. */
+  /** Only the leader knows a learner's progress, so the request is forwarded to it. */
   Turn promote() {
     return withTarget(
-        (asked, leader, member) ->
+        (server, leader, member) ->
             client.send(
                 leader,
                 "member-promote --node " + member.node(),
-                () -> changed(asked, sentence(asked, member, "promoted in"), "")));
+                () -> changed(server, message(server, member, "promoted in"), "")));
   }
 
   /** A machine keeps its address, so the only update that can work changes nothing. */
@@ -165,12 +165,12 @@ record EtcdMembers(EtcdClient client) {
     require(!client.operands().isEmpty(), "member ID is not provided");
     Optional<NodeId> node = client.nodeAt(peerUrl(), "2380");
     return withTarget(
-        (asked, leader, member) -> {
+        (server, leader, member) -> {
           if (node.filter(member.node()::equals).isPresent()) {
-            return changed(asked, sentence(asked, member, "updated in"), "");
+            return changed(server, message(server, member, "updated in"), "");
           }
-          if (node.filter(asked.state().configuration()::contains).isPresent()) {
-            return client.rejectedBy(asked, URL_EXISTS);
+          if (node.filter(server.state().configuration()::contains).isPresent()) {
+            return client.rejectedBy(server, URL_EXISTS);
           }
           throw CommandError.unsupported(
               "moving a member to another address; remove it and add the new one");
@@ -182,7 +182,7 @@ record EtcdMembers(EtcdClient client) {
     String word = client.operand(0);
     require(word.matches("\\p{XDigit}{1,16}"), CommandError.notANumber("ParseUint", word));
     EtcdServer leader =
-        client.answering().stream()
+        client.responsiveMembers().stream()
             .filter(each -> each.state().isLeader())
             .findFirst()
             .orElseThrow(
@@ -203,18 +203,18 @@ record EtcdMembers(EtcdClient client) {
     if (to.node().equals(self)) {
       return success;
     }
-    boolean hasRival =
+    boolean hasOtherLeader =
         client.hosts().withRole("etcd").stream()
             .flatMap(each -> client.cluster().server(each.id()).stream())
             .anyMatch(each -> each.state().isLeader() && !each.equals(leader));
-    return hasRival && !leader.options().raftOnly()
+    return hasOtherLeader && !leader.options().raftOnly()
         ? client.send(leader, "move-leader --node " + to.node(), () -> success)
         : client.perform("chaos raft move-leader --to " + to.node(), () -> success);
   }
 
   @FunctionalInterface
   private interface Request {
-    Turn run(EtcdServer asked, EtcdServer leader, Member member);
+    Turn run(EtcdServer server, EtcdServer leader, Member member);
   }
 
   /** Runs a request about the member whose ID is the operand. */
@@ -227,14 +227,14 @@ record EtcdMembers(EtcdClient client) {
             + CommandError.notANumber("ParseUint", word)
             + "), expecting ID in Hex");
     return client.withQuorum(
-        (asked, leader) ->
-            find(asked, word)
-                .map(member -> request.run(asked, leader, member))
-                .orElseGet(() -> client.rejectedBy(asked, NOT_FOUND)));
+        (server, leader) ->
+            find(server, word)
+                .map(member -> request.run(server, leader, member))
+                .orElseGet(() -> client.rejectedBy(server, NOT_FOUND)));
   }
 
-  private Optional<Member> find(EtcdServer asked, String hexId) {
-    return members(asked).stream()
+  private Optional<Member> find(EtcdServer server, String hexId) {
+    return members(server).stream()
         .filter(each -> each.id() == Long.parseUnsignedLong(hexId, 16))
         .findFirst();
   }
@@ -248,20 +248,20 @@ record EtcdMembers(EtcdClient client) {
     return url;
   }
 
-  private List<Member> members(EtcdServer asked) {
-    return client.cluster().members(asked);
+  private List<Member> members(EtcdServer server) {
+    return client.cluster().members(server);
   }
 
-  private String sentence(EtcdServer asked, Member member, String change) {
+  private String message(EtcdServer server, Member member, String change) {
     return "Member %16x %s cluster %16x\n"
-        .formatted(member.id(), change, client.cluster().clusterId(asked));
+        .formatted(member.id(), change, client.cluster().clusterId(server));
   }
 
-  private Turn changed(EtcdServer asked, String simple, String jsonField) {
-    MemberStatus status = client.cluster().status(asked, "");
+  private Turn changed(EtcdServer server, String simple, String jsonField) {
+    MemberStatus status = client.cluster().status(server, "");
     return client.print(
         simple,
-        EtcdctlText.membersJson(members(asked), status, jsonField),
+        EtcdctlText.membersJson(members(server), status, jsonField),
         Fields.header(status, 0));
   }
 }

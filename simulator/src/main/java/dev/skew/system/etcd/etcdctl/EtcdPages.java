@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a member serves over HTTP on its client port, besides its metrics. */
+/** The HTTP endpoints on a member's client port, other than its metrics. */
 public final class EtcdPages implements HttpService {
 
   private static final Version FIRST_WITH_PROBES = new Version(3, 5, 12);
@@ -24,7 +24,7 @@ public final class EtcdPages implements HttpService {
   }
 
   @Override
-  public Optional<Response> answer(ToolSpec.Session session, Request request) {
+  public Optional<Response> handle(ToolSpec.Session session, Request request) {
     EtcdCluster cluster = new EtcdCluster(session.hosts());
     NodeId node = Objects.requireNonNull(request.node());
     String path = request.path();
@@ -37,7 +37,7 @@ public final class EtcdPages implements HttpService {
       return Optional.of(Response.text(405, "Method Not Allowed\n"));
     }
     if (path.equals("/version")) {
-      return Optional.of(Response.json(200, cluster.versionPage(node)));
+      return Optional.of(Response.json(200, cluster.versionBody(node)));
     }
     Map<String, List<String>> parameters = request.parameters();
     if (!hasProbes && !parameters.isEmpty()) {
@@ -52,11 +52,11 @@ public final class EtcdPages implements HttpService {
       return Optional.of(
           probe(
               checks.stream().filter(each -> !excluded.contains(each)).toList(),
-              cluster.healthPage(node, false, true).contains("\"true\""),
+              cluster.healthBody(node, false, true).contains("\"true\""),
               parameters.containsKey("verbose")));
     }
     String health =
-        cluster.healthPage(
+        cluster.healthBody(
             node,
             !excluded.contains("NOSPACE"),
             !parameters.getOrDefault("serializable", List.of()).contains("true"));

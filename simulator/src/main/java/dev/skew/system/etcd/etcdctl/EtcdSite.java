@@ -6,7 +6,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the tools can see of etcd besides its running processes: disks, files and clients. */
+/** The etcd state that tools can access besides the running processes: disks, files and clients. */
 public interface EtcdSite {
 
   /** A member's installation, with its data directory. */
@@ -18,7 +18,7 @@ public interface EtcdSite {
   /** Whether the members were set up with TLS, so that their URLs start with {@code https}. */
   boolean usesTls();
 
-  /** Whether members start by {@code /etc/default/etcd}. */
+  /** Whether members read {@code /etc/default/etcd} at startup. */
   boolean hasConfigFiles();
 
   /** Whether the scenario has {@code consensus.serverDetails}. */

@@ -66,7 +66,7 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
     require(client.operands().size() == 1, "snapshot status requires exactly one argument");
     return Turn.print(
         Objects.requireNonNull(client.cluster().site().snapshots().get(open("stat")))
-            .print(client.form()));
+            .print(client.format()));
   }
 
   /** Writes the data directory of the member on which it runs. */
@@ -90,18 +90,18 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
         "chaos etcd snapshot-restore --offline --nodes %s --members %s --file %s --bump-revision %d"
             .formatted(host, nodes.stream().sorted().collect(joining(",")), open("open"), bump());
     Turn done = Turn.fail(0, restored());
-    boolean leavesItToRoot = client.cluster().site().checksDataOwner() && client.call().isRoot();
+    boolean isOwnedByRoot = client.cluster().site().checksDataOwner() && client.call().isRoot();
     return client.perform(
         command,
-        () -> leavesItToRoot ? Chown.change(host, DataOwner.ROOT).andThen(changed -> done) : done);
+        () -> isOwnedByRoot ? Chown.change(host, DataOwner.ROOT).andThen(changed -> done) : done);
   }
 
-  /** Before 3.5, even an empty directory is in the way. */
+  /** Before 3.5, even an empty directory blocks the restore. */
   private void requireWritable(NodeId host, String directory) {
     EtcdSite site = client.cluster().site();
     DataOwner owner = site.dataOwner(host);
-    boolean isInTheWay = site.hasConfigFiles() && client.minor() < 5 && owner != DataOwner.NONE;
-    if (isInTheWay || !site.software(host).isEmpty()) {
+    boolean isBlocked = site.hasConfigFiles() && client.minor() < 5 && owner != DataOwner.NONE;
+    if (isBlocked || !site.software(host).isEmpty()) {
       throw new CommandError(
           1,
           "data-dir "

@@ -2,7 +2,7 @@ package dev.skew.system.etcd.etcdctl;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Manual;
@@ -63,7 +63,9 @@ final class Etcdctl implements Tool {
   private final VirtualFiles files;
   private final String presetEndpoints;
 
-  /** The tool of one session, whose login on the bastion lists the members. */
+  /**
+   * Creates the tool for one session, and presets the member endpoints in its bastion environment.
+   */
   Etcdctl(ToolSpec.Session session) {
     cluster = new EtcdCluster(session.hosts());
     files = session.files();
@@ -121,7 +123,7 @@ final class Etcdctl implements Tool {
             call, args -> catching(() -> command.body().apply(client(call, args, command), files)));
   }
 
-  /** The first two operands. Global options can stand between them. */
+  /** The first two operands, which global options can separate. */
   private static List<String> commandWords(List<String> rest) {
     try {
       List<String> later =
@@ -166,7 +168,7 @@ final class Etcdctl implements Tool {
       return new CommandError(
           1,
           "unknown command %s for \"%s\"%s"
-              .formatted(Fields.quoted(first), tool, Nearest.hint(first, commands)));
+              .formatted(Fields.quoted(first), tool, Suggestions.hint(first, commands)));
     }
     String problem =
         names.size() == 1 ? "missing command" : "unknown command " + Fields.quoted(names.get(1));
@@ -195,11 +197,14 @@ final class Etcdctl implements Tool {
         String.join(" ", command.words()),
         args.operandsFrom(command.words().size()),
         endpoints,
-        form(setting(call, args, "--write-out", "simple")),
+        format(setting(call, args, "--write-out", "simple")),
         timeout(setting(call, args, "--command-timeout", "5s")));
   }
 
-  /** A global option or its variable. etcdctl rejects both at once, except for the login's own. */
+  /**
+   * The value of a global option or its environment variable. Setting both is an error, unless the
+   * variable has its preset value.
+   */
   private String setting(Call call, Arguments args, String option, String fallback) {
     String name = "ETCDCTL_" + option.substring(2).replace('-', '_').toUpperCase(Locale.ROOT);
     String variable = call.variable(name, "");
@@ -217,11 +222,11 @@ final class Etcdctl implements Tool {
         : args.value(option, fallback);
   }
 
-  private static EtcdctlText.Form form(String name) {
+  private static EtcdctlText.Format format(String name) {
     if (name.equals("protobuf")) {
       throw CommandError.unsupported("-w protobuf");
     }
-    return Stream.of(EtcdctlText.Form.values())
+    return Stream.of(EtcdctlText.Format.values())
         .filter(each -> each.name().toLowerCase(Locale.ROOT).equals(name))
         .findFirst()
         .orElseThrow(() -> new CommandError(CommandError.BAD_FEATURE, "unsupported output format"));

@@ -12,8 +12,8 @@ final class EtcdctlText {
 
   private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB"};
 
-  /** Which form ({@code -w}). */
-  enum Form {
+  /** The output format ({@code -w}). */
+  enum Format {
     SIMPLE,
     TABLE,
     JSON,
@@ -23,9 +23,9 @@ final class EtcdctlText {
   private EtcdctlText() {}
 
   /** etcdctl 3.6 has more columns. */
-  static String status(List<MemberStatus> members, Form form, int minor) {
+  static String status(List<MemberStatus> members, Format format, int minor) {
     boolean isWide = minor >= 6;
-    return switch (form) {
+    return switch (format) {
       case SIMPLE ->
           members.stream()
               .map(each -> String.join(", ", cells(each, isWide)) + "\n")
@@ -111,7 +111,7 @@ final class EtcdctlText {
     return member.version().replaceFirst("\\d+$", "0");
   }
 
-  /** What is zero or empty is left away, as protobuf's JSON has it. */
+  /** Omits zero and empty fields, as protobuf's JSON encoding does. */
   private static String json(MemberStatus member, boolean isWide) {
     String leader =
         member.leader() == 0 ? "" : "\"leader\":" + Long.toUnsignedString(member.leader()) + ",";
@@ -155,12 +155,12 @@ final class EtcdctlText {
   }
 
   /**
-   * The members' list.
+   * Formats the member list.
    *
-   * @param asked who answered
+   * @param responder the member that responded
    */
-  static String members(List<Member> members, MemberStatus asked, Form form) {
-    return switch (form) {
+  static String members(List<Member> members, MemberStatus responder, Format format) {
+    return switch (format) {
       case SIMPLE ->
           members.stream()
               .map(each -> String.join(", ", cells(each)) + "\n")
@@ -171,18 +171,18 @@ final class EtcdctlText {
         members.forEach(each -> table.add(cells(each)));
         yield table.toString();
       }
-      case JSON -> membersJson(members, asked, "");
+      case JSON -> membersJson(members, responder, "");
       case FIELDS ->
-          Fields.header(asked, 0)
+          Fields.header(responder, 0)
               + members.stream().map(each -> fields(each) + "\n").collect(Collectors.joining());
     };
   }
 
   /** The response to a call of the cluster service, with a field before the list. */
-  static String membersJson(List<Member> members, MemberStatus asked, String field) {
+  static String membersJson(List<Member> members, MemberStatus responder, String field) {
     return "{\"header\":{%s},%s\"members\":[%s]}\n"
         .formatted(
-            headerFields(asked, 0),
+            headerFields(responder, 0),
             field,
             members.stream().map(EtcdctlText::json).collect(Collectors.joining(",")));
   }
@@ -219,7 +219,10 @@ final class EtcdctlText {
             member.isLearner() ? ",\"isLearner\":true" : "");
   }
 
-  /** As {@code humanize.Bytes} of Go writes sizes: in thousands, with a fraction below ten. */
+  /**
+   * Formats a size as Go's {@code humanize.Bytes} does: in powers of 1000, with one decimal below
+   * 10.
+   */
   static String bytes(long size) {
     double value = size;
     int unit = 0;
@@ -232,7 +235,7 @@ final class EtcdctlText {
         Locale.ROOT, unit > 0 && rounded < 10 ? "%.1f %s" : "%.0f %s", rounded, UNITS[unit]);
   }
 
-  /** As Go writes a duration, with no more digits than it has. */
+  /** Formats a duration as Go does, without trailing zeros. */
   static String duration(long nanos) {
     if (nanos < 1_000) {
       return nanos + "ns";

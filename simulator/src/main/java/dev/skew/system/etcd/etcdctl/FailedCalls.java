@@ -32,7 +32,7 @@ final class FailedCalls {
   private FailedCalls() {}
 
   /**
-   * Counts a call, and then gives the answer, even to a user who may not change the run.
+   * Counts a failed call and then returns the output, even if the user may not change the run.
    *
    * @param command such as {@code member add}
    */

@@ -75,7 +75,7 @@ record Kubeadm(EtcdCluster cluster) implements Tool {
         new Columns("CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME", "EXTERNALLY MANAGED");
     long authorityNanos = Certificate.authority(cluster).notAfterNanos();
     authorities.add(Certificate.ISSUER, date(authorityNanos), residual(host, authorityNanos), "no");
-    return Turn.print(leaves.upTo(5) + "\n" + authorities.upTo(4));
+    return Turn.print(leaves.render(5) + "\n" + authorities.render(4));
   }
 
   /** A member has one simulated certificate, so any name renews all three. */

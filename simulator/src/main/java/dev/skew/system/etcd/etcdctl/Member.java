@@ -3,10 +3,10 @@ package dev.skew.system.etcd.etcdctl;
 import dev.skew.world.topology.NodeId;
 
 /**
- * A member as the members' list has it.
+ * An entry of the member list.
  *
  * @param id as {@code uint64}
- * @param isStarted false until it has published its name and client URL
+ * @param isStarted false until the member has published its name and client URL
  */
 record Member(long id, NodeId node, boolean isLearner, boolean isStarted, String scheme) {
 

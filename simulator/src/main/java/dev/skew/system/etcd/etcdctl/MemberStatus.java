@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an etcd member says of itself when its maintenance API is asked for its status.
+ * A member's response to the status call of the maintenance API.
  *
- * @param endpoint under which it was asked
+ * @param endpoint the endpoint that was queried
  * @param id of the member, as {@code uint64}
- * @param leader whom it takes for the leader, 0 for nobody
- * @param raftTerm of the last entry that it has applied
- * @param raftIndex of the last entry that it knows to be committed
+ * @param leader the leader known to the member, or 0 for none
+ * @param raftTerm of the last applied entry
+ * @param raftIndex of the last entry known to be committed
  * @param alarms as etcdctl prints them
  */
 record MemberStatus(

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What {@code snapshot status} shows of a saved database.
+ * The {@code snapshot status} of a saved database.
  *
  * @param keys counts every version that has not been compacted
  * @param savedNanos since the epoch
@@ -22,19 +22,19 @@ public record SnapshotFile(long hash, long revision, long keys, long bytes, long
         store.hash(), store.revision(), store.versions(), saved.sizeBytes(), savedNanos);
   }
 
-  /** The answer of {@code chaos etcd snapshot-status}. */
+  /** The output of {@code chaos etcd snapshot-status}. */
   public String text() {
     return "hash " + hash + ", revision " + revision + ", " + keys + " keys, " + bytes + " bytes";
   }
 
-  String print(EtcdctlText.Form form) {
+  String print(EtcdctlText.Format format) {
     List<String> cells =
         List.of(
             Long.toHexString(hash),
             String.valueOf(revision),
             String.valueOf(keys),
             EtcdctlText.bytes(bytes));
-    return switch (form) {
+    return switch (format) {
       case SIMPLE -> String.join(", ", cells);
       case TABLE -> {
         AsciiTable table = new AsciiTable("HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE");

@@ -27,7 +27,7 @@ final class SnapshotFiles implements FileSource {
 
   private final EtcdCluster cluster;
 
-  /** Those that this session has deleted or overwritten. */
+  /** The snapshots that this session has deleted or overwritten. */
   private final Set<String> hidden = new HashSet<>(); // never iterated
 
   SnapshotFiles(EtcdCluster cluster) {

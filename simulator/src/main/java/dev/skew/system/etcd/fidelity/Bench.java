@@ -9,9 +9,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated etcd cluster on a laboratory bench: members that can be killed, frozen and cut off,
- * and beside them the driver of the recordings, whose own network is never cut. Members are
- * numbered from 0.
+ * A test bench with a simulated etcd cluster whose members, numbered from 0, can be killed, paused
+ * and partitioned. The experiment driver is never partitioned.
  */
 interface Bench {
 
@@ -19,105 +18,104 @@ interface Bench {
 
   long nowNanos();
 
-  /** The driver's own chance. */
+  /** The driver's random source. */
   RandomSource random();
 
-  /** Has the driver do something at an instant that is not before now. */
-  void at(long dueNanos, Runnable action);
+  /** Schedules a driver action; the time must not be in the past. */
+  void schedule(long dueNanos, Runnable action);
 
-  /** Lets everything happen that is due up to and including {@code untilNanos}. */
+  /** Runs all events that are due at or before {@code untilNanos}. */
   void runUntil(long untilNanos);
 
-  /** Lets events happen one by one until something holds, at most up to {@code untilNanos}. */
-  void runUntilReplied(BooleanSupplier holds, long untilNanos);
+  /** Runs events one at a time until the condition holds or {@code untilNanos} is reached. */
+  void runUntilCondition(BooleanSupplier condition, long untilNanos);
 
-  /** Kills a member's process; its kernel answers with resets. */
+  /** Kills a member's process; its kernel responds with resets. */
   void crash(int member);
 
-  /** SIGSTOP. */
+  /** Pauses a member's process (SIGSTOP). */
   void pause(int member);
 
-  /** From now on peers' packets between these members and the others vanish. */
-  void cutOff(Collection<Integer> members);
+  /** Drops all peer packets between these members and the others. */
+  void partition(Collection<Integer> members);
 
   /** Restarts, resumes and reconnects all members. */
   void clearFaults();
 
-  /** What the status API of a member says at this instant, null while no process answers. */
+  /** A member's current status, or null if its process is down or paused. */
   @Nullable Status status(int member);
 
   void put(int member, String key, Connection connection, Caller caller);
 
   void read(int member, Consistency consistency, Connection connection, Caller caller);
 
-  /** Grants a lease; the time to live is in whole seconds as the API has it. */
+  /** Grants a lease; the TTL is in whole seconds, as in the API. */
   void grantLease(int member, long lease, double ttlSeconds, Caller caller);
 
   void putWithLease(int member, String key, long lease, Caller caller);
 
   void moveLeader(int member, int to, Caller caller);
 
-  /** What members have logged so far, in the order of time; grows as time goes on. */
-  List<Logged> log();
+  /** The members' log lines in chronological order; the list grows during the run. */
+  List<LogEntry> log();
 
   /** Events handled so far. */
   long events();
 
-  /** Whether a request goes over a connection that is open or over one of its own. */
+  /** Whether a request reuses an open connection or opens a new one. */
   enum Connection {
     KEPT,
     NEW
   }
 
   /**
-   * A client that waits for an answer.
+   * A client that waits for a reply.
    *
-   * @param timeoutNanos it gives up after so long
-   * @param receiver told exactly once
+   * @param receiver called exactly once
    */
   record Caller(long timeoutNanos, Receiver receiver) {}
 
-  /** Told how a request ended. */
+  /** Receives the result of a request. */
   @FunctionalInterface
   interface Receiver {
     void onReply(Reply reply);
   }
 
   /**
-   * How a request ended.
+   * The result of a request.
    *
    * @param status {@code ok}, {@code client-timeout}, {@code ConnectionRefusedError}, or the
-   *     gateway's code and the server's own words
-   * @param value of the key that was read; null when it does not exist
-   * @param beganNanos when the client sent it
+   *     gateway's status code and the server's error
+   * @param value of the key that was read; null if it does not exist
+   * @param startNanos when the client sent the request
    */
-  record Reply(String status, @Nullable String value, long beganNanos, long endedNanos) {
+  record Reply(String status, @Nullable String value, long startNanos, long endNanos) {
 
     boolean isOk() {
       return status.equals("ok");
     }
 
     double millis() {
-      return (endedNanos - beganNanos) / 1e6;
+      return (endNanos - startNanos) / 1e6;
     }
   }
 
   /**
-   * A member's status API.
+   * A response of the status API.
    *
-   * @param leader the leader it knows, -1 for none
+   * @param leader the leader known to the member, or -1
    * @param term of the last applied entry
-   * @param raftTerm the member's real term, which no API shows
-   * @param hasKey keys that exist with this member
+   * @param raftTerm the member's actual term, which no API exposes
+   * @param keys the keys in the member's store
    */
-  record Status(int leader, long term, long raftTerm, long index, long revision, Keys hasKey) {}
+  record Status(int leader, long term, long raftTerm, long index, long revision, Keys keys) {}
 
-  /** Asks a member's store without a request. */
+  /** Reads a member's store directly, without a request. */
   @FunctionalInterface
   interface Keys {
     boolean contains(String key);
   }
 
   /** A line of a member's log. */
-  record Logged(long atNanos, int member, RaftNotice notice) {}
+  record LogEntry(long atNanos, int member, RaftNotice notice) {}
 }

@@ -26,11 +26,13 @@ import org.jspecify.annotations.Nullable;
 /** The HTTP client of the recordings' driver, on a client node of the scenario. */
 final class BenchClient implements Endpoint {
 
-  /** A socket, its handshake, and the server's accepting it. */
+  /** The time to create a socket, complete the handshake and be accepted by the server. */
   private static final Latency CONNECT =
       Latency.lognormal(Duration.ofNanos(420_000), Duration.ofNanos(340_000));
 
-  /** A socket and the reset that answers its SYN: no process has to wake up. */
+  /**
+   * The time to create a socket and receive a reset for its SYN, which involves no server process.
+   */
   private static final Latency REFUSAL =
       Latency.lognormal(Duration.ofNanos(265_000), Duration.ofNanos(70_000));
 
@@ -39,10 +41,10 @@ final class BenchClient implements Endpoint {
   private final NodeId self;
   private final Connection connection;
   private final RandomSource random;
-  private final Map<Long, Waiting> waiting = new TreeMap<>();
-  private long requests;
+  private final Map<Long, PendingRequest> pending = new TreeMap<>();
+  private long lastRequestId;
 
-  private record Waiting(NodeId member, long beganNanos, long timer, Receiver receiver) {}
+  private record PendingRequest(NodeId member, long startNanos, long timer, Receiver receiver) {}
 
   private BenchClient(Cluster cluster, NodeId self, Connection connection) {
     this.cluster = cluster;
@@ -61,12 +63,13 @@ final class BenchClient implements Endpoint {
   /**
    * @param request creates the message from its ID
    */
-  void ask(NodeId member, Caller caller, LongFunction<WireMessage> request) {
-    long id = ++requests;
+  void sendRequest(NodeId member, Caller caller, LongFunction<WireMessage> request) {
+    long id = ++lastRequestId;
     long now = queue.nowNanos();
     long timer =
-        queue.schedule(now + caller.timeoutNanos() + lateness(), ignored -> giveUp(id), null);
-    waiting.put(id, new Waiting(member, now, timer, caller.receiver()));
+        queue.schedule(
+            now + caller.timeoutNanos() + timeoutLagNanos(), ignored -> onTimeout(id), null);
+    pending.put(id, new PendingRequest(member, now, timer, caller.receiver()));
     queue.schedule(now + connectNanos(member), ignored -> send(member, request.apply(id)), null);
   }
 
@@ -78,7 +81,7 @@ final class BenchClient implements Endpoint {
   }
 
   /** A Python client notices its own timeout 0.5 to 2.8 ms late. */
-  private long lateness() {
+  private long timeoutLagNanos() {
     return 500_000 + random.nextLong(2_300_000);
   }
 
@@ -86,20 +89,22 @@ final class BenchClient implements Endpoint {
     cluster.network().send(self, member, Channel.CLIENT_REQUEST, message);
   }
 
-  /** The client closes its request, and the member withdraws it if it is still queued. */
-  private void giveUp(long id) {
-    Waiting late = waiting.get(id);
-    if (late != null) {
-      send(late.member(), new CancelRequest(id));
-      end(id, Gateway.CLIENT_TIMEOUT, null);
+  /** Cancels a timed-out request, which the member drops if it is still queued. */
+  private void onTimeout(long id) {
+    PendingRequest expired = pending.get(id);
+    if (expired != null) {
+      send(expired.member(), new CancelRequest(id));
+      complete(id, Gateway.CLIENT_TIMEOUT, null);
     }
   }
 
-  private void end(long id, String status, @Nullable String value) {
-    Waiting ended = waiting.remove(id);
-    if (ended != null) {
-      queue.cancel(ended.timer());
-      ended.receiver().onReply(new Reply(status, value, ended.beganNanos(), queue.nowNanos()));
+  private void complete(long id, String status, @Nullable String value) {
+    PendingRequest completed = pending.remove(id);
+    if (completed != null) {
+      queue.cancel(completed.timer());
+      completed
+          .receiver()
+          .onReply(new Reply(status, value, completed.startNanos(), queue.nowNanos()));
     }
   }
 
@@ -107,7 +112,7 @@ final class BenchClient implements Endpoint {
   public void onMessage(NodeId from, Channel channel, WireMessage message) {
     if (message instanceof ClientResponse response) {
       String error = response.error();
-      end(
+      complete(
           response.id(),
           error.isEmpty() ? Gateway.OK : Gateway.statusOf(error),
           response.values().isEmpty() ? null : response.values().get(0));
@@ -117,19 +122,19 @@ final class BenchClient implements Endpoint {
   @Override
   public void onUnreachable(NodeId peer, Channel channel, WireMessage message) {
     if (message instanceof ClientRequest request) {
-      end(request.id(), Gateway.REFUSED, null);
+      complete(request.id(), Gateway.REFUSED, null);
     } else if (message instanceof AdminRequest request) {
-      end(request.id(), Gateway.REFUSED, null);
+      complete(request.id(), Gateway.REFUSED, null);
     }
   }
 
   /** A reset ends every request on the connection. */
   @Override
   public void onDisconnect(NodeId peer, Channel channel) {
-    waiting.entrySet().stream()
+    pending.entrySet().stream()
         .filter(each -> each.getValue().member().equals(peer))
         .map(Map.Entry::getKey)
         .toList()
-        .forEach(id -> end(id, Gateway.REFUSED, null));
+        .forEach(id -> complete(id, Gateway.REFUSED, null));
   }
 }

@@ -5,13 +5,13 @@ import dev.skew.system.etcd.fidelity.Statistics.Quantiles;
 import java.util.List;
 
 /**
- * One metric of one experiment, recorded and simulated.
+ * The recorded and simulated values of one metric of one experiment.
  *
- * @param n how many values were recorded
- * @param simulatedN how many values were simulated
- * @param test of the two samples as if no value depended on another
- * @param pValue how often chance would put the two as far apart: the test's, or, where one request
- *     followed another over one connection, that of {@link RunRank}
+ * @param n the number of recorded values
+ * @param simulatedN the number of simulated values
+ * @param test the two-sample test, which assumes independent values
+ * @param pValue that of the test, or that of {@link RunRank} for sequential requests on one
+ *     connection
  */
 record Comparison(
     Experiment experiment,
@@ -24,18 +24,17 @@ record Comparison(
     KolmogorovSmirnov test,
     double pValue) {
 
-  private static final double MEDIAN_WITHIN = 0.10;
-  private static final double P90_WITHIN = 0.20;
+  private static final double MEDIAN_TOLERANCE = 0.10;
+  private static final double P90_TOLERANCE = 0.20;
 
-  /** So rarely may chance explain what is told apart: of a perfect simulation's rows one in 20. */
-  static final double LEAST_P_VALUE = 0.05;
+  /** The significance level; an exact simulation fails 1 test in 20. */
+  static final double SIGNIFICANCE_LEVEL = 0.05;
 
   /**
    * Compares a recording with simulated runs.
    *
-   * @param runs one a seed, each as long as the recorded one where {@link
-   *     Experiment#isOneRunOfRequests}
-   * @param simulated the metric's values of all runs
+   * @param runs one per seed, each as long as the recorded run if {@link Experiment#isSequential}
+   * @param simulated the metric's values from all runs
    */
   static Comparison of(
       Experiment experiment, Series recorded, List<Observations> runs, double[] simulated) {
@@ -55,7 +54,7 @@ record Comparison(
 
   private static double pValue(
       Experiment experiment, Series recorded, List<Observations> runs, KolmogorovSmirnov test) {
-    if (!experiment.isOneRunOfRequests() || runs.size() < RunRank.LEAST_RUNS) {
+    if (!experiment.isSequential() || runs.size() < RunRank.MIN_RUNS) {
       return test.pValue();
     }
     List<double[]> simulated = runs.stream().map(run -> run.values(recorded.metric())).toList();
@@ -63,20 +62,20 @@ record Comparison(
   }
 
   /**
-   * The bound: median within 10 % and 90th percentile within 20 % of the recording, or two samples
-   * that the test does not tell apart.
+   * Whether the median is within 10% and the 90th percentile within 20% of the recording, or the
+   * difference is not significant.
    */
   boolean passes() {
-    return !needsTest() || pValue > LEAST_P_VALUE;
+    return !needsTest() || pValue > SIGNIFICANCE_LEVEL;
   }
 
-  /** Whether the quantiles are too far apart to do without the test. */
+  /** Whether the quantiles are outside the tolerance, so that the test decides. */
   boolean needsTest() {
-    return !isNear(recorded.p50(), simulated.p50(), MEDIAN_WITHIN)
-        || !isNear(recorded.p90(), simulated.p90(), P90_WITHIN);
+    return !isNear(recorded.p50(), simulated.p50(), MEDIAN_TOLERANCE)
+        || !isNear(recorded.p90(), simulated.p90(), P90_TOLERANCE);
   }
 
-  private static boolean isNear(double recorded, double simulated, double within) {
-    return Math.abs(simulated - recorded) <= within * Math.abs(recorded);
+  private static boolean isNear(double recorded, double simulated, double tolerance) {
+    return Math.abs(simulated - recorded) <= tolerance * Math.abs(recorded);
   }
 }

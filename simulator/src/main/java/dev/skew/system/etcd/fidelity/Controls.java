@@ -6,7 +6,7 @@ import dev.skew.system.etcd.fidelity.Experiment.SlowMember;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Experiments that nobody recorded, but that a behaviour needs for contrast. */
+/** Control experiments, which have no recording but are needed to check a behavior. */
 final class Controls {
 
   private Controls() {}

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A comma-separated file with a header, read strictly: RFC 4180 with either line end, where every
- * record has as many fields as the header.
+ * A strictly parsed CSV file with a header: RFC 4180 with LF or CRLF, where every record has as
+ * many fields as the header.
  *
- * @param name what problems call the file
- * @param rows in the order of the file
+ * @param name the file name in error messages
+ * @param rows in file order
  */
 record CsvTable(String name, List<String> header, List<Row> rows) {
 
@@ -21,11 +21,9 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
     rows = List.copyOf(rows);
   }
 
-  /**
-   * Reads a whole file; what is wrong with it goes to {@code problems} and the rows that are whole
-   * are kept.
-   */
-  static CsvTable parse(String name, String text, List<String> required, Problems problems) {
+  /** Parses a file, keeping the complete rows and reporting errors to {@code problems}. */
+  static CsvTable parse(
+      String name, String text, List<String> required, RecordingProblems problems) {
     CsvSource source = CsvSource.parse(text.startsWith("\ufeff") ? text.substring(1) : text);
     source
         .unterminated()
@@ -63,7 +61,7 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
   }
 
   private static boolean hasAll(
-      String name, List<String> header, List<String> required, Problems problems) {
+      String name, List<String> header, List<String> required, RecordingProblems problems) {
     boolean complete = true;
     for (String column : required) {
       if (!header.contains(column)) {
@@ -91,7 +89,7 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
   /**
    * One record.
    *
-   * @param line where it begins, counted from 1
+   * @param line its first line, counted from 1
    */
   record Row(String file, int line, Map<String, String> fields) {
 
@@ -103,8 +101,8 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
       return value;
     }
 
-    /** A finite number, or NaN after a complaint. */
-    double number(String column, Problems problems) {
+    /** Parses a finite number, or reports a problem and returns NaN. */
+    double number(String column, RecordingProblems problems) {
       String value = text(column).strip();
       try {
         double number = Double.parseDouble(value);
@@ -112,46 +110,40 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
           return number;
         }
       } catch (NumberFormatException e) {
-        // told below, together with NaN and infinities
+        // reported below, along with NaN and infinities
       }
       problems.add(file, line, column + ": expected a number, got \"" + value + "\"");
       return Double.NaN;
     }
 
-    /** A whole number within the bounds, or {@code least} after a complaint. */
-    int whole(String column, int least, int most, Problems problems) {
+    /** Parses an integer within the bounds, or reports a problem and returns {@code min}. */
+    int integerInRange(String column, int min, int max, RecordingProblems problems) {
       double number = number(column, problems);
       if (Double.isNaN(number)) {
-        return least;
+        return min;
       }
-      if (number != Math.rint(number) || number < least || number > most) {
+      if (number != Math.rint(number) || number < min || number > max) {
         problems.add(
             file,
             line,
-            column
-                + ": expected an integer from "
-                + least
-                + " to "
-                + most
-                + ", got "
-                + text(column));
-        return least;
+            column + ": expected an integer from " + min + " to " + max + ", got " + text(column));
+        return min;
       }
       return (int) number;
     }
 
-    /** A number within the bounds, or {@code least} after a complaint. */
-    double within(String column, double least, double most, Problems problems) {
+    /** Parses a number within the bounds, or reports a problem and returns {@code min}. */
+    double numberInRange(String column, double min, double max, RecordingProblems problems) {
       double number = number(column, problems);
       if (Double.isNaN(number)) {
-        return least;
+        return min;
       }
-      if (number < least || number > most) {
+      if (number < min || number > max) {
         problems.add(
             file,
             line,
-            column + ": expected a number from " + least + " to " + most + ", got " + text(column));
-        return least;
+            column + ": expected a number from " + min + " to " + max + ", got " + text(column));
+        return min;
       }
       return number;
     }

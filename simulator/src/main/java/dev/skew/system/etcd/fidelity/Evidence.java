@@ -7,15 +7,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Everything that was simulated, asked by kind of experiment. */
+/** All simulated observations, queried by type of experiment. */
 record Evidence(Map<Experiment, Observations> observed) {
 
-  /** A metric's values, pooled over the experiments of a kind that fulfil a condition. */
-  <E extends Experiment> double[] values(Class<E> kind, Predicate<E> chosen, String metric) {
+  /** A metric's sorted values, pooled over the experiments of a type that match a filter. */
+  <E extends Experiment> double[] values(Class<E> kind, Predicate<E> filter, String metric) {
     List<double[]> parts = new ArrayList<>();
     int size = 0;
     for (Map.Entry<Experiment, Observations> entry : observed.entrySet()) {
-      if (kind.isInstance(entry.getKey()) && chosen.test(kind.cast(entry.getKey()))) {
+      if (kind.isInstance(entry.getKey()) && filter.test(kind.cast(entry.getKey()))) {
         double[] part = entry.getValue().values(metric);
         parts.add(part);
         size += part.length;
@@ -54,11 +54,11 @@ record Evidence(Map<Experiment, Observations> observed) {
     return Statistics.nearestRank(sorted, 50);
   }
 
-  static double least(double[] sorted) {
+  static double min(double[] sorted) {
     return sorted.length == 0 ? Double.NaN : sorted[0];
   }
 
-  static double most(double[] sorted) {
+  static double max(double[] sorted) {
     return sorted.length == 0 ? Double.NaN : sorted[sorted.length - 1];
   }
 
@@ -66,27 +66,27 @@ record Evidence(Map<Experiment, Observations> observed) {
     return Arrays.stream(values).average().orElse(Double.NaN);
   }
 
-  /** The share of the values that fulfil a condition, NaN when there is none. */
-  static double share(double[] values, java.util.function.DoublePredicate chosen) {
+  /** The fraction of the values that match a filter, or NaN if there are no values. */
+  static double fraction(double[] values, java.util.function.DoublePredicate filter) {
     return values.length == 0
         ? Double.NaN
-        : (double) Arrays.stream(values).filter(chosen).count() / values.length;
+        : (double) Arrays.stream(values).filter(filter).count() / values.length;
   }
 
-  /** "least, median, most of n" in milliseconds. */
+  /** Formats the minimum, maximum and median in milliseconds, and the count. */
   static String range(double[] sorted) {
     return sorted.length == 0
         ? "no samples"
         : String.format(
             Locale.ROOT,
             "%.1f to %.1f ms, median %.1f (n %d)",
-            least(sorted),
-            most(sorted),
+            min(sorted),
+            max(sorted),
             median(sorted),
             sorted.length);
   }
 
-  static String percent(double share) {
-    return Double.isNaN(share) ? "-" : Math.round(share * 100) + " %";
+  static String percent(double fraction) {
+    return Double.isNaN(fraction) ? "-" : Math.round(fraction * 100) + " %";
   }
 }

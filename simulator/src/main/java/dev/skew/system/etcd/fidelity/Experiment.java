@@ -6,26 +6,26 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One recorded experiment: how it was set up, and what was measured. */
+/** One recorded experiment, with its setup and measurements. */
 public sealed interface Experiment {
 
-  /** The part that all experiments have. */
+  /** The data common to all experiments. */
   Recorded recorded();
 
   default String name() {
     return recorded().name();
   }
 
-  /** Whether its values are one run of requests, each sent after the one before was answered. */
-  default boolean isOneRunOfRequests() {
+  /** Whether its values come from one run of sequential requests. */
+  default boolean isSequential() {
     return this instanceof Latency || this instanceof SlowMember;
   }
 
   /**
-   * What a recording says of an experiment, whatever kind it is.
+   * The recorded data of an experiment of any type.
    *
-   * @param name unique within a folder
-   * @param columns the set-up as the recording's own columns give it
+   * @param name unique within a set of recordings
+   * @param columns the setup, as given by the recording's columns
    * @param repetitions how often the whole experiment was run
    */
   record Recorded(String name, Map<String, String> columns, int repetitions, List<Series> series) {
@@ -39,9 +39,10 @@ public sealed interface Experiment {
   /**
    * The cluster and its peer network.
    *
-   * @param oneWayMillis constant delay of each direction of each peer link
-   * @param lossRatio independent loss of each packet on the peer links
-   * @param emulated whether peer packets pass the userspace switch, which costs a little
+   * @param oneWayMillis constant delay in each direction of each peer link
+   * @param lossRatio independent loss probability of each packet on the peer links
+   * @param emulated whether peer packets pass through the userspace switch, which adds a small
+   *     delay
    * @param ramDisk whether data directories were on tmpfs, where a sync is free
    */
   record Cluster(
@@ -65,7 +66,7 @@ public sealed interface Experiment {
     }
   }
 
-  /** The leader fails; how long until another leads, and what happens when the first returns. */
+  /** The leader fails, another is elected, and the old leader returns. */
   record Failover(Recorded recorded, Cluster cluster, Mode mode) implements Experiment {
 
     /** How the leader fails. */
@@ -77,7 +78,7 @@ public sealed interface Experiment {
     }
   }
 
-  /** One client, one connection, one request after another. */
+  /** One client sends sequential requests over one connection. */
   record Latency(Recorded recorded, Cluster cluster, List<Block> blocks) implements Experiment {
 
     public Latency {
@@ -96,58 +97,58 @@ public sealed interface Experiment {
   }
 
   /**
-   * Some members are cut off for a while.
+   * Some members are temporarily partitioned.
    *
-   * @param leaderSide whether the leader is among those cut off
+   * @param leaderSide whether the leader is among the isolated members
    */
   record Partition(
       Recorded recorded, Cluster cluster, int isolated, boolean leaderSide, double seconds)
       implements Experiment {}
 
   /**
-   * Leases are granted one after another and left to expire.
+   * Leases are granted sequentially and left to expire.
    *
-   * @param crashAfterMillis from the first grant to the leader's death; 0 when it lives
+   * @param crashAfterMillis from the first grant to the leader's crash; 0 for no crash
    */
   record Leases(
       Recorded recorded,
       Cluster cluster,
       double ttlSeconds,
       int leases,
-      double grantEveryMillis,
+      double grantIntervalMillis,
       double crashAfterMillis)
       implements Experiment {}
 
-  /** Leadership is handed over on request. */
+  /** Leadership is transferred on request. */
   record MoveLeader(Recorded recorded, Cluster cluster) implements Experiment {}
 
   /**
-   * A closed-loop writer goes round the members while the leader fails and comes back.
+   * A closed-loop writer uses the members round-robin while the leader fails and recovers.
    *
    * @param mode crash or isolate
-   * @param fromSeconds when the writer begins, counted from the fault
-   * @param backAfterSeconds from the fault to restart or heal
-   * @param toSeconds when the writer ends, counted from the fault
+   * @param fromSeconds the writer's start, relative to the fault
+   * @param recoverAfterSeconds from the fault to the restart or heal
+   * @param toSeconds the writer's end, relative to the fault
    */
   record WriterTimeline(
       Recorded recorded,
       Cluster cluster,
       Failover.Mode mode,
       double fromSeconds,
-      double backAfterSeconds,
+      double recoverAfterSeconds,
       double toSeconds)
       implements Experiment {}
 
   /**
-   * A run of equal requests to one member.
+   * A sequence of identical requests to one member.
    *
    * @param operation put, lin_read or serial_read
    * @param target leader, follower, fast_follower or slow_follower
-   * @param everyMillis pace of the client; 0 for one request right after another
+   * @param intervalMillis the request interval; 0 for back-to-back requests
    * @param loadAverage of the host at that time
    */
   record Block(
-      String operation, String target, int requests, double everyMillis, double loadAverage) {
+      String operation, String target, int requests, double intervalMillis, double loadAverage) {
 
     public String metric() {
       return operation + " " + target;

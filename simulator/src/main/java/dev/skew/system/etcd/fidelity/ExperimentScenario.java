@@ -20,7 +20,7 @@ import java.util.Optional;
 record ExperimentScenario(
     Cluster cluster, Profile machines, double loadAverage, Optional<SlowLinks> slowLinks) {
 
-  /** When the network has its final properties. */
+  /** The time at which the network has its final properties. */
   static final long NETWORK_READY_NANOS = 4 * SimTime.SECOND;
 
   private static final int RECORDED_CORES = 2;

@@ -17,36 +17,38 @@ final class FailoverFile {
 
   private FailoverFile() {}
 
-  static List<Experiment> read(CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+  static List<Experiment> read(
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     List<Experiment> experiments = new ArrayList<>();
-    Columns.groups(table.rows(), "experiment", "n_nodes", "net", "delay_ms", "mode")
+    CsvColumns.groups(table.rows(), "experiment", "n_nodes", "net", "delay_ms", "mode")
         .forEach((columns, rows) -> experiments.add(experiment(columns, rows, problems)));
     return experiments;
   }
 
   private static Experiment experiment(
-      Map<String, String> columns, List<Row> rows, Problems problems) {
+      Map<String, String> columns, List<Row> rows, RecordingProblems problems) {
     Row first = rows.get(0);
     Cluster cluster =
         new Cluster(
-            Columns.nodes(first, problems),
-            Columns.delayMillis(first, problems),
+            CsvColumns.nodes(first, problems),
+            CsvColumns.delayMillis(first, problems),
             0,
-            Columns.preVote(first),
+            CsvColumns.preVote(first),
             !first.text("net").equals("veth"),
             false);
-    String mode = Columns.word(first, "mode", MODES, problems);
+    String mode = CsvColumns.oneOf(first, "mode", MODES, problems);
     SeriesBuilder series = new SeriesBuilder();
     for (Row row : rows) {
       String note = row.text("note");
-      series.add(row.text("metric"), Columns.unitOf(note), row.number("value_ms", problems));
-      double campaigns = Columns.inNote(note, "campaigns");
+      series.add(row.text("metric"), CsvColumns.unitOf(note), row.number("value_ms", problems));
+      double campaigns = CsvColumns.inNote(note, "campaigns");
       if (row.text("metric").equals("first_campaign_log") && !Double.isNaN(campaigns)) {
         series.add("campaigns_until_leader", Series.Unit.COUNT, campaigns);
       }
     }
     Recorded recorded =
-        new Recorded(first.text("experiment"), columns, Columns.repetitions(rows), series.build());
+        new Recorded(
+            first.text("experiment"), columns, CsvColumns.repetitions(rows), series.build());
     return new Failover(recorded, cluster, Failover.Mode.valueOf(mode.toUpperCase(Locale.ROOT)));
   }
 }

@@ -1,11 +1,11 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.Driver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.Driver.SECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
-import dev.skew.system.etcd.fidelity.Bench.Logged;
+import dev.skew.system.etcd.fidelity.Bench.LogEntry;
 import dev.skew.system.etcd.fidelity.Bench.Reply;
 import dev.skew.system.etcd.fidelity.Bench.Status;
 import dev.skew.system.etcd.fidelity.Experiment.Failover.Mode;
@@ -16,13 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Experiment A: the leader fails, the driver watches until another leads and the first is back. */
+/** Experiment A: fails the leader, and measures the election and the old leader's return. */
 final class FailoverTrial {
 
-  private static final long PROBE_EVERY_NANOS = 20 * MILLISECOND;
+  private static final long PROBE_INTERVAL_NANOS = 20 * MILLISECOND;
   private static final long PROBE_TIMEOUT_NANOS = 15 * SECOND;
-  private static final long SERVING_WITHIN_NANOS = 10 * SECOND;
-  private static final long ELECTION_WITHIN_NANOS = 30 * SECOND;
+  private static final long SERVING_TIMEOUT_NANOS = 10 * SECOND;
+  private static final long ELECTION_WAIT_NANOS = 30 * SECOND;
 
   /**
    * A restarted member waits for the next heartbeat, so the phase of the restart matters. Most
@@ -31,11 +31,11 @@ final class FailoverTrial {
    */
   private static final long RESTART_AFTER_NANOS = 3 * SECOND;
 
-  /** What the driver needs beside that wait; fitted to the restarts without link delay. */
-  private static final Latency BOOKKEEPING =
+  /** The driver's overhead on top of that wait, fitted to the restarts without link delay. */
+  private static final Latency DRIVER_OVERHEAD =
       Latency.lognormal(Duration.ofMillis(20), Duration.ofMillis(15));
 
-  private final Driver driver;
+  private final ExperimentDriver driver;
   private final Bench bench;
   private final Mode mode;
   private final SeriesBuilder series;
@@ -49,13 +49,13 @@ final class FailoverTrial {
   private boolean probing;
 
   FailoverTrial(Bench bench, Mode mode, SeriesBuilder series) {
-    this.driver = new Driver(bench);
+    this.driver = new ExperimentDriver(bench);
     this.bench = bench;
     this.mode = mode;
     this.series = series;
   }
 
-  /** Boots a cluster and fails its leader again and again, as the recordings did. */
+  /** Boots a cluster and fails its leader repeatedly, as in the recordings. */
   void run(int trials) {
     driver.boot();
     for (int i = 0; i < trials; i++) {
@@ -90,10 +90,10 @@ final class FailoverTrial {
     driver.pollUntil(() -> firstPut != null, PROBE_TIMEOUT_NANOS);
     Reply put = firstPut;
     if (put != null) {
-      millis("first_put", (put.endedNanos() - faultNanos) / 1e6);
+      recordMillis("first_put", (put.endNanos() - faultNanos) / 1e6);
     }
     readElectionFromLog();
-    if (isCut()) {
+    if (isPartitioned()) {
       awaitReturnOfIsolated(elected);
     } else if (mode == Mode.CRASH) {
       awaitRestart(elected);
@@ -107,7 +107,7 @@ final class FailoverTrial {
       case CRASH -> bench.crash(failed);
       case STOP -> bench.pause(failed);
       case ISOLATE, IFDOWN -> {
-        bench.cutOff(List.of(failed));
+        bench.partition(List.of(failed));
         bench.put(
             failed,
             "isolated",
@@ -117,11 +117,11 @@ final class FailoverTrial {
     }
   }
 
-  private boolean isCut() {
+  private boolean isPartitioned() {
     return mode == Mode.ISOLATE || mode == Mode.IFDOWN;
   }
 
-  /** Puts at a steady pace, whatever becomes of those before, round the survivors. */
+  /** Sends puts to the survivors round-robin at a fixed rate, without waiting for replies. */
   private void probe() {
     if (!probing || firstPut != null) {
       return;
@@ -136,11 +136,11 @@ final class FailoverTrial {
         new Caller(
             PROBE_TIMEOUT_NANOS,
             reply -> {
-              if (reply.isOk() && firstPut == null && reply.beganNanos() >= faultNanos) {
+              if (reply.isOk() && firstPut == null && reply.startNanos() >= faultNanos) {
                 firstPut = reply;
               }
             }));
-    bench.at(bench.nowNanos() + PROBE_EVERY_NANOS, this::probe);
+    bench.schedule(bench.nowNanos() + PROBE_INTERVAL_NANOS, this::probe);
   }
 
   /** Polls the survivors until one shows a new leader and a higher term. */
@@ -154,14 +154,14 @@ final class FailoverTrial {
             seen[member] = status != null && isNewLeader(status);
             if (status != null && seen[member] && elected[0] < 0) {
               elected[0] = status.leader();
-              millis("elected_poll", driver.millisSince(faultNanos));
+              recordMillis("elected_poll", driver.millisSince(faultNanos));
             }
           }
           return allSurvivors(seen);
         },
-        ELECTION_WITHIN_NANOS);
+        ELECTION_WAIT_NANOS);
     if (elected[0] >= 0 && allSurvivors(seen)) {
-      millis("all_survivors_know_leader", driver.millisSince(faultNanos));
+      recordMillis("all_survivors_know_leader", driver.millisSince(faultNanos));
     }
     return elected[0];
   }
@@ -187,36 +187,40 @@ final class FailoverTrial {
       return;
     }
     TrialLog rounds = campaigns.until(leaders.first().atNanos());
-    millis("first_election_timeout", survivors.electionRounds().firstMillis());
-    millis("first_campaign_log", campaigns.firstMillis());
-    count("campaigns_until_leader", rounds.size());
-    count("lease_ignored_votes", survivors.ignoredVotes().until(leaders.first().atNanos()).size());
-    millis("became_leader_log", leaders.firstMillis());
-    millis(
+    recordMillis("first_election_timeout", survivors.electionRounds().firstMillis());
+    recordMillis("first_campaign_log", campaigns.firstMillis());
+    recordCount("campaigns_until_leader", rounds.size());
+    recordCount(
+        "lease_ignored_votes", survivors.ignoredVotes().until(leaders.first().atNanos()).size());
+    recordMillis("became_leader_log", leaders.firstMillis());
+    recordMillis(
         rounds.size() == 1 ? "one_round_election" : "several_rounds_election",
         leaders.firstMillis());
     if (rounds.size() == 1) {
-      millis("campaign_to_leader", (leaders.first().atNanos() - campaigns.first().atNanos()) / 1e6);
+      recordMillis(
+          "campaign_to_leader", (leaders.first().atNanos() - campaigns.first().atNanos()) / 1e6);
     }
   }
 
   private void awaitRestart(int elected) {
-    driver.sleep(RESTART_AFTER_NANOS + BOOKKEEPING.sampleNanos(bench.random().nextDouble()));
+    driver.sleep(RESTART_AFTER_NANOS + DRIVER_OVERHEAD.sampleNanos(bench.random().nextDouble()));
     long startNanos = bench.nowNanos();
     bench.clearFaults();
     if (awaitServing()) {
-      millis("restart_to_serving", driver.millisSince(startNanos));
+      recordMillis("restart_to_serving", driver.millisSince(startNanos));
     }
-    tellDisturbance("restart_term_delta", elected);
+    recordDisruption("restart_term_delta", elected);
   }
 
-  /** Repeats a local read until it succeeds. A process that runs may not serve clients yet. */
+  /**
+   * Repeats a local read until it succeeds, because a running process may not serve clients yet.
+   */
   private boolean awaitServing() {
-    long untilNanos = bench.nowNanos() + SERVING_WITHIN_NANOS;
+    long untilNanos = bench.nowNanos() + SERVING_TIMEOUT_NANOS;
     while (bench.nowNanos() < untilNanos) {
       Reply reply =
           driver.await(
-              SERVING_WITHIN_NANOS,
+              SERVING_TIMEOUT_NANOS,
               caller -> bench.read(failed, Consistency.SERIALIZABLE, Connection.NEW, caller));
       if (reply.isOk()) {
         return true;
@@ -229,16 +233,16 @@ final class FailoverTrial {
   private void awaitResume(int elected) {
     driver.sleepBetween(0.5, 2);
     bench.clearFaults();
-    tellDisturbance("resume_term_delta", elected);
+    recordDisruption("resume_term_delta", elected);
   }
 
-  private void tellDisturbance(String metric, int elected) {
+  private void recordDisruption(String metric, int elected) {
     Status before = bench.status(elected);
     driver.sleepBetween(2, 3);
     Status after = bench.status(elected);
     if (before != null && after != null) {
-      count(metric, after.term() - before.term());
-      count("leader_changed_after_return", after.leader() == elected ? 0 : 1);
+      recordCount(metric, after.term() - before.term());
+      recordCount("leader_changed_after_return", after.leader() == elected ? 0 : 1);
     }
   }
 
@@ -247,37 +251,40 @@ final class FailoverTrial {
     readStepDown();
     Reply put = putOnIsolated;
     if (put != null) {
-      millis("put_on_isolated_leader", put.millis());
-      count(
+      recordMillis("put_on_isolated_leader", put.millis());
+      recordCount(
           put.status().equals(Gateway.TIMED_OUT)
               ? "put_on_isolated_timed_out"
               : "put_on_isolated_other",
           1);
     }
     driver.sleepBetween(0.5, 2);
-    tellHiddenTerm();
+    recordHiddenTerm();
     Status before = bench.status(elected);
     bench.clearFaults();
     long healNanos = bench.nowNanos();
-    boolean sees =
+    boolean seesLeader =
         driver.pollUntil(
             () -> {
               Status status = driver.poll(failed);
               return status != null && status.leader() >= 0;
             },
             30 * SECOND);
-    if (sees) {
-      millis("rejoin_old_leader_sees_leader", driver.millisSince(healNanos));
+    if (seesLeader) {
+      recordMillis("rejoin_old_leader_sees_leader", driver.millisSince(healNanos));
     }
     driver.sleep(2 * SECOND);
     Status after = bench.status(failed);
     if (before != null && after != null) {
-      count("rejoin_term_delta", after.term() - before.term());
-      count("leader_changed_after_return", after.leader() == before.leader() ? 0 : 1);
+      recordCount("rejoin_term_delta", after.term() - before.term());
+      recordCount("leader_changed_after_return", after.leader() == before.leader() ? 0 : 1);
     }
   }
 
-  /** The status poll of the isolated leader is told from its log, to the poll's next round. */
+  /**
+   * Derives the polled step-down time of the isolated leader from its log, adding the wait for the
+   * next poll.
+   */
   private void readStepDown() {
     TrialLog own = TrialLog.since(bench, faultNanos).of(member -> member == failed);
     TrialLog down = own.stepDowns();
@@ -286,27 +293,27 @@ final class FailoverTrial {
     if (down.isEmpty()) {
       return;
     }
-    Logged first = down.first();
+    LogEntry first = down.first();
     double pollMillis = 12 * bench.random().nextDouble();
-    millis("old_leader_stepdown_poll", (first.atNanos() - faultNanos) / 1e6 + pollMillis);
+    recordMillis("old_leader_stepdown_poll", (first.atNanos() - faultNanos) / 1e6 + pollMillis);
     if (!others.isEmpty()) {
-      millis("two_leaders_overlap", (first.atNanos() - others.first().atNanos()) / 1e6);
+      recordMillis("two_leaders_overlap", (first.atNanos() - others.first().atNanos()) / 1e6);
     }
   }
 
-  private void tellHiddenTerm() {
+  private void recordHiddenTerm() {
     Status status = bench.status(failed);
     if (status != null) {
-      count("isolated_term_shown_above_start", status.term() - termBefore);
-      count("isolated_term_hidden_above_start", status.raftTerm() - termBefore);
+      recordCount("isolated_term_shown_above_start", status.term() - termBefore);
+      recordCount("isolated_term_hidden_above_start", status.raftTerm() - termBefore);
     }
   }
 
-  private void millis(String metric, double value) {
+  private void recordMillis(String metric, double value) {
     series.add(metric, Series.Unit.MILLIS, value);
   }
 
-  private void count(String metric, long value) {
+  private void recordCount(String metric, long value) {
     series.add(metric, Series.Unit.COUNT, (double) value);
   }
 }

@@ -6,9 +6,9 @@ import dev.skew.system.etcd.fidelity.Statistics.Quantiles;
 import java.io.IOException;
 
 /**
- * The report for programs: an array with an object for each metric of each experiment. A number
- * that does not exist, such as a test of one value, is null. Behaviours stand with the first metric
- * of the first experiment under {@code behaviours}.
+ * Formats the report as a JSON array with one object per metric and experiment. An undefined
+ * number, such as the test of a single value, is null; the first object also has the {@code
+ * behaviours} list.
  */
 final class FidelityJson {
 
@@ -25,26 +25,26 @@ final class FidelityJson {
       json.writeStartObject();
       write(json, report.comparisons().get(i));
       if (i == 0) {
-        JsonText.objects(json, "behaviours", report.behaviours(), FidelityJson::writeBehaviour);
+        JsonText.objects(json, "behaviours", report.behaviors(), FidelityJson::writeBehavior);
       }
       json.writeEndObject();
     }
     json.writeEndArray();
   }
 
-  private static void write(JsonGenerator json, Comparison one) throws IOException {
-    json.writeStringField("experiment", one.experiment().name());
-    json.writeStringField("metric", one.metric());
-    json.writeStringField("unit", one.unit().label());
-    json.writeNumberField("n", one.n());
-    writeQuantiles(json, "recorded", one.recorded());
-    writeQuantiles(json, "simulated", one.simulated());
-    writeNumber(json, "ks", one.test().distance());
-    writeNumber(json, "p", one.pValue());
-    writeNumber(json, "pOfIndependentValues", one.test().pValue());
-    json.writeNumberField("simulatedN", one.simulatedN());
-    json.writeBooleanField("pass", one.passes());
-    JsonText.strings(json, "columns", one.experiment().recorded().columns());
+  private static void write(JsonGenerator json, Comparison comparison) throws IOException {
+    json.writeStringField("experiment", comparison.experiment().name());
+    json.writeStringField("metric", comparison.metric());
+    json.writeStringField("unit", comparison.unit().label());
+    json.writeNumberField("n", comparison.n());
+    writeQuantiles(json, "recorded", comparison.recorded());
+    writeQuantiles(json, "simulated", comparison.simulated());
+    writeNumber(json, "ks", comparison.test().distance());
+    writeNumber(json, "p", comparison.pValue());
+    writeNumber(json, "pOfIndependentValues", comparison.test().pValue());
+    json.writeNumberField("simulatedN", comparison.simulatedN());
+    json.writeBooleanField("pass", comparison.passes());
+    JsonText.strings(json, "columns", comparison.experiment().recorded().columns());
   }
 
   private static void writeQuantiles(JsonGenerator json, String name, Quantiles quantiles)
@@ -65,10 +65,11 @@ final class FidelityJson {
     }
   }
 
-  private static void writeBehaviour(JsonGenerator json, Behaviour behaviour) throws IOException {
-    json.writeNumberField("number", behaviour.number());
-    json.writeStringField("what", behaviour.what());
-    json.writeBooleanField("happened", behaviour.happened());
-    json.writeStringField("evidence", behaviour.evidence());
+  private static void writeBehavior(JsonGenerator json, BehaviorResult behavior)
+      throws IOException {
+    json.writeNumberField("number", behavior.number());
+    json.writeStringField("what", behavior.description());
+    json.writeBooleanField("happened", behavior.reproduced());
+    json.writeStringField("evidence", behavior.evidence());
   }
 }

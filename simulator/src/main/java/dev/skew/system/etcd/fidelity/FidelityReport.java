@@ -8,19 +8,19 @@ import java.util.Map;
 import org.apache.commons.statistics.inference.AlternativeHypothesis;
 import org.apache.commons.statistics.inference.BinomialTest;
 
-/** The outcome of a study: a table of comparisons and the list of behaviours. */
+/** The result of a study: the metric comparisons and the behavior checks. */
 public final class FidelityReport {
 
   private final List<Comparison> comparisons;
-  private final List<Behaviour> behaviours;
+  private final List<BehaviorResult> behaviors;
 
-  FidelityReport(List<Comparison> comparisons, List<Behaviour> behaviours) {
+  FidelityReport(List<Comparison> comparisons, List<BehaviorResult> behaviors) {
     this.comparisons = List.copyOf(comparisons);
-    this.behaviours =
-        behaviours.stream().sorted(Comparator.comparingInt(Behaviour::number)).toList();
+    this.behaviors =
+        behaviors.stream().sorted(Comparator.comparingInt(BehaviorResult::number)).toList();
   }
 
-  /** Compares what runs of each experiment, one a seed, observed. */
+  /** Compares the recordings with the observations of each experiment's runs, one per seed. */
   static FidelityReport of(Map<Experiment, List<Observations>> observed) {
     List<Comparison> comparisons = new ArrayList<>();
     Map<Experiment, Observations> pooled = new LinkedHashMap<>();
@@ -33,53 +33,53 @@ public final class FidelityReport {
             comparisons.add(Comparison.of(experiment, recorded, runs, simulated));
           }
         });
-    return new FidelityReport(comparisons, BehaviourJudge.judge(pooled));
+    return new FidelityReport(comparisons, BehaviorChecker.check(pooled));
   }
 
   List<Comparison> comparisons() {
     return comparisons;
   }
 
-  List<Behaviour> behaviours() {
-    return behaviours;
+  List<BehaviorResult> behaviors() {
+    return behaviors;
   }
 
-  /** Those whose quantiles are too far apart to do without a test. */
+  /** The comparisons whose quantiles are outside the tolerance. */
   List<Comparison> tested() {
     return comparisons.stream().filter(Comparison::needsTest).toList();
   }
 
-  List<Comparison> off() {
+  List<Comparison> failed() {
     return comparisons.stream().filter(one -> !one.passes()).toList();
   }
 
-  /** How often chance alone would put as many of the tested rows off, by a binomial test. */
-  double chanceOfAsManyOff() {
+  /** The binomial p-value of the number of failed comparisons among those tested. */
+  double failureCountPValue() {
     return tested().isEmpty()
         ? 1
         : BinomialTest.withDefaults()
             .with(AlternativeHypothesis.GREATER_THAN)
-            .test(tested().size(), off().size(), Comparison.LEAST_P_VALUE)
+            .test(tested().size(), failed().size(), Comparison.SIGNIFICANCE_LEVEL)
             .getPValue();
   }
 
   /**
-   * Whether every behaviour happened, and the rows show nothing that chance does not. Of many tests
-   * some find a difference where there is none: it takes more of them than that, or one that would
-   * be rare among so many (Bonferroni's bound).
+   * Whether all behaviors were reproduced and the differences are consistent with sampling error.
+   * To allow for multiple testing, the study fails only on significantly many failed comparisons,
+   * or on one that is significant after Bonferroni correction.
    */
   public boolean passes() {
-    double rare = Comparison.LEAST_P_VALUE / tested().size();
-    return behaviours.stream().allMatch(Behaviour::happened)
-        && tested().stream().allMatch(one -> one.pValue() > rare)
-        && chanceOfAsManyOff() > Comparison.LEAST_P_VALUE;
+    double correctedLevel = Comparison.SIGNIFICANCE_LEVEL / tested().size();
+    return behaviors.stream().allMatch(BehaviorResult::reproduced)
+        && tested().stream().allMatch(one -> one.pValue() > correctedLevel)
+        && failureCountPValue() > Comparison.SIGNIFICANCE_LEVEL;
   }
 
   public String toText() {
     return FidelityText.of(this);
   }
 
-  /** An array with one object a metric; see {@link FidelityJson}. */
+  /** An array with one object per metric; see {@link FidelityJson}. */
   public String toJson() {
     return FidelityJson.of(this);
   }

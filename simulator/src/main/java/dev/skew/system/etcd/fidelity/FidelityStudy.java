@@ -12,21 +12,23 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/** Runs every experiment of a folder over many seeds and compares. */
+/** Runs every recorded experiment over many seeds and compares the results with the recordings. */
 public record FidelityStudy(ExperimentRunner runner, Options options) {
 
-  /** So many more runs where a recording holds few, each of which yields one value a metric. */
-  private static final int RUNS_PER_SEED_OF_RARE = 2;
+  /**
+   * Extra runs for experiments with few repetitions, where each run yields one value per metric.
+   */
+  private static final int RUNS_PER_SEED_IF_SPARSE = 2;
 
   private static final int FEW_REPETITIONS = 3;
 
   /**
-   * How much to run.
+   * The settings of a study.
    *
    * @param seeds repetitions of each experiment
-   * @param jobs threads; the result does not depend on it
+   * @param jobs the number of threads, which does not affect the result
    * @param firstSeed seeds count up from here
-   * @param progress told of each experiment that is done, in any order of threads
+   * @param progress receives the name of each finished experiment
    */
   public record Options(int seeds, int jobs, long firstSeed, Consumer<String> progress) {
 
@@ -39,16 +41,16 @@ public record FidelityStudy(ExperimentRunner runner, Options options) {
   }
 
   /** Simulates all experiments and compares each metric that was recorded. */
-  public FidelityReport run(RecordingFolder folder) {
+  public FidelityReport run(RecordingSet recordings) {
     Map<Experiment, List<Observations>> observed = new LinkedHashMap<>();
-    ExecutorService threads = Executors.newFixedThreadPool(options.jobs());
+    ExecutorService executor = Executors.newFixedThreadPool(options.jobs());
     try {
       Map<Experiment, List<Future<Observations>>> running = new LinkedHashMap<>();
-      for (Experiment experiment : folder.experiments()) {
-        running.put(experiment, submitAll(threads, experiment));
+      for (Experiment experiment : recordings.experiments()) {
+        running.put(experiment, submitAll(executor, experiment));
       }
-      for (Experiment control : Controls.of(folder.experiments())) {
-        running.put(control, submitAll(threads, control));
+      for (Experiment control : Controls.of(recordings.experiments())) {
+        running.put(control, submitAll(executor, control));
       }
       running.forEach(
           (experiment, repetitions) -> {
@@ -56,23 +58,23 @@ public record FidelityStudy(ExperimentRunner runner, Options options) {
             options.progress().accept(experiment.name());
           });
     } finally {
-      threads.shutdownNow();
+      executor.shutdownNow();
     }
     return FidelityReport.of(observed);
   }
 
-  private List<Future<Observations>> submitAll(ExecutorService threads, Experiment experiment) {
+  private List<Future<Observations>> submitAll(ExecutorService executor, Experiment experiment) {
     List<Future<Observations>> running = new ArrayList<>();
-    int runs = options.seeds() * (isRare(experiment) ? RUNS_PER_SEED_OF_RARE : 1);
+    int runs = options.seeds() * (isSparse(experiment) ? RUNS_PER_SEED_IF_SPARSE : 1);
     for (int i = 0; i < runs; i++) {
       Seed seed = new Seed(options.firstSeed() + i).fork("fidelity", experiment.name());
       Callable<Observations> repetition = () -> runner.run(experiment, seed);
-      running.add(threads.submit(repetition));
+      running.add(executor.submit(repetition));
     }
     return running;
   }
 
-  private static boolean isRare(Experiment experiment) {
+  private static boolean isSparse(Experiment experiment) {
     return experiment instanceof Experiment.Partition
         && experiment.recorded().repetitions() <= FEW_REPETITIONS;
   }

@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/** The report for people. */
+/** Formats the report as text. */
 final class FidelityText {
 
   private static final int METRIC_WIDTH = 52;
@@ -15,25 +15,25 @@ final class FidelityText {
   static String of(FidelityReport report) {
     StringBuilder text = new StringBuilder();
     String experiment = "";
-    for (Comparison one : report.comparisons()) {
-      if (!one.experiment().name().equals(experiment)) {
-        experiment = one.experiment().name();
+    for (Comparison comparison : report.comparisons()) {
+      if (!comparison.experiment().name().equals(experiment)) {
+        experiment = comparison.experiment().name();
         text.append('\n').append(experiment).append('\n');
         text.append(heading());
       }
-      text.append(row(one));
+      text.append(row(comparison));
     }
     text.append("\nBehaviors\n");
-    for (Behaviour behaviour : report.behaviours()) {
+    for (BehaviorResult behavior : report.behaviors()) {
       text.append(
           line(
               "  %-4s%2d. %s%n        %s%n",
-              behaviour.happened() ? "yes" : "NO",
-              behaviour.number(),
-              behaviour.what(),
-              behaviour.evidence()));
+              behavior.reproduced() ? "yes" : "NO",
+              behavior.number(),
+              behavior.description(),
+              behavior.evidence()));
     }
-    long happened = report.behaviours().stream().filter(Behaviour::happened).count();
+    long reproduced = report.behaviors().stream().filter(BehaviorResult::reproduced).count();
     return text.append(
             line(
                 "%nKS: Kolmogorov-Smirnov distance. p: p-value (sequential requests are "
@@ -42,12 +42,12 @@ final class FidelityText {
                     + "%% of studies.%n%n%d of %d metrics within bounds, %d of %d behaviors "
                     + "reproduced%n%s%n",
                 report.tested().size(),
-                report.off().size(),
-                number(report.chanceOfAsManyOff() * 100, 0),
-                report.comparisons().size() - report.off().size(),
+                report.failed().size(),
+                number(report.failureCountPValue() * 100, 0),
+                report.comparisons().size() - report.failed().size(),
                 report.comparisons().size(),
-                happened,
-                report.behaviours().size(),
+                reproduced,
+                report.behaviors().size(),
                 report.passes()
                     ? "Passed: the differences are consistent with sampling error."
                     : "FAILED: the simulation differs significantly from the recordings."))
@@ -66,17 +66,17 @@ final class FidelityText {
         "p");
   }
 
-  private static String row(Comparison one) {
+  private static String row(Comparison comparison) {
     return line(
         "  %-" + METRIC_WIDTH + "s %5d %27s %6d %27s %6s %7s  %s%n",
-        one.metric() + (one.unit() == Series.Unit.COUNT ? " (count)" : ""),
-        one.n(),
-        quantiles(one.recorded()),
-        one.simulatedN(),
-        quantiles(one.simulated()),
-        number(one.test().distance(), 3),
-        number(one.pValue(), 4),
-        one.passes() ? "ok" : "OFF");
+        comparison.metric() + (comparison.unit() == Series.Unit.COUNT ? " (count)" : ""),
+        comparison.n(),
+        quantiles(comparison.recorded()),
+        comparison.simulatedN(),
+        quantiles(comparison.simulated()),
+        number(comparison.test().distance(), 3),
+        number(comparison.pValue(), 4),
+        comparison.passes() ? "ok" : "OFF");
   }
 
   private static String quantiles(Quantiles quantiles) {

@@ -1,6 +1,6 @@
 package dev.skew.system.etcd.fidelity;
 
-/** What the JSON gateway answers when the server fails, in the recordings' short form. */
+/** The statuses of etcd's JSON gateway, in the short form of the recordings. */
 final class Gateway {
 
   static final String OK = "ok";
@@ -11,12 +11,12 @@ final class Gateway {
 
   private Gateway() {}
 
-  /** The HTTP status that the gateway makes of a gRPC code, and the server's own words. */
+  /** The HTTP status to which the gateway maps an error, followed by the error. */
   static String statusOf(String error) {
     return (isUnavailable(error) ? "503 " : "500 ") + error;
   }
 
-  /** gRPC code 14, to which etcd maps what may be tried again ({@code v3rpc/util.go}). */
+  /** gRPC code 14, which etcd uses for retryable errors ({@code v3rpc/util.go}). */
   private static boolean isUnavailable(String error) {
     return error.startsWith("etcdserver: request timed out")
         || error.equals("etcdserver: leader changed")

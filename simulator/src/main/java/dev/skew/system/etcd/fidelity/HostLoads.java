@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How busy the host was during each block of requests, where a {@code *_blocks.csv} tells. */
+/** The host's load average during each block of requests, from a {@code *_blocks.csv} file. */
 final class HostLoads {
 
   private static final String LOAD_AVERAGE = "loadavg1";
-  private static final double MOST = 10_000;
+  private static final double MAX_LOAD = 10_000;
 
   private final List<String> setup;
   private final Map<List<String>, Double> loads = new HashMap<>();
@@ -19,8 +19,9 @@ final class HostLoads {
     this.setup = setup;
   }
 
-  /** Reads a file of blocks, if the folder has it. Its other columns identify a block. */
-  static HostLoads read(RecordingFile blocks, Map<String, CsvTable> tables, Problems problems) {
+  /** Reads a blocks file, if present, whose other columns identify a block. */
+  static HostLoads read(
+      RecordingFile blocks, Map<String, CsvTable> tables, RecordingProblems problems) {
     HostLoads read =
         new HostLoads(
             blocks.columns().stream().filter(each -> !each.equals(LOAD_AVERAGE)).toList());
@@ -28,14 +29,14 @@ final class HostLoads {
     if (table != null) {
       for (Row row : table.rows()) {
         if (!row.text(LOAD_AVERAGE).isBlank()) {
-          read.loads.put(read.keyOf(row), row.within(LOAD_AVERAGE, 0, MOST, problems));
+          read.loads.put(read.keyOf(row), row.numberInRange(LOAD_AVERAGE, 0, MAX_LOAD, problems));
         }
       }
     }
     return read;
   }
 
-  /** The load average of a block, of which one row is given; an idle host's when nobody told. */
+  /** The load average of a row's block, or 0 if it was not recorded. */
   double of(Row row) {
     return loads.getOrDefault(keyOf(row), 0.0);
   }

@@ -12,7 +12,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** {@code B_put_latency.csv}, {@code C_loss.csv} and {@code E_slow_node.csv}: a row a request. */
+/**
+ * Reads {@code B_put_latency.csv}, {@code C_loss.csv} and {@code E_slow_node.csv}, which have one
+ * row per request.
+ */
 final class LatencyFiles {
 
   private static final List<String> NETS = List.of("emu", "veth");
@@ -26,27 +29,27 @@ final class LatencyFiles {
   private LatencyFiles() {}
 
   static List<Experiment> readPutLatency(
-      CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     List<Experiment> experiments = new ArrayList<>();
     HostLoads loads = HostLoads.read(RecordingFile.PUT_LATENCY_BLOCKS, tables, problems);
-    Columns.groups(table.rows(), "n_nodes", "net", "disk", "delay_ms")
+    CsvColumns.groups(table.rows(), "n_nodes", "net", "disk", "delay_ms")
         .forEach(
             (columns, rows) -> {
               Row first = rows.get(0);
               Cluster cluster =
                   new Cluster(
-                      Columns.nodes(first, problems),
-                      Columns.delayMillis(first, problems),
+                      CsvColumns.nodes(first, problems),
+                      CsvColumns.delayMillis(first, problems),
                       0,
-                      Columns.preVote(first),
-                      Columns.word(first, "net", NETS, problems).equals("emu"),
-                      Columns.word(first, "disk", DISKS, problems).equals("tmpfs"));
+                      CsvColumns.preVote(first),
+                      CsvColumns.oneOf(first, "net", NETS, problems).equals("emu"),
+                      CsvColumns.oneOf(first, "disk", DISKS, problems).equals("tmpfs"));
               List<Block> blocks = new ArrayList<>();
-              Columns.groups(rows, "op", "target")
+              CsvColumns.groups(rows, "op", "target")
                   .forEach(
                       (key, block) -> {
-                        Columns.word(block.get(0), "op", OPERATIONS, problems);
-                        Columns.word(block.get(0), "target", TARGETS, problems);
+                        CsvColumns.oneOf(block.get(0), "op", OPERATIONS, problems);
+                        CsvColumns.oneOf(block.get(0), "target", TARGETS, problems);
                         blocks.add(
                             new Block(
                                 key.getOrDefault("op", ""),
@@ -55,25 +58,27 @@ final class LatencyFiles {
                                 0,
                                 loads.of(block.get(0))));
                       });
-              Recorded recorded = recorded("B", columns, answered(rows, true, problems));
+              Recorded recorded = recorded("B", columns, latencySeries(rows, true, problems));
               experiments.add(new Latency(recorded, cluster, blocks));
             });
     return experiments;
   }
 
   static List<Experiment> readLoss(
-      CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     List<Experiment> experiments = new ArrayList<>();
     HostLoads loads = HostLoads.read(RecordingFile.LOSS_BLOCKS, tables, problems);
-    Columns.groups(table.rows(), "n_nodes", "delay_ms", "loss_pct")
+    CsvColumns.groups(table.rows(), "n_nodes", "delay_ms", "loss_pct")
         .forEach(
             (columns, rows) -> {
               Row first = rows.get(0);
               Cluster cluster =
-                  Cluster.of(Columns.nodes(first, problems), Columns.delayMillis(first, problems))
-                      .withLoss(first.within("loss_pct", 0, 100, problems) / 100)
-                      .withPreVote(Columns.preVote(first));
-              Recorded recorded = recorded("C", columns, answered(rows, false, problems));
+                  Cluster.of(
+                          CsvColumns.nodes(first, problems),
+                          CsvColumns.delayMillis(first, problems))
+                      .withLoss(first.numberInRange("loss_pct", 0, 100, problems) / 100)
+                      .withPreVote(CsvColumns.preVote(first));
+              Recorded recorded = recorded("C", columns, latencySeries(rows, false, problems));
               experiments.add(
                   new Latency(recorded, cluster, paced(rows, TARGETS, loads, problems)));
             });
@@ -81,18 +86,18 @@ final class LatencyFiles {
   }
 
   static List<Experiment> readSlowMember(
-      CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     List<Experiment> experiments = new ArrayList<>();
     HostLoads loads = HostLoads.read(RecordingFile.SLOW_MEMBER_BLOCKS, tables, problems);
-    Columns.groups(table.rows(), "n_nodes", "reorder", "slow_role")
+    CsvColumns.groups(table.rows(), "n_nodes", "reorder", "slow_role")
         .forEach(
             (columns, rows) -> {
               Row first = rows.get(0);
-              Cluster cluster = Cluster.of(Columns.nodes(first, problems), 1);
-              boolean reorder = first.whole("reorder", 0, 1, problems) == 1;
+              Cluster cluster = Cluster.of(CsvColumns.nodes(first, problems), 1);
+              boolean reorder = first.integerInRange("reorder", 0, 1, problems) == 1;
               boolean slowLeader =
-                  Columns.word(first, "slow_role", SLOW_ROLES, problems).equals("leader");
-              Recorded recorded = recorded("E", columns, answered(rows, false, problems));
+                  CsvColumns.oneOf(first, "slow_role", SLOW_ROLES, problems).equals("leader");
+              Recorded recorded = recorded("E", columns, latencySeries(rows, false, problems));
               experiments.add(
                   new SlowMember(
                       recorded,
@@ -111,30 +116,27 @@ final class LatencyFiles {
     return new Recorded(name.toString(), columns, 1, series);
   }
 
-  /** The puts of each target, at the pace at which they were sent. */
+  /** The puts of each target, at their recorded interval. */
   private static List<Block> paced(
-      List<Row> rows, List<String> targets, HostLoads loads, Problems problems) {
+      List<Row> rows, List<String> targets, HostLoads loads, RecordingProblems problems) {
     List<Block> blocks = new ArrayList<>();
-    Columns.groups(rows, "target")
+    CsvColumns.groups(rows, "target")
         .forEach(
             (key, block) -> {
-              Columns.word(block.get(0), "target", targets, problems);
+              CsvColumns.oneOf(block.get(0), "target", targets, problems);
               blocks.add(
                   new Block(
                       "put",
                       key.getOrDefault("target", ""),
                       block.size(),
-                      paceMillis(block, problems),
+                      intervalMillis(block, problems),
                       loads.of(block.get(0))));
             });
     return blocks;
   }
 
-  /**
-   * The client's pace: the usual distance of two starts, or 0 where it leaves no room beside the
-   * requests themselves, so that one followed right after another.
-   */
-  private static double paceMillis(List<Row> block, Problems problems) {
+  /** The median interval between request starts, or 0 if the requests were sent back to back. */
+  private static double intervalMillis(List<Row> block, RecordingProblems problems) {
     if (block.size() < 2) {
       return 0;
     }
@@ -154,14 +156,15 @@ final class LatencyFiles {
     return backToBack ? 0 : Math.rint(Statistics.nearestRank(gaps, 50));
   }
 
-  private static List<Series> answered(List<Row> rows, boolean withOperation, Problems problems) {
+  private static List<Series> latencySeries(
+      List<Row> rows, boolean withOperation, RecordingProblems problems) {
     SeriesBuilder series = new SeriesBuilder();
     for (Row row : rows) {
       String metric = (withOperation ? row.text("op") : "put") + " " + row.text("target");
       String status = row.text("status");
       double value = row.number("value_ms", problems);
       series.add(
-          status.equals("ok") ? metric : metric + " " + Columns.shortStatus(status),
+          status.equals("ok") ? metric : metric + " " + CsvColumns.shortStatus(status),
           Series.Unit.MILLIS,
           value);
     }

@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.Driver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.Driver.SECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
@@ -16,29 +16,29 @@ final class LatencyTrial {
 
   private static final long CLIENT_TIMEOUT_NANOS = 20 * SECOND;
 
-  /** What the driver does between an answer and its next request. */
+  /** The driver's delay between a reply and its next request. */
   private static final long TURNAROUND_NANOS = 50_000;
 
-  private final Driver driver;
+  private final ExperimentDriver driver;
   private final Bench bench;
   private final SeriesBuilder series;
   private final int slowMember;
 
   /**
-   * @param slowMember whose links are slow, or -1
+   * @param slowMember the member with slow links, or -1
    */
   LatencyTrial(Bench bench, SeriesBuilder series, int slowMember) {
-    this.driver = new Driver(bench);
+    this.driver = new ExperimentDriver(bench);
     this.bench = bench;
     this.series = series;
     this.slowMember = slowMember;
   }
 
   /**
-   * Sends as many requests as the recorded block: the history of a connection affects its later
+   * Sends as many requests as the recorded block, because a connection's history affects later
    * requests.
    *
-   * @param slowLeads whether the slow member has to lead
+   * @param slowLeads whether the slow member must be the leader
    */
   void run(Block block, boolean slowLeads) {
     int leader = driver.boot();
@@ -48,11 +48,11 @@ final class LatencyTrial {
       driver.await(CLIENT_TIMEOUT_NANOS, caller -> bench.moveLeader(from, to, caller));
       leader = driver.settle();
     }
-    long beganNanos = bench.nowNanos();
+    long startNanos = bench.nowNanos();
     if (leader >= 0) {
       send(block, leader);
     }
-    TrialLog log = TrialLog.since(bench, beganNanos);
+    TrialLog log = TrialLog.since(bench, startNanos);
     series.add("term_changes", Series.Unit.COUNT, log.campaigns().size());
   }
 
@@ -63,20 +63,21 @@ final class LatencyTrial {
       return;
     }
     long nextNanos = bench.nowNanos();
-    long paceNanos = Math.round(block.everyMillis() * MILLISECOND);
+    long intervalNanos = Math.round(block.intervalMillis() * MILLISECOND);
     for (int i = 0; i < block.requests(); i++) {
       String key = "latency-" + i;
-      Reply reply = driver.await(CLIENT_TIMEOUT_NANOS, caller -> ask(block, member, key, caller));
+      Reply reply =
+          driver.await(CLIENT_TIMEOUT_NANOS, caller -> sendRequest(block, member, key, caller));
       series.add(
           reply.isOk() ? block.metric() : block.metric() + " " + reply.status(),
           Series.Unit.MILLIS,
           reply.millis());
-      nextNanos = Math.max(nextNanos + paceNanos, bench.nowNanos() + TURNAROUND_NANOS);
+      nextNanos = Math.max(nextNanos + intervalNanos, bench.nowNanos() + TURNAROUND_NANOS);
       bench.runUntil(nextNanos);
     }
   }
 
-  private void ask(Block block, int member, String key, Caller caller) {
+  private void sendRequest(Block block, int member, String key, Caller caller) {
     switch (block.operation()) {
       case "put" -> bench.put(member, key, Connection.KEPT, caller);
       case "lin_read" -> bench.read(member, Consistency.LINEARIZABLE, Connection.KEPT, caller);
@@ -89,7 +90,7 @@ final class LatencyTrial {
       case "leader" -> leader;
       case "slow_follower" -> slowMember;
       case "fast_follower" -> fastFollower(leader);
-      default -> driver.anyFollower(leader);
+      default -> driver.randomFollower(leader);
     };
   }
 

@@ -16,25 +16,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code F_lease.csv}, {@code G_move_leader.csv} and the writers of {@code G_timeseries_*}: files
- * whose set-up is told by names and notes rather than columns.
+ * Reads {@code F_lease.csv}, {@code G_move_leader.csv} and the writer files of {@code
+ * G_timeseries_*}, whose setup is in names and notes rather than columns.
  */
 final class LeaseFiles {
 
-  /** The driver's pace where a recording has too few leases to tell. */
-  private static final double USUAL_GRANT_EVERY_MILLIS = 150;
+  /** The grant interval if a recording has too few leases to derive it. */
+  private static final double DEFAULT_GRANT_INTERVAL_MILLIS = 150;
 
-  private static final Pattern BACK_AT = Pattern.compile("(?:restart|heal|resume|up)_t(\\d+)");
+  private static final Pattern RECOVERY_TIME =
+      Pattern.compile("(?:restart|heal|resume|up)_t(\\d+)");
 
-  /** The fault comes half a second after the scrape that the time axis counts from. */
+  /** The fault occurs half a second after the scrape at time 0. */
   private static final double FAULT_AT_SECONDS = 0.5;
 
   private LeaseFiles() {}
 
   static List<Experiment> readLeases(
-      CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     List<Experiment> experiments = new ArrayList<>();
-    Columns.groups(table.rows(), "experiment", "ttl_s")
+    CsvColumns.groups(table.rows(), "experiment", "ttl_s")
         .forEach(
             (columns, rows) -> {
               Row first = rows.get(0);
@@ -45,29 +46,30 @@ final class LeaseFiles {
               for (Row row : rows) {
                 String note = row.text("note");
                 series.add(
-                    row.text("metric"), Columns.unitOf(note), row.number("value_ms", problems));
-                double sinceLeader = Columns.inNote(note, "expiry_since_new_leader_ms");
+                    row.text("metric"), CsvColumns.unitOf(note), row.number("value_ms", problems));
+                double sinceLeader = CsvColumns.inNote(note, "expiry_since_new_leader_ms");
                 if (!Double.isNaN(sinceLeader)) {
                   series.add("expiry_since_new_leader", Series.Unit.MILLIS, sinceLeader);
                 }
               }
-              int repetitions = Columns.repetitions(rows);
+              int repetitions = CsvColumns.repetitions(rows);
               List<Row> run = firstRun(rows);
               for (Row row : run) {
-                double crashAt = Columns.inNote(row.text("note"), "crash_at_ms");
+                double crashAt = CsvColumns.inNote(row.text("note"), "crash_at_ms");
                 if (!Double.isNaN(crashAt)) {
                   crashAfter = Math.max(crashAfter, crashAt);
                   crashes++;
                 }
               }
-              double grantEvery = crashes > 1 ? grantEveryMillis(run) : USUAL_GRANT_EVERY_MILLIS;
+              double intervalMillis =
+                  crashes > 1 ? grantIntervalMillis(run) : DEFAULT_GRANT_INTERVAL_MILLIS;
               experiments.add(
                   new Leases(
                       new Recorded(name, columns, repetitions, series.build()),
                       cluster(first, name, problems),
-                      first.within("ttl_s", 1, 3600, problems),
+                      first.numberInRange("ttl_s", 1, 3600, problems),
                       run.size(),
-                      grantEvery,
+                      intervalMillis,
                       crashAfter));
             });
     return experiments;
@@ -78,24 +80,27 @@ final class LeaseFiles {
     return rows.stream().filter(row -> row.text("run").equals(run)).toList();
   }
 
-  /** Each lease notes how long after its grant the leader died, so notes tell the pace. */
-  private static double grantEveryMillis(List<Row> run) {
-    double most = Double.NEGATIVE_INFINITY;
-    double least = Double.POSITIVE_INFINITY;
+  /**
+   * Derives the interval from each lease's note of the time between its grant and the leader's
+   * crash.
+   */
+  private static double grantIntervalMillis(List<Row> run) {
+    double max = Double.NEGATIVE_INFINITY;
+    double min = Double.POSITIVE_INFINITY;
     for (Row row : run) {
-      double crashAt = Columns.inNote(row.text("note"), "crash_at_ms");
+      double crashAt = CsvColumns.inNote(row.text("note"), "crash_at_ms");
       if (!Double.isNaN(crashAt)) {
-        most = Math.max(most, crashAt);
-        least = Math.min(least, crashAt);
+        max = Math.max(max, crashAt);
+        min = Math.min(min, crashAt);
       }
     }
-    return (most - least) / (run.size() - 1);
+    return (max - min) / (run.size() - 1);
   }
 
   static List<Experiment> readMoveLeader(
-      CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     List<Experiment> experiments = new ArrayList<>();
-    Columns.groups(table.rows(), "experiment")
+    CsvColumns.groups(table.rows(), "experiment")
         .forEach(
             (columns, rows) -> {
               SeriesBuilder series = new SeriesBuilder();
@@ -103,23 +108,23 @@ final class LeaseFiles {
                 series.add(
                     row.text("status").equals("200")
                         ? row.text("metric")
-                        : row.text("metric") + " " + Columns.shortStatus(row.text("status")),
+                        : row.text("metric") + " " + CsvColumns.shortStatus(row.text("status")),
                     Series.Unit.MILLIS,
                     row.number("value_ms", problems));
               }
               String name = rows.get(0).text("experiment");
               experiments.add(
                   new MoveLeader(
-                      new Recorded(name, columns, Columns.repetitions(rows), series.build()),
+                      new Recorded(name, columns, CsvColumns.repetitions(rows), series.build()),
                       cluster(rows.get(0), name, problems)));
             });
     return experiments;
   }
 
   static List<Experiment> readWriter(
-      CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     List<Experiment> experiments = new ArrayList<>();
-    Columns.groups(table.rows(), "experiment")
+    CsvColumns.groups(table.rows(), "experiment")
         .forEach(
             (columns, rows) -> {
               String name = rows.get(0).text("experiment");
@@ -128,15 +133,15 @@ final class LeaseFiles {
               double to = Double.NEGATIVE_INFINITY;
               for (Row row : rows) {
                 series.add(
-                    "writer put " + Columns.shortStatus(row.text("status")),
+                    "writer put " + CsvColumns.shortStatus(row.text("status")),
                     Series.Unit.MILLIS,
                     row.number("value_ms", problems));
                 double at = row.number("t_rel_s", problems);
                 from = Math.min(from, at);
                 to = Math.max(to, at);
               }
-              Matcher back = BACK_AT.matcher(name);
-              double backAt = back.find() ? Double.parseDouble(back.group(1)) : to;
+              Matcher recovery = RECOVERY_TIME.matcher(name);
+              double recoverySeconds = recovery.find() ? Double.parseDouble(recovery.group(1)) : to;
               boolean crash = name.toLowerCase(Locale.ROOT).contains("crash");
               experiments.add(
                   new WriterTimeline(
@@ -144,20 +149,25 @@ final class LeaseFiles {
                       cluster(rows.get(0), name, problems),
                       crash ? Failover.Mode.CRASH : Failover.Mode.ISOLATE,
                       from - FAULT_AT_SECONDS,
-                      backAt,
+                      recoverySeconds,
                       to - FAULT_AT_SECONDS));
             });
     return experiments;
   }
 
-  /** Three members at 5 ms, as the recordings' description says, unless columns or name differ. */
-  private static Cluster cluster(Row row, String name, Problems problems) {
+  /**
+   * Defaults to three members at 5 ms, as in the recordings' description, unless columns or the
+   * name differ.
+   */
+  private static Cluster cluster(Row row, String name, RecordingProblems problems) {
     int nodes =
-        row.fields().containsKey("n_nodes") ? Columns.nodes(row, problems) : Columns.USUAL_NODES;
+        row.fields().containsKey("n_nodes")
+            ? CsvColumns.nodes(row, problems)
+            : CsvColumns.DEFAULT_NODES;
     double delay =
         row.fields().containsKey("delay_ms")
-            ? Columns.delayMillis(row, problems)
-            : Columns.delayMillisInName(name);
-    return Cluster.of(nodes, delay).withPreVote(Columns.preVote(row));
+            ? CsvColumns.delayMillis(row, problems)
+            : CsvColumns.delayMillisInName(name);
+    return Cluster.of(nodes, delay).withPreVote(CsvColumns.preVote(row));
   }
 }

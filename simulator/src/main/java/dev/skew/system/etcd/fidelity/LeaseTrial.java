@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.Driver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.Driver.SECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Status;
 import dev.skew.system.etcd.fidelity.Experiment.Leases;
@@ -12,13 +12,13 @@ final class LeaseTrial {
 
   private static final long REQUEST_TIMEOUT_NANOS = 10 * SECOND;
 
-  private final Driver driver;
+  private final ExperimentDriver driver;
   private final Bench bench;
   private final Leases experiment;
   private final SeriesBuilder series;
 
   LeaseTrial(Bench bench, Leases experiment, SeriesBuilder series) {
-    this.driver = new Driver(bench);
+    this.driver = new ExperimentDriver(bench);
     this.bench = bench;
     this.experiment = experiment;
     this.series = series;
@@ -29,15 +29,15 @@ final class LeaseTrial {
     if (leader < 0) {
       return;
     }
-    int member = driver.anyFollower(leader);
+    int member = driver.randomFollower(leader);
     int leases = experiment.leases();
-    long[] granted = new long[leases];
-    double[] gone = new double[leases];
+    long[] grantedNanos = new long[leases];
+    double[] expiredNanos = new double[leases];
     long firstNanos = bench.nowNanos();
-    long everyNanos = Math.round(experiment.grantEveryMillis() * MILLISECOND);
+    long intervalNanos = Math.round(experiment.grantIntervalMillis() * MILLISECOND);
     for (int i = 0; i < leases; i++) {
-      bench.runUntil(Math.max(bench.nowNanos(), firstNanos + i * everyNanos));
-      granted[i] = bench.nowNanos();
+      bench.runUntil(Math.max(bench.nowNanos(), firstNanos + i * intervalNanos));
+      grantedNanos[i] = bench.nowNanos();
       grant(member, i + 1);
     }
     long crashNanos = 0;
@@ -46,11 +46,11 @@ final class LeaseTrial {
       bench.runUntil(Math.max(bench.nowNanos(), crashNanos));
       bench.crash(leader);
     }
-    awaitExpiry(member, granted, gone);
-    tellExpiry(granted, gone, crashNanos, leader);
+    awaitExpiry(member, grantedNanos, expiredNanos);
+    recordExpiry(grantedNanos, expiredNanos, crashNanos, leader);
   }
 
-  /** Grants and binds a key, one after the other. */
+  /** Grants a lease and then attaches a key to it. */
   private void grant(int member, long lease) {
     driver.await(
         REQUEST_TIMEOUT_NANOS,
@@ -63,36 +63,38 @@ final class LeaseTrial {
     return "lease-" + lease;
   }
 
-  private void awaitExpiry(int member, long[] granted, double[] gone) {
-    int[] open = {granted.length};
-    long withinNanos = Math.round((experiment.ttlSeconds() * 3 + 20) * SECOND);
+  private void awaitExpiry(int member, long[] grantedNanos, double[] expiredNanos) {
+    int[] remaining = {grantedNanos.length};
+    long timeoutNanos = Math.round((experiment.ttlSeconds() * 3 + 20) * SECOND);
     driver.pollUntil(
         () -> {
           Status status = driver.poll(member);
-          for (int i = 0; i < granted.length && status != null; i++) {
-            if (gone[i] == 0 && !status.hasKey().contains(key(i + 1))) {
-              gone[i] = bench.nowNanos();
-              open[0]--;
+          for (int i = 0; i < grantedNanos.length && status != null; i++) {
+            if (expiredNanos[i] == 0 && !status.keys().contains(key(i + 1))) {
+              expiredNanos[i] = bench.nowNanos();
+              remaining[0]--;
             }
           }
-          return open[0] == 0;
+          return remaining[0] == 0;
         },
-        withinNanos);
+        timeoutNanos);
   }
 
-  private void tellExpiry(long[] granted, double[] gone, long crashNanos, int leader) {
+  private void recordExpiry(
+      long[] grantedNanos, double[] expiredNanos, long crashNanos, int leader) {
     TrialLog elected =
         TrialLog.since(bench, crashNanos).of(member -> member != leader).electedLeaders();
-    for (int i = 0; i < granted.length; i++) {
-      if (gone[i] == 0) {
+    for (int i = 0; i < grantedNanos.length; i++) {
+      if (expiredNanos[i] == 0) {
         continue;
       }
-      series.add("expiry_since_grant", Series.Unit.MILLIS, (gone[i] - granted[i]) / 1e6);
+      series.add(
+          "expiry_since_grant", Series.Unit.MILLIS, (expiredNanos[i] - grantedNanos[i]) / 1e6);
       if (crashNanos > 0 && !elected.isEmpty()) {
         series.add(
             "expiry_since_new_leader",
             Series.Unit.MILLIS,
-            (gone[i] - elected.last().atNanos()) / 1e6);
+            (expiredNanos[i] - elected.last().atNanos()) / 1e6);
       }
     }
   }

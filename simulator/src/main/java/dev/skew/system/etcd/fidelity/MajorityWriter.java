@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.Driver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.Driver.SECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
@@ -13,12 +13,12 @@ import java.util.List;
 /** The closed-loop writer of experiment D, on one member of the majority. */
 final class MajorityWriter {
 
-  private static final long PACE_NANOS = 20 * MILLISECOND;
+  private static final long INTERVAL_NANOS = 20 * MILLISECOND;
   private static final long TIMEOUT_NANOS = 10 * SECOND;
   private static final long TURNAROUND_NANOS = 500_000;
 
-  /** The recordings keep every fifth of its puts. */
-  private static final int SAMPLED = 5;
+  /** The recordings keep every fifth put. */
+  private static final int SAMPLE_INTERVAL = 5;
 
   private final Bench bench;
   private final int member;
@@ -34,7 +34,7 @@ final class MajorityWriter {
     this.series = series;
   }
 
-  void begin(long untilNanos) {
+  void start(long untilNanos) {
     endNanos = untilNanos;
     put();
   }
@@ -52,7 +52,7 @@ final class MajorityWriter {
   }
 
   private void onReply(int number, Reply reply) {
-    if (number % SAMPLED == 0) {
+    if (number % SAMPLE_INTERVAL == 0) {
       series.add(
           PartitionTrial.metric(
               "majority", "put(1of5 sampled)", TIMEOUT_NANOS / SECOND, reply.status()),
@@ -60,24 +60,25 @@ final class MajorityWriter {
           reply.millis());
     }
     if (reply.isOk()) {
-      successes.add(reply.endedNanos());
+      successes.add(reply.endNanos());
     } else {
       errors++;
     }
-    bench.at(
-        Math.max(reply.beganNanos() + PACE_NANOS, bench.nowNanos() + TURNAROUND_NANOS), this::put);
+    bench.schedule(
+        Math.max(reply.startNanos() + INTERVAL_NANOS, bench.nowNanos() + TURNAROUND_NANOS),
+        this::put);
   }
 
-  /** Longest times without a success before, during and after the cut. */
-  void tellGaps(long cutNanos, long healNanos) {
-    millis("majority_max_write_gap_before", longestGap(Long.MIN_VALUE, cutNanos));
-    millis("majority_max_write_gap_during_partition", longestGap(cutNanos, healNanos));
-    millis("majority_max_write_gap_after_heal", longestGap(healNanos, Long.MAX_VALUE));
+  /** Records the longest time without a successful write before, during and after the partition. */
+  void recordGaps(long partitionNanos, long healNanos) {
+    recordMillis("majority_max_write_gap_before", longestGap(Long.MIN_VALUE, partitionNanos));
+    recordMillis("majority_max_write_gap_during_partition", longestGap(partitionNanos, healNanos));
+    recordMillis("majority_max_write_gap_after_heal", longestGap(healNanos, Long.MAX_VALUE));
     series.add("majority_writer_errors", Series.Unit.COUNT, errors);
     series.add("majority_writer_ok", Series.Unit.COUNT, successes.size());
   }
 
-  /** A gap belongs to the time in which it ends. */
+  /** A gap belongs to the period in which it ends. */
   private double longestGap(long fromNanos, long toNanos) {
     long longest = 0;
     for (int i = 1; i < successes.size(); i++) {
@@ -89,7 +90,7 @@ final class MajorityWriter {
     return longest / 1e6;
   }
 
-  private void millis(String metric, double value) {
+  private void recordMillis(String metric, double value) {
     series.add(metric, Series.Unit.MILLIS, value);
   }
 }

@@ -1,23 +1,26 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.Driver.SECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Reply;
 import dev.skew.system.etcd.fidelity.Bench.Status;
 import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import java.util.List;
 
-/** Experiment G: leadership is handed round; then to the leader itself, and to nobody. */
+/**
+ * Experiment G: transfers leadership to followers, to the leader itself and to an unreachable
+ * member.
+ */
 final class MoveLeaderTrial {
 
   private static final long TIMEOUT_NANOS = 5 * SECOND;
 
-  private final Driver driver;
+  private final ExperimentDriver driver;
   private final Bench bench;
   private final SeriesBuilder series;
 
   MoveLeaderTrial(Bench bench, SeriesBuilder series) {
-    this.driver = new Driver(bench);
+    this.driver = new ExperimentDriver(bench);
     this.bench = bench;
     this.series = series;
   }
@@ -25,17 +28,17 @@ final class MoveLeaderTrial {
   void run(int moves) {
     int leader = driver.boot();
     for (int i = 0; i < moves && leader >= 0; i++) {
-      Reply reply = move(leader, driver.anyFollower(leader));
-      tell("rpc", reply);
+      Reply reply = move(leader, driver.randomFollower(leader));
+      recordReply("rpc", reply);
       leader = driver.settle();
     }
     if (leader < 0) {
       return;
     }
-    tell("rpc_to_itself", move(leader, leader));
-    int unreachable = driver.anyFollower(leader);
-    bench.cutOff(List.of(unreachable));
-    tell("rpc_to_unreachable", move(leader, unreachable));
+    recordReply("rpc_to_itself", move(leader, leader));
+    int unreachable = driver.randomFollower(leader);
+    bench.partition(List.of(unreachable));
+    recordReply("rpc_to_unreachable", move(leader, unreachable));
     Status status = bench.status(leader);
     series.add(
         "leader_stays_after_failed_move",
@@ -43,7 +46,7 @@ final class MoveLeaderTrial {
         status != null && status.leader() == leader ? 1 : 0);
   }
 
-  private void tell(String metric, Reply reply) {
+  private void recordReply(String metric, Reply reply) {
     series.add(
         reply.isOk() ? metric : metric + " " + reply.status(), Series.Unit.MILLIS, reply.millis());
   }

@@ -3,10 +3,10 @@ package dev.skew.system.etcd.fidelity;
 import java.util.List;
 
 /**
- * What one or more repetitions of an experiment measured.
+ * The measurements of one or more repetitions of an experiment.
  *
- * @param series by the recordings' names; others, which no recording has, serve as evidence
- * @param events how many events the simulator handled
+ * @param series named as in the recordings; additional series serve as evidence for behaviors
+ * @param events the number of simulator events
  */
 public record Observations(List<Series> series, long events) {
 
@@ -14,7 +14,7 @@ public record Observations(List<Series> series, long events) {
     series = List.copyOf(series);
   }
 
-  /** The values of a metric, empty when it never was measured. */
+  /** The values of a metric; empty if it was never measured. */
   public double[] values(String metric) {
     for (Series one : series) {
       if (one.metric().equals(metric)) {
@@ -24,7 +24,7 @@ public record Observations(List<Series> series, long events) {
     return new double[0];
   }
 
-  /** All values of many repetitions, in their order. */
+  /** Concatenates the values of many repetitions. */
   static Observations pooled(List<Observations> repetitions) {
     Experiment.SeriesBuilder builder = new Experiment.SeriesBuilder();
     long events = 0;

@@ -20,14 +20,14 @@ final class PartitionFiles {
   private PartitionFiles() {}
 
   static List<Experiment> readEvents(
-      CsvTable events, Map<String, CsvTable> tables, Problems problems) {
+      CsvTable events, Map<String, CsvTable> tables, RecordingProblems problems) {
     return join(
         events.rows(), rowsOf(tables.get(RecordingFile.PARTITION_OPS.fileName())), problems);
   }
 
-  /** Only when the events are absent: otherwise the two files were read together. */
+  /** Reads the operations only if the events file is absent; otherwise both were read together. */
   static List<Experiment> readOpsAlone(
-      CsvTable ops, Map<String, CsvTable> tables, Problems problems) {
+      CsvTable ops, Map<String, CsvTable> tables, RecordingProblems problems) {
     boolean together = tables.containsKey(RecordingFile.PARTITION_EVENTS.fileName());
     return together ? List.of() : join(List.of(), ops.rows(), problems);
   }
@@ -36,9 +36,10 @@ final class PartitionFiles {
     return table == null ? List.of() : table.rows();
   }
 
-  private static List<Experiment> join(List<Row> events, List<Row> ops, Problems problems) {
-    Map<Map<String, String>, List<Row>> eventsBySetup = Columns.groups(events, SETUP);
-    Map<Map<String, String>, List<Row>> opsBySetup = Columns.groups(ops, SETUP);
+  private static List<Experiment> join(
+      List<Row> events, List<Row> ops, RecordingProblems problems) {
+    Map<Map<String, String>, List<Row>> eventsBySetup = CsvColumns.groups(events, SETUP);
+    Map<Map<String, String>, List<Row>> opsBySetup = CsvColumns.groups(ops, SETUP);
     Map<Map<String, String>, List<Row>> all = new LinkedHashMap<>(eventsBySetup);
     opsBySetup.forEach(all::putIfAbsent);
     List<Experiment> experiments = new ArrayList<>();
@@ -54,29 +55,32 @@ final class PartitionFiles {
   }
 
   private static Experiment experiment(
-      Map<String, String> columns, List<Row> events, List<Row> ops, Problems problems) {
+      Map<String, String> columns, List<Row> events, List<Row> ops, RecordingProblems problems) {
     Row first = events.isEmpty() ? ops.get(0) : events.get(0);
-    int nodes = Columns.nodes(first, problems);
+    int nodes = CsvColumns.nodes(first, problems);
     Cluster cluster =
-        Cluster.of(nodes, Columns.delayMillis(first, problems)).withPreVote(Columns.preVote(first));
-    int isolated = first.whole("isolated", 1, Math.max(nodes - 1, 1), problems);
+        Cluster.of(nodes, CsvColumns.delayMillis(first, problems))
+            .withPreVote(CsvColumns.preVote(first));
+    int isolated = first.integerInRange("isolated", 1, Math.max(nodes - 1, 1), problems);
     boolean leaderSide =
-        Columns.word(first, "minority", List.of("followers", "leader"), problems).equals("leader");
-    double seconds = first.within("dur_s", 0.001, 3600, problems);
+        CsvColumns.oneOf(first, "minority", List.of("followers", "leader"), problems)
+            .equals("leader");
+    double seconds = first.numberInRange("dur_s", 0.001, 3600, problems);
     SeriesBuilder series = new SeriesBuilder();
     addEvents(events, series, problems);
     addOps(ops, series, problems);
-    int repetitions = Columns.repetitions(events.isEmpty() ? ops : events);
+    int repetitions = CsvColumns.repetitions(events.isEmpty() ? ops : events);
     Recorded recorded =
         new Recorded(first.text("experiment"), columns, repetitions, series.build());
     return new Partition(recorded, cluster, isolated, leaderSide, seconds);
   }
 
-  /** Terms are told as distances from the term at the start, which depends on earlier runs. */
-  private static void addEvents(List<Row> events, SeriesBuilder series, Problems problems) {
+  /** Stores terms relative to the starting term, which depends on earlier runs. */
+  private static void addEvents(
+      List<Row> events, SeriesBuilder series, RecordingProblems problems) {
     Map<String, Double> startTerms = new LinkedHashMap<>();
     for (Row row : events) {
-      double term = Columns.inNote(row.text("note"), "term_at_start");
+      double term = CsvColumns.inNote(row.text("note"), "term_at_start");
       if (!Double.isNaN(term)) {
         startTerms.put(row.text("run"), term);
       }
@@ -87,7 +91,7 @@ final class PartitionFiles {
       double value = row.number("value_ms", problems);
       Double start = startTerms.get(row.text("run"));
       if (!metric.startsWith("term_")) {
-        series.add(metric, Columns.unitOf(note), value);
+        series.add(metric, CsvColumns.unitOf(note), value);
       } else if (start != null) {
         series.add(metric + "_since_start", Series.Unit.COUNT, value - start);
       }
@@ -100,15 +104,15 @@ final class PartitionFiles {
   }
 
   private static void addNoted(String note, String key, String metric, SeriesBuilder series) {
-    double value = Columns.inNote(note, key);
+    double value = CsvColumns.inNote(note, key);
     if (!Double.isNaN(value)) {
       series.add(metric, Series.Unit.COUNT, value);
     }
   }
 
-  private static void addOps(List<Row> ops, SeriesBuilder series, Problems problems) {
+  private static void addOps(List<Row> ops, SeriesBuilder series, RecordingProblems problems) {
     for (Row row : ops) {
-      double timeout = row.within("client_timeout_s", 0.001, 3600, problems);
+      double timeout = row.numberInRange("client_timeout_s", 0.001, 3600, problems);
       String metric =
           row.text("side")
               + " "
@@ -116,7 +120,7 @@ final class PartitionFiles {
               + " timeout="
               + Double.toString(timeout)
               + "s: "
-              + Columns.shortStatus(row.text("status"));
+              + CsvColumns.shortStatus(row.text("status"));
       series.add(metric, Series.Unit.MILLIS, row.number("value_ms", problems));
     }
   }

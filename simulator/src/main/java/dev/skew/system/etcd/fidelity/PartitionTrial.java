@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.Driver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.Driver.SECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
@@ -18,34 +18,34 @@ import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Experiment D: some members are cut off for a while; clients on both sides, and what happens when
- * the cut heals.
+ * Experiment D: temporarily partitions some members, and measures the clients on both sides and the
+ * recovery.
  */
 final class PartitionTrial {
 
-  private static final long WATCHED_AFTER_HEAL_NANOS = 10_500 * MILLISECOND;
+  private static final long OBSERVE_AFTER_HEAL_NANOS = 10_500 * MILLISECOND;
   private static final long MINORITY_TIMEOUT_NANOS = 2 * SECOND;
   private static final long MINORITY_PAUSE_NANOS = 100 * MILLISECOND;
 
-  /** The driver stops asking the minority this long before the end of the cut. */
+  /** The driver stops sending to the minority this long before the heal. */
   private static final long MINORITY_STOPS_NANOS = 3 * SECOND;
 
   private static final long THREAD_START_NANOS = 700_000;
 
-  private final Driver driver;
+  private final ExperimentDriver driver;
   private final Bench bench;
   private final Partition experiment;
   private final SeriesBuilder series;
   private final List<String> failedPuts = new ArrayList<>();
 
-  private long cutNanos;
+  private long partitionNanos;
   private long healNanos = Long.MAX_VALUE;
   private List<Integer> minority = List.of();
   private int puts;
   private int threads;
 
   PartitionTrial(Bench bench, Partition experiment, SeriesBuilder series) {
-    this.driver = new Driver(bench);
+    this.driver = new ExperimentDriver(bench);
     this.bench = bench;
     this.experiment = experiment;
     this.series = series;
@@ -61,23 +61,23 @@ final class PartitionTrial {
     int writerMember = majorityFollower(leader);
     long durationNanos = Math.round(experiment.seconds() * SECOND);
     MajorityWriter writer = new MajorityWriter(bench, writerMember, series);
-    cutNanos = bench.nowNanos() + 2 * SECOND;
-    writer.begin(cutNanos + durationNanos + WATCHED_AFTER_HEAL_NANOS);
-    bench.runUntil(cutNanos);
-    bench.cutOff(minority);
-    minority.forEach(member -> askMinority(member, durationNanos));
+    partitionNanos = bench.nowNanos() + 2 * SECOND;
+    writer.start(partitionNanos + durationNanos + OBSERVE_AFTER_HEAL_NANOS);
+    bench.runUntil(partitionNanos);
+    bench.partition(minority);
+    minority.forEach(member -> startMinorityClients(member, durationNanos));
     driver.sleep(durationNanos);
     long termStart = start.term();
-    Status majorityBefore = tellBeforeHeal(writerMember, termStart);
+    Status majorityBefore = recordBeforeHeal(writerMember, termStart);
     long revision = majorityBefore.revision();
-    tellRevisionGap(revision);
+    recordRevisionGap(revision);
     bench.clearFaults();
     healNanos = bench.nowNanos();
     awaitCatchUp(revision);
-    bench.runUntil(Math.max(bench.nowNanos(), healNanos + WATCHED_AFTER_HEAL_NANOS));
-    tellFromLogs();
-    tellAfterHeal(writerMember, majorityBefore);
-    writer.tellGaps(cutNanos, healNanos);
+    bench.runUntil(Math.max(bench.nowNanos(), healNanos + OBSERVE_AFTER_HEAL_NANOS));
+    recordFromLogs();
+    recordAfterHeal(writerMember, majorityBefore);
+    writer.recordGaps(partitionNanos, healNanos);
   }
 
   private List<Integer> chooseMinority(int leader) {
@@ -86,7 +86,7 @@ final class PartitionTrial {
       chosen.add(leader);
     }
     while (chosen.size() < experiment.isolated()) {
-      int member = driver.anyFollower(leader);
+      int member = driver.randomFollower(leader);
       if (!chosen.contains(member)) {
         chosen.add(member);
       }
@@ -95,58 +95,59 @@ final class PartitionTrial {
   }
 
   private int majorityFollower(int leader) {
-    int member = driver.anyFollower(leader);
+    int member = driver.randomFollower(leader);
     while (minority.contains(member)) {
-      member = driver.anyFollower(leader);
+      member = driver.randomFollower(leader);
     }
     return member;
   }
 
-  // ---- the clients of the minority
+  // ---- minority clients
 
-  private void askMinority(int member, long durationNanos) {
-    long untilNanos = cutNanos + durationNanos - MINORITY_STOPS_NANOS;
+  private void startMinorityClients(int member, long durationNanos) {
+    long untilNanos = partitionNanos + durationNanos - MINORITY_STOPS_NANOS;
     startThread(
         () ->
-            again(
+            repeat(
                 untilNanos,
                 MINORITY_PAUSE_NANOS,
                 next -> put(member, MINORITY_TIMEOUT_NANOS, next)));
     startThread(
         () ->
-            again(
+            repeat(
                 untilNanos,
                 MINORITY_PAUSE_NANOS,
                 next -> linRead(member, MINORITY_TIMEOUT_NANOS, next)));
-    startThread(() -> again(untilNanos, SECOND, next -> serialRead(member, next)));
+    startThread(() -> repeat(untilNanos, SECOND, next -> serialRead(member, next)));
     startThread(() -> put(member, 20 * SECOND, () -> {}));
     startThread(() -> linRead(member, 20 * SECOND, () -> {}));
-    bench.at(
-        cutNanos + 5 * SECOND,
+    bench.schedule(
+        partitionNanos + 5 * SECOND,
         () -> {
           put(member, 20_500 * MILLISECOND, () -> {});
           linRead(member, 20_500 * MILLISECOND, () -> {});
         });
   }
 
-  /** The driver starts its clients' threads one after the other. */
+  /** The driver starts its client threads sequentially. */
   private void startThread(Runnable client) {
-    bench.at(cutNanos + threads++ * THREAD_START_NANOS, client);
+    bench.schedule(partitionNanos + threads++ * THREAD_START_NANOS, client);
   }
 
-  /** One request of a client; it runs {@code then} when the client has its answer. */
+  /** One client request, which runs {@code then} after the reply. */
   private interface Request {
     void send(Runnable then);
   }
 
-  /** A client that pauses between an answer and its next request. */
-  private void again(long untilNanos, long pauseNanos, Request request) {
+  /** Repeats a request, pausing after each reply. */
+  private void repeat(long untilNanos, long pauseNanos, Request request) {
     if (bench.nowNanos() >= untilNanos) {
       return;
     }
     request.send(
         () ->
-            bench.at(bench.nowNanos() + pauseNanos, () -> again(untilNanos, pauseNanos, request)));
+            bench.schedule(
+                bench.nowNanos() + pauseNanos, () -> repeat(untilNanos, pauseNanos, request)));
   }
 
   private void put(int member, long timeoutNanos, Runnable then) {
@@ -155,10 +156,10 @@ final class PartitionTrial {
         member,
         key,
         Connection.NEW,
-        told("put", timeoutNanos, then, reply -> noteFailed(key, reply)));
+        recordingCaller("put", timeoutNanos, then, reply -> recordIfFailed(key, reply)));
   }
 
-  private void noteFailed(String key, Reply reply) {
+  private void recordIfFailed(String key, Reply reply) {
     if (!reply.isOk()) {
       failedPuts.add(key);
     }
@@ -169,7 +170,7 @@ final class PartitionTrial {
         member,
         Consistency.LINEARIZABLE,
         Connection.NEW,
-        told("lin_read", timeoutNanos, then, reply -> {}));
+        recordingCaller("lin_read", timeoutNanos, then, reply -> {}));
   }
 
   private void serialRead(int member, Runnable then) {
@@ -177,15 +178,16 @@ final class PartitionTrial {
         member,
         Consistency.SERIALIZABLE,
         Connection.NEW,
-        told("serial_read", MINORITY_TIMEOUT_NANOS, then, reply -> {}));
+        recordingCaller("serial_read", MINORITY_TIMEOUT_NANOS, then, reply -> {}));
   }
 
-  private Caller told(String operation, long timeoutNanos, Runnable then, Consumer<Reply> noted) {
+  private Caller recordingCaller(
+      String operation, long timeoutNanos, Runnable then, Consumer<Reply> onReply) {
     return new Caller(
         timeoutNanos,
         reply -> {
-          if (reply.endedNanos() <= healNanos) {
-            noted.accept(reply);
+          if (reply.endNanos() <= healNanos) {
+            onReply.accept(reply);
             series.add(
                 metric("minority", operation, timeoutNanos / 1e9, reply.status()),
                 Series.Unit.MILLIS,
@@ -195,38 +197,38 @@ final class PartitionTrial {
         });
   }
 
-  /** As the reader of the recordings names the requests of a side. */
+  /** The metric name for one side's requests, as in {@link PartitionFiles}. */
   static String metric(String side, String operation, double timeoutSeconds, String status) {
     return side + " " + operation + " timeout=" + timeoutSeconds + "s: " + status;
   }
 
-  // ---- what is measured
+  // ---- measurements
 
-  private Status tellBeforeHeal(int writerMember, long termStart) {
+  private Status recordBeforeHeal(int writerMember, long termStart) {
     Status majority = Objects.requireNonNull(bench.status(writerMember));
-    count("term_majority_before_heal_since_start", majority.term() - termStart);
+    recordCount("term_majority_before_heal_since_start", majority.term() - termStart);
     for (int member : minority.subList(0, 1)) {
       Status status = bench.status(member);
       if (status != null) {
-        count("term_minority_before_heal_since_start", status.term() - termStart);
+        recordCount("term_minority_before_heal_since_start", status.term() - termStart);
       }
     }
     return majority;
   }
 
-  private void tellRevisionGap(long revision) {
+  private void recordRevisionGap(long revision) {
     Status status = bench.status(minority.get(0));
     if (status != null) {
-      count("revision_gap_at_heal", revision - status.revision());
+      recordCount("revision_gap_at_heal", revision - status.revision());
     }
   }
 
-  /** Each member of the minority is polled until it sees a leader, and until it caught up. */
+  /** Polls each minority member until it sees a leader and has caught up. */
   private void awaitCatchUp(long revision) {
     boolean[] caughtUp = new boolean[bench.members()];
-    boolean[] sees = new boolean[bench.members()];
-    LongSupplier open =
-        () -> minority.stream().filter(member -> !caughtUp[member] || !sees[member]).count();
+    boolean[] seesLeader = new boolean[bench.members()];
+    LongSupplier remaining =
+        () -> minority.stream().filter(member -> !caughtUp[member] || !seesLeader[member]).count();
     driver.pollUntil(
         () -> {
           for (int member : minority) {
@@ -234,72 +236,72 @@ final class PartitionTrial {
             if (status == null) {
               continue;
             }
-            if (!sees[member] && status.leader() >= 0 && status.revision() < revision) {
-              sees[member] = true;
-              millis("minority_sees_leader_after_heal", driver.millisSince(healNanos));
+            if (!seesLeader[member] && status.leader() >= 0 && status.revision() < revision) {
+              seesLeader[member] = true;
+              recordMillis("minority_sees_leader_after_heal", driver.millisSince(healNanos));
             }
             if (!caughtUp[member] && status.revision() >= revision) {
-              if (!sees[member]) {
-                sees[member] = true;
-                millis("minority_sees_leader_after_heal", driver.millisSince(healNanos));
+              if (!seesLeader[member]) {
+                seesLeader[member] = true;
+                recordMillis("minority_sees_leader_after_heal", driver.millisSince(healNanos));
               }
               caughtUp[member] = true;
-              millis("catch_up_revision", driver.millisSince(healNanos));
+              recordMillis("catch_up_revision", driver.millisSince(healNanos));
             }
           }
-          return open.getAsLong() == 0;
+          return remaining.getAsLong() == 0;
         },
-        WATCHED_AFTER_HEAL_NANOS);
+        OBSERVE_AFTER_HEAL_NANOS);
   }
 
-  private void tellFromLogs() {
-    IntPredicate cutOff = minority::contains;
-    TrialLog during = TrialLog.since(bench, cutNanos).until(healNanos);
+  private void recordFromLogs() {
+    IntPredicate isIsolated = minority::contains;
+    TrialLog during = TrialLog.since(bench, partitionNanos).until(healNanos);
     for (int member : minority) {
       TrialLog lost = during.of(m -> m == member).lostLeaders();
       if (!lost.isEmpty()) {
-        millis("minority_lost_leader_log", lost.firstMillis());
+        recordMillis("minority_lost_leader_log", lost.firstMillis());
       }
     }
-    TrialLog down = during.of(cutOff).stepDowns();
+    TrialLog down = during.of(isIsolated).stepDowns();
     if (!down.isEmpty()) {
-      millis("old_leader_stepdown_log", down.firstMillis());
+      recordMillis("old_leader_stepdown_log", down.firstMillis());
     }
-    count("campaigns_in_minority", during.of(cutOff).campaigns().size());
-    count("prevote_rounds_in_minority", during.of(cutOff).preVoteRounds().size());
-    count("campaigns_in_majority", during.of(cutOff.negate()).campaigns().size());
+    recordCount("campaigns_in_minority", during.of(isIsolated).campaigns().size());
+    recordCount("prevote_rounds_in_minority", during.of(isIsolated).preVoteRounds().size());
+    recordCount("campaigns_in_majority", during.of(isIsolated.negate()).campaigns().size());
     TrialLog after = TrialLog.since(bench, healNanos);
-    TrialLog lost = after.of(cutOff.negate()).lostLeaders();
+    TrialLog lost = after.of(isIsolated.negate()).lostLeaders();
     if (!lost.isEmpty()) {
-      millis("majority_lost_leader_after_heal_log", lost.firstMillis());
+      recordMillis("majority_lost_leader_after_heal_log", lost.firstMillis());
     }
     TrialLog elected = after.electedLeaders();
     if (!elected.isEmpty()) {
-      millis("new_leader_after_heal_log", elected.lastMillis());
+      recordMillis("new_leader_after_heal_log", elected.lastMillis());
     }
-    count("campaigns_after_heal", after.campaigns().size());
-    count("failed_campaigns_of_minority", after.of(cutOff).campaigns().size());
+    recordCount("campaigns_after_heal", after.campaigns().size());
+    recordCount("failed_campaigns_of_minority", after.of(isIsolated).campaigns().size());
   }
 
-  private void tellAfterHeal(int writerMember, Status before) {
+  private void recordAfterHeal(int writerMember, Status before) {
     Status after = bench.status(writerMember);
     if (after == null) {
       return;
     }
-    count("after_heal_term_delta_vs_majority", after.term() - before.term());
-    count("leader_changed_after_heal", after.leader() == before.leader() ? 0 : 1);
+    recordCount("after_heal_term_delta_vs_majority", after.term() - before.term());
+    recordCount("leader_changed_after_heal", after.leader() == before.leader() ? 0 : 1);
     int found = 0;
     for (String key : failedPuts) {
-      found += after.hasKey().contains(key) ? 1 : 0;
+      found += after.keys().contains(key) ? 1 : 0;
     }
-    count("minority_puts_found_after_heal", found);
+    recordCount("minority_puts_found_after_heal", found);
   }
 
-  private void millis(String metric, double value) {
+  private void recordMillis(String metric, double value) {
     series.add(metric, Series.Unit.MILLIS, value);
   }
 
-  private void count(String metric, long value) {
+  private void recordCount(String metric, long value) {
     series.add(metric, Series.Unit.COUNT, (double) value);
   }
 }

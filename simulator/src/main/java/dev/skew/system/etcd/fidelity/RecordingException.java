@@ -2,7 +2,7 @@ package dev.skew.system.etcd.fidelity;
 
 import java.util.List;
 
-/** A folder of recordings that cannot be compared; the message lists every problem found. */
+/** Thrown for invalid recordings; the message lists every problem. */
 public final class RecordingException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class RecordingException extends RuntimeException {
     this.problems = List.copyOf(problems);
   }
 
-  /** One line each: place, what is wrong, what would be right. */
+  /** One line per problem, with its location and the expected value. */
   public List<String> problems() {
     return problems;
   }

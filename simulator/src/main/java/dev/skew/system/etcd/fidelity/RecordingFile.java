@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The files that a folder of recordings may hold, with the columns each must have. */
+/** The files that a directory of recordings can contain, with their required columns. */
 @SuppressWarnings("ImmutableEnumChecker") // method references and unmodifiable lists
 enum RecordingFile {
   FAILOVER(
@@ -16,13 +16,13 @@ enum RecordingFile {
       LatencyFiles::readPutLatency,
       "n_nodes,net,disk,delay_ms,op,target,value_ms,status"),
   PUT_LATENCY_BLOCKS(
-      "B_blocks.csv", RecordingFile::noneOfItsOwn, "n_nodes,net,disk,delay_ms,op,target,loadavg1"),
+      "B_blocks.csv", RecordingFile::noExperiments, "n_nodes,net,disk,delay_ms,op,target,loadavg1"),
   LOSS(
       "C_loss.csv",
       LatencyFiles::readLoss,
       "n_nodes,delay_ms,loss_pct,target,t_rel_s,value_ms,status"),
   LOSS_BLOCKS(
-      "C_blocks.csv", RecordingFile::noneOfItsOwn, "n_nodes,delay_ms,loss_pct,target,loadavg1"),
+      "C_blocks.csv", RecordingFile::noExperiments, "n_nodes,delay_ms,loss_pct,target,loadavg1"),
   PARTITION_EVENTS(
       "D_partition_events.csv",
       PartitionFiles::readEvents,
@@ -37,7 +37,7 @@ enum RecordingFile {
       LatencyFiles::readSlowMember,
       "n_nodes,reorder,slow_role,target,t_rel_s,value_ms,status"),
   SLOW_MEMBER_BLOCKS(
-      "E_blocks.csv", RecordingFile::noneOfItsOwn, "n_nodes,reorder,slow_role,target,loadavg1"),
+      "E_blocks.csv", RecordingFile::noExperiments, "n_nodes,reorder,slow_role,target,loadavg1"),
   LEASE("F_lease.csv", LeaseFiles::readLeases, "experiment,run,ttl_s,lease,metric,value_ms,note"),
   MOVE_LEADER(
       "G_move_leader.csv", LeaseFiles::readMoveLeader, "experiment,run,metric,value_ms,status"),
@@ -68,13 +68,14 @@ enum RecordingFile {
     return columns;
   }
 
-  List<Experiment> experiments(CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+  List<Experiment> experiments(
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     return reader.read(table, tables, problems);
   }
 
-  /** A file that tells more of another file's experiments. */
-  private static List<Experiment> noneOfItsOwn(
-      CsvTable table, Map<String, CsvTable> tables, Problems problems) {
+  /** The reader for a file that only supplements another file's experiments. */
+  private static List<Experiment> noExperiments(
+      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
     return List.of();
   }
 
@@ -86,8 +87,8 @@ enum RecordingFile {
     return names;
   }
 
-  /** Derives experiments from one table; the others are there for what belongs together. */
+  /** Derives experiments from one table, with access to related tables. */
   private interface Reader {
-    List<Experiment> read(CsvTable table, Map<String, CsvTable> tables, Problems problems);
+    List<Experiment> read(CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems);
   }
 }

@@ -5,26 +5,26 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Whether a recorded run could be one of the simulated ones, where values of a run depend on each
- * other: after a lost packet a connection is slow for many requests, and a busy neighbour slows a
- * whole run down. The Kolmogorov-Smirnov test takes every value for independent and finds two runs
- * of one system different; here whole runs are compared.
+ * Tests whether a recorded run could be one of the simulated runs when the values within a run are
+ * correlated, as after packet loss or on a busy host. The Kolmogorov-Smirnov test assumes
+ * independent values and would find two runs of the same system different, so this test compares
+ * whole runs.
  *
- * <p>A Monte Carlo test (Barnard 1963; Besag and Clifford, Generalized Monte Carlo significance
- * tests, 1989): each run, the recorded one among them, has a distance from all others pooled. If
- * the recording is a run like the others, its distance is as likely as not to have any rank.
+ * <p>It is a Monte Carlo test (Barnard 1963; Besag and Clifford, Generalized Monte Carlo
+ * significance tests, 1989) that ranks each run by its distance from all others pooled. Under the
+ * null hypothesis, the recording's rank is uniformly distributed.
  */
 final class RunRank {
 
-  /** With fewer runs the least p is above 1 in 20, and nothing could ever be told apart. */
-  static final int LEAST_RUNS = 19;
+  /** With fewer runs, the smallest possible p-value exceeds 0.05. */
+  static final int MIN_RUNS = 19;
 
   private RunRank() {}
 
   /**
-   * Returns the share of all runs that are at least as far from the others as the recorded one is.
+   * Returns the fraction of all runs that are at least as far from the others as the recorded run.
    *
-   * @param simulated runs of about as many values as the recorded one
+   * @param simulated runs of about the same length as the recorded run
    */
   static double pValue(double[] recorded, List<double[]> simulated) {
     List<double[]> runs = new ArrayList<>(simulated.size() + 1);
@@ -37,8 +37,8 @@ final class RunRank {
   }
 
   /**
-   * How far a run's distribution function is from that of all others, by how far it is from that of
-   * all, itself among them: of N values n are its own, so that the one is N / (N - n) of the other.
+   * The distance of a run of n values from all other runs, which is N / (N - n) times its distance
+   * from the pool of all N values.
    */
   private static double distanceFromOthers(double[] run, double[] all) {
     double[] own = run.clone();

@@ -44,7 +44,7 @@ final class ScenarioBench implements Bench, AutoCloseable {
   private final RandomSource random;
   private final BenchClient keptConnections;
   private final BenchClient newConnections;
-  private final List<Logged> log = new ArrayList<>();
+  private final List<LogEntry> log = new ArrayList<>();
   private long puts;
 
   ScenarioBench(Scenario scenario, Seed seed) {
@@ -68,7 +68,7 @@ final class ScenarioBench implements Bench, AutoCloseable {
   }
 
   private void onLogged(long atNanos, EtcdLogged line) {
-    log.add(new Logged(atNanos, line.node().index(), line.notice()));
+    log.add(new LogEntry(atNanos, line.node().index(), line.notice()));
   }
 
   @Override
@@ -87,22 +87,22 @@ final class ScenarioBench implements Bench, AutoCloseable {
   }
 
   @Override
-  public void at(long dueNanos, Runnable action) {
-    cluster.queue().schedule(dueNanos, nothing -> action.run(), null);
+  public void schedule(long dueNanos, Runnable action) {
+    cluster.queue().schedule(dueNanos, ignored -> action.run(), null);
   }
 
   @Override
   public void runUntil(long untilNanos) {
     run.advanceTo(untilNanos);
-    if (run.isOver()) {
+    if (run.isFinished()) {
       throw new IllegalStateException(
           "the run ended before the experiment; violations: " + run.report().violations());
     }
   }
 
   @Override
-  public void runUntilReplied(BooleanSupplier holds, long untilNanos) {
-    while (!holds.getAsBoolean() && cluster.queue().nextDueNanos() <= untilNanos) {
+  public void runUntilCondition(BooleanSupplier condition, long untilNanos) {
+    while (!condition.getAsBoolean() && cluster.queue().nextDueNanos() <= untilNanos) {
       // A run only moves forward, so an event that is due now needs a step of one nanosecond.
       runUntil(Math.max(cluster.queue().nextDueNanos(), nowNanos() + 1));
     }
@@ -119,10 +119,10 @@ final class ScenarioBench implements Bench, AutoCloseable {
   }
 
   @Override
-  public void cutOff(Collection<Integer> inside) {
+  public void partition(Collection<Integer> isolated) {
     chaos(
         "network partition --nodes "
-            + inside.stream().map(ExperimentScenario::nameOf).collect(Collectors.joining(",")));
+            + isolated.stream().map(ExperimentScenario::nameOf).collect(Collectors.joining(",")));
   }
 
   @Override
@@ -155,7 +155,7 @@ final class ScenarioBench implements Bench, AutoCloseable {
   }
 
   @Override
-  public List<Logged> log() {
+  public List<LogEntry> log() {
     return log;
   }
 
@@ -167,24 +167,26 @@ final class ScenarioBench implements Bench, AutoCloseable {
   @Override
   public void put(int member, String key, Connection connection, Caller caller) {
     Operation operation = new Operation.Put(key, key + "=" + puts++);
-    ask(connection, member, caller, id -> new ClientRequest(id, operation, "", VALUE_BYTES));
+    sendRequest(
+        connection, member, caller, id -> new ClientRequest(id, operation, "", VALUE_BYTES));
   }
 
   @Override
   public void read(int member, Consistency consistency, Connection connection, Caller caller) {
     Operation operation = new Operation.Get(READ_KEY, consistency);
-    ask(connection, member, caller, id -> new ClientRequest(id, operation, "", 0));
+    sendRequest(connection, member, caller, id -> new ClientRequest(id, operation, "", 0));
   }
 
   @Override
   public void grantLease(int member, long lease, double ttlSeconds, Caller caller) {
     long ttlNanos = Math.round(ttlSeconds * 1e9);
-    ask(Connection.KEPT, member, caller, id -> new AdminRequest.GrantLease(id, lease, ttlNanos));
+    sendRequest(
+        Connection.KEPT, member, caller, id -> new AdminRequest.GrantLease(id, lease, ttlNanos));
   }
 
   @Override
   public void putWithLease(int member, String key, long lease, Caller caller) {
-    ask(
+    sendRequest(
         Connection.KEPT,
         member,
         caller,
@@ -193,13 +195,14 @@ final class ScenarioBench implements Bench, AutoCloseable {
 
   @Override
   public void moveLeader(int member, int to, Caller caller) {
-    ask(Connection.NEW, member, caller, id -> new AdminRequest.MoveLeader(id, members.get(to)));
+    sendRequest(
+        Connection.NEW, member, caller, id -> new AdminRequest.MoveLeader(id, members.get(to)));
   }
 
-  private void ask(
+  private void sendRequest(
       Connection connection, int member, Caller caller, LongFunction<WireMessage> request) {
     BenchClient client = connection == Connection.KEPT ? keptConnections : newConnections;
-    client.ask(members.get(member), caller, request);
+    client.sendRequest(members.get(member), caller, request);
   }
 
   @Override

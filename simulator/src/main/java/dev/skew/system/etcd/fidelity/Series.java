@@ -8,10 +8,10 @@ public final class Series {
   private final double[] values;
 
   /**
-   * A series of these values.
+   * Creates a series.
    *
-   * @param metric as the recordings call it
-   * @param values in the order in which they were measured
+   * @param metric its name in the recordings
+   * @param values in order of measurement
    */
   public Series(String metric, Unit unit, double[] values) {
     this.metric = metric;
@@ -40,7 +40,7 @@ public final class Series {
     return metric + " (" + unit.label() + ", n = " + values.length + ")";
   }
 
-  /** What a value counts. */
+  /** The unit of a value. */
   public enum Unit {
     MILLIS("ms"),
     COUNT("count");

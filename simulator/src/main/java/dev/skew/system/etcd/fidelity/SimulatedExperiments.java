@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 public final class SimulatedExperiments implements ExperimentRunner {
 
   /**
-   * Faults on one cluster, one after another, as the recordings did. Times of elections spread over
-   * a second, so that their median needs hundreds of them.
+   * Consecutive faults on one cluster, as in the recordings. Election times spread over a second,
+   * so a stable median needs hundreds of them.
    */
   private static final int TRIALS = 30;
 
@@ -41,7 +41,7 @@ public final class SimulatedExperiments implements ExperimentRunner {
   @Override
   public Observations run(Experiment experiment, Seed seed) {
     if (experiment instanceof Failover failover) {
-      return on(
+      return runTrial(
           failover.cluster(),
           seed,
           (bench, series) -> new FailoverTrial(bench, failover.mode(), series).run(TRIALS));
@@ -55,21 +55,21 @@ public final class SimulatedExperiments implements ExperimentRunner {
       return runBlocks(slow.cluster(), slow.blocks(), links, slow.slowLeader(), seed);
     }
     if (experiment instanceof Partition partition) {
-      return on(
+      return runTrial(
           partition.cluster(),
           seed,
           (bench, series) -> new PartitionTrial(bench, partition, series).run());
     }
     if (experiment instanceof Leases leases) {
-      return on(
+      return runTrial(
           leases.cluster(), seed, (bench, series) -> new LeaseTrial(bench, leases, series).run());
     }
     if (experiment instanceof MoveLeader move) {
-      return on(
+      return runTrial(
           move.cluster(), seed, (bench, series) -> new MoveLeaderTrial(bench, series).run(MOVES));
     }
     if (experiment instanceof WriterTimeline writer) {
-      return on(
+      return runTrial(
           writer.cluster(), seed, (bench, series) -> new WriterTrial(bench, writer, series).run());
     }
     throw new AssertionError("unknown experiment " + experiment);
@@ -82,7 +82,7 @@ public final class SimulatedExperiments implements ExperimentRunner {
     List<Observations> observed = new ArrayList<>();
     for (Block block : blocks) {
       observed.add(
-          on(
+          runTrial(
               new ExperimentScenario(cluster, machines, block.loadAverage(), slow),
               seed.fork("block", block.metric()),
               (bench, series) ->
@@ -91,16 +91,16 @@ public final class SimulatedExperiments implements ExperimentRunner {
     return Observations.pooled(observed);
   }
 
-  /** What to do on a bench. */
+  /** The steps of an experiment. */
   private interface Trial {
     void run(Bench bench, SeriesBuilder series);
   }
 
-  private Observations on(Cluster cluster, Seed seed, Trial trial) {
-    return on(ExperimentScenario.of(cluster, machines), seed, trial);
+  private Observations runTrial(Cluster cluster, Seed seed, Trial trial) {
+    return runTrial(ExperimentScenario.of(cluster, machines), seed, trial);
   }
 
-  private static Observations on(ExperimentScenario scenario, Seed seed, Trial trial) {
+  private static Observations runTrial(ExperimentScenario scenario, Seed seed, Trial trial) {
     SeriesBuilder series = new SeriesBuilder();
     try (ScenarioBench bench = new ScenarioBench(scenario.read(), seed)) {
       trial.run(bench, series);
@@ -108,7 +108,7 @@ public final class SimulatedExperiments implements ExperimentRunner {
     }
   }
 
-  /** A study of a folder with simulated clusters. */
+  /** Creates a study that uses simulated clusters. */
   public static FidelityStudy study(
       Profile machines, int seeds, int jobs, Consumer<String> progress) {
     return new FidelityStudy(

@@ -3,11 +3,11 @@ package dev.skew.system.etcd.fidelity;
 import java.util.Arrays;
 import org.apache.commons.statistics.inference.KolmogorovSmirnovTest;
 
-/** The few statistics that a comparison of two samples needs. */
+/** Statistics for comparing two samples. */
 final class Statistics {
 
-  /** More values than this make the test no sharper to read, only slower. */
-  private static final int MOST_FOR_TEST = 20_000;
+  /** More values make the test slower without making it more informative. */
+  private static final int MAX_TEST_SAMPLES = 20_000;
 
   private Statistics() {}
 
@@ -35,7 +35,7 @@ final class Statistics {
   /**
    * Two-sample Kolmogorov-Smirnov test, two-sided.
    *
-   * @return NaN and NaN when a sample is empty
+   * @return NaN for both values if a sample is empty
    */
   static KolmogorovSmirnov kolmogorovSmirnov(double[] recorded, double[] simulated) {
     if (recorded.length == 0 || simulated.length == 0) {
@@ -48,14 +48,13 @@ final class Statistics {
       return singleValue(simulated[0], recorded);
     }
     KolmogorovSmirnovTest.TwoResult result =
-        KolmogorovSmirnovTest.withDefaults().test(thinned(recorded), thinned(simulated));
+        KolmogorovSmirnovTest.withDefaults().test(downsample(recorded), downsample(simulated));
     return new KolmogorovSmirnov(result.getStatistic(), result.getPValue());
   }
 
   /**
-   * The test where one sample has a single value: its rank among all is equally likely to be any,
-   * so the share of the ranks that would be at least as far out is exact. Equal values count for
-   * it.
+   * The exact test for a sample of one value, whose rank is uniformly distributed: the p-value is
+   * the fraction of ranks that are at least as extreme. Ties do not count as extreme.
    */
   private static KolmogorovSmirnov singleValue(double value, double[] others) {
     int below = 0;
@@ -64,35 +63,35 @@ final class Statistics {
       below += other < value ? 1 : 0;
       above += other > value ? 1 : 0;
     }
-    int most = Math.max(below, above);
+    int max = Math.max(below, above);
     int asFar = 0;
     for (int rank = 0; rank <= others.length; rank++) {
-      asFar += Math.max(rank, others.length - rank) >= most ? 1 : 0;
+      asFar += Math.max(rank, others.length - rank) >= max ? 1 : 0;
     }
     return new KolmogorovSmirnov(
-        (double) most / others.length, (double) asFar / (others.length + 1));
+        (double) max / others.length, (double) asFar / (others.length + 1));
   }
 
-  /** Every k-th value of the sorted sample: the same distribution with fewer values. */
-  private static double[] thinned(double[] sample) {
-    if (sample.length <= MOST_FOR_TEST) {
+  /** Downsamples to every k-th sorted value, which preserves the distribution. */
+  private static double[] downsample(double[] sample) {
+    if (sample.length <= MAX_TEST_SAMPLES) {
       return sample;
     }
     double[] sorted = sample.clone();
     Arrays.sort(sorted);
-    double[] kept = new double[MOST_FOR_TEST];
-    for (int i = 0; i < MOST_FOR_TEST; i++) {
-      kept[i] = sorted[(int) ((i + 0.5) * sorted.length / MOST_FOR_TEST)];
+    double[] kept = new double[MAX_TEST_SAMPLES];
+    for (int i = 0; i < MAX_TEST_SAMPLES; i++) {
+      kept[i] = sorted[(int) ((i + 0.5) * sorted.length / MAX_TEST_SAMPLES)];
     }
     return kept;
   }
 
-  /** The percentiles that the recordings' own tables give. */
+  /** The percentiles that the recordings report. */
   record Quantiles(double p50, double p90, double p99) {}
 
   /**
    * @param distance the largest gap between the two empirical distribution functions, 0 to 1
-   * @param pValue how often two samples of one distribution would be at least as far apart
+   * @param pValue the probability that two samples of one distribution are at least as far apart
    */
   record KolmogorovSmirnov(double distance, double pValue) {}
 }

@@ -1,6 +1,6 @@
 package dev.skew.system.etcd.fidelity;
 
-import dev.skew.system.etcd.fidelity.Bench.Logged;
+import dev.skew.system.etcd.fidelity.Bench.LogEntry;
 import dev.skew.world.raft.RaftNotice;
 import dev.skew.world.raft.Role;
 import java.util.ArrayList;
@@ -8,22 +8,24 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** The members' logs from an instant on, read as the recordings' driver read etcd's. */
+/**
+ * The members' logs from a given time on, analyzed as the recordings' driver analyzed etcd's logs.
+ */
 final class TrialLog {
 
   private static final long MILLISECOND = 1_000_000;
 
-  private final List<Logged> lines;
+  private final List<LogEntry> lines;
   private final long fromNanos;
 
-  private TrialLog(List<Logged> lines, long fromNanos) {
+  private TrialLog(List<LogEntry> lines, long fromNanos) {
     this.lines = lines;
     this.fromNanos = fromNanos;
   }
 
-  /** What was logged at {@code fromNanos} or later. */
+  /** The lines logged at or after {@code fromNanos}. */
   static TrialLog since(Bench bench, long fromNanos) {
-    List<Logged> all = bench.log();
+    List<LogEntry> all = bench.log();
     int first = all.size();
     while (first > 0 && all.get(first - 1).atNanos() >= fromNanos) {
       first--;
@@ -44,13 +46,13 @@ final class TrialLog {
     return where(line -> line.notice() instanceof RaftNotice.CampaignStarted);
   }
 
-  /** "became candidate": a member raised its term and asked for votes. */
+  /** "became candidate": a member incremented its term and requested votes. */
   TrialLog campaigns() {
     return where(
         line -> line.notice() instanceof RaftNotice.CampaignStarted round && !round.preVote());
   }
 
-  /** "became pre-candidate": a member asked whether it could win, without raising its term. */
+  /** "became pre-candidate": a member requested pre-votes without incrementing its term. */
   TrialLog preVoteRounds() {
     return where(
         line -> line.notice() instanceof RaftNotice.CampaignStarted round && round.preVote());
@@ -62,7 +64,7 @@ final class TrialLog {
             line.notice() instanceof RaftNotice.RoleChanged change && change.to() == Role.LEADER);
   }
 
-  /** Lines in which a member no longer knows the leader that it had. */
+  /** The lines in which a member lost its leader. */
   TrialLog lostLeaders() {
     return where(
         line ->
@@ -92,11 +94,11 @@ final class TrialLog {
     return lines.isEmpty();
   }
 
-  Logged first() {
+  LogEntry first() {
     return lines.get(0);
   }
 
-  Logged last() {
+  LogEntry last() {
     return lines.get(lines.size() - 1);
   }
 
@@ -111,14 +113,14 @@ final class TrialLog {
     return millis(last());
   }
 
-  private double millis(Logged line) {
+  private double millis(LogEntry line) {
     return (Math.floorDiv(line.atNanos(), MILLISECOND) * MILLISECOND - fromNanos) / 1e6;
   }
 
-  private TrialLog where(Predicate<Logged> chosen) {
-    List<Logged> kept = new ArrayList<>();
-    for (Logged line : lines) {
-      if (chosen.test(line)) {
+  private TrialLog where(Predicate<LogEntry> filter) {
+    List<LogEntry> kept = new ArrayList<>();
+    for (LogEntry line : lines) {
+      if (filter.test(line)) {
         kept.add(line);
       }
     }

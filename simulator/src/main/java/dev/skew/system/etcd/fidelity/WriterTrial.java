@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.Driver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.Driver.SECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
+import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
@@ -11,13 +11,13 @@ import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import dev.skew.system.etcd.fidelity.Experiment.WriterTimeline;
 import java.util.List;
 
-/** The writer of experiment G's time series, and what a scrape each second would have shown. */
+/** Experiment G's time series: a writer, and the metrics at a scrape interval of one second. */
 final class WriterTrial {
 
-  private static final long PACE_NANOS = 100 * MILLISECOND;
+  private static final long INTERVAL_NANOS = 100 * MILLISECOND;
   private static final long TIMEOUT_NANOS = SECOND;
 
-  private final Driver driver;
+  private final ExperimentDriver driver;
   private final Bench bench;
   private final WriterTimeline experiment;
   private final SeriesBuilder series;
@@ -26,7 +26,7 @@ final class WriterTrial {
   private boolean scrapedWithoutLeader;
 
   WriterTrial(Bench bench, WriterTimeline experiment, SeriesBuilder series) {
-    this.driver = new Driver(bench);
+    this.driver = new ExperimentDriver(bench);
     this.bench = bench;
     this.experiment = experiment;
     this.series = series;
@@ -38,20 +38,20 @@ final class WriterTrial {
       return;
     }
     long faultNanos = bench.nowNanos() + Math.round(-experiment.fromSeconds() * SECOND);
-    long backNanos = faultNanos + Math.round(experiment.backAfterSeconds() * SECOND);
+    long recoveryNanos = faultNanos + Math.round(experiment.recoverAfterSeconds() * SECOND);
     endNanos = faultNanos + Math.round(experiment.toSeconds() * SECOND);
     put();
     bench.runUntil(faultNanos);
     if (experiment.mode() == Mode.CRASH) {
       bench.crash(leader);
     } else {
-      bench.cutOff(List.of(leader));
+      bench.partition(List.of(leader));
     }
-    scrape(leader, faultNanos + SECOND / 2, backNanos);
-    bench.runUntil(backNanos);
+    scrape(leader, faultNanos + SECOND / 2, recoveryNanos);
+    bench.runUntil(recoveryNanos);
     bench.clearFaults();
-    bench.runUntil(Math.max(endNanos, backNanos) + 2 * SECOND);
-    tellMetrics(leader, faultNanos, backNanos);
+    bench.runUntil(Math.max(endNanos, recoveryNanos) + 2 * SECOND);
+    recordMetrics(leader, faultNanos, recoveryNanos);
   }
 
   private void put() {
@@ -67,8 +67,8 @@ final class WriterTrial {
             TIMEOUT_NANOS,
             reply -> {
               series.add("writer put " + reply.status(), Series.Unit.MILLIS, reply.millis());
-              bench.at(
-                  Math.max(reply.beganNanos() + PACE_NANOS, bench.nowNanos() + MILLISECOND),
+              bench.schedule(
+                  Math.max(reply.startNanos() + INTERVAL_NANOS, bench.nowNanos() + MILLISECOND),
                   this::put);
             }));
   }
@@ -78,7 +78,7 @@ final class WriterTrial {
     if (atNanos > untilNanos) {
       return;
     }
-    bench.at(
+    bench.schedule(
         Math.max(atNanos, bench.nowNanos()),
         () -> {
           for (int member = 0; member < bench.members(); member++) {
@@ -90,18 +90,21 @@ final class WriterTrial {
   }
 
   /** {@code etcd_server_leader_changes_seen_total} counts new leaders, not losses. */
-  private void tellMetrics(int failed, long faultNanos, long backNanos) {
+  private void recordMetrics(int failed, long faultNanos, long recoveryNanos) {
     series.add(
         "scrapes_without_leader_among_survivors", Series.Unit.COUNT, scrapedWithoutLeader ? 1 : 0);
     if (experiment.mode() == Mode.CRASH) {
       series.add(
           "leader_changes_seen_since_restart",
           Series.Unit.COUNT,
-          TrialLog.since(bench, backNanos).of(member -> member == failed).newLeadersSeen().size());
+          TrialLog.since(bench, recoveryNanos)
+              .of(member -> member == failed)
+              .newLeadersSeen()
+              .size());
     }
     TrialLog survivor =
         TrialLog.since(bench, faultNanos)
-            .until(backNanos)
+            .until(recoveryNanos)
             .of(member -> member == (failed + 1) % bench.members());
     int losses = survivor.lostLeaders().size();
     int changes = survivor.newLeadersSeen().size();

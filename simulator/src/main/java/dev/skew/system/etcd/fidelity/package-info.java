@@ -1,14 +1,12 @@
 /**
- * How near the simulated etcd comes to a real one: reads a folder of recordings, writes a scenario
- * for each recorded experiment from the recordings' own columns, runs it over many seeds and
- * compares the distributions.
+ * Compares the simulated etcd with recordings of a real one: derives a scenario from each recorded
+ * experiment, runs it over many seeds and compares the distributions.
  *
- * <p>Public: {@link dev.skew.system.etcd.fidelity.RecordingFolder} (what was recorded), {@link
- * dev.skew.system.etcd.fidelity.Experiment} (what is to be set up again), {@link
- * dev.skew.system.etcd.fidelity.ExperimentRunner} (who does it), {@link
- * dev.skew.system.etcd.fidelity.FidelityStudy} (all of them over many seeds) and {@link
- * dev.skew.system.etcd.fidelity.FidelityReport} (what came out). Imports the world and {@code
- * rehearse}; nothing of {@code serve}.
+ * <p>{@link dev.skew.system.etcd.fidelity.FidelityStudy} runs each {@link
+ * dev.skew.system.etcd.fidelity.Experiment} of a {@link dev.skew.system.etcd.fidelity.RecordingSet}
+ * with an {@link dev.skew.system.etcd.fidelity.ExperimentRunner}, and returns a {@link
+ * dev.skew.system.etcd.fidelity.FidelityReport}. Depends on {@code world} and {@code rehearse}, but
+ * not on {@code serve}.
  */
 @NullMarked
 package dev.skew.system.etcd.fidelity;

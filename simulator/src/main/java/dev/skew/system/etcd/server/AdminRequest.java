@@ -6,8 +6,8 @@ import dev.skew.world.raft.MembershipChange;
 import dev.skew.world.topology.NodeId;
 
 /**
- * What an operator or a tool asks of a member beside reading and writing; answered by a {@link
- * dev.skew.world.kv.ClientResponse} with the same id.
+ * An administrative request from an operator or tool, answered by a {@link
+ * dev.skew.world.kv.ClientResponse} with the same ID.
  */
 public sealed interface AdminRequest extends WireMessage {
 
@@ -18,7 +18,7 @@ public sealed interface AdminRequest extends WireMessage {
     return 120;
   }
 
-  /** Moves the leadership; only the leader does it ({@code etcdctl move-leader}). */
+  /** Transfers leadership; only the leader accepts it ({@code etcdctl move-leader}). */
   record MoveLeader(long id, NodeId to) implements AdminRequest {
 
     @Override
@@ -32,7 +32,7 @@ public sealed interface AdminRequest extends WireMessage {
     }
   }
 
-  /** Changes who belongs to the group ({@code etcdctl member add|remove}). */
+  /** Changes the membership ({@code etcdctl member add|remove}). */
   record ChangeMember(long id, MembershipChange change) implements AdminRequest {
 
     @Override
@@ -47,7 +47,6 @@ public sealed interface AdminRequest extends WireMessage {
     }
   }
 
-  /** Grants a lease. */
   record GrantLease(long id, long lease, long ttlNanos) implements AdminRequest {
 
     @Override
@@ -61,7 +60,7 @@ public sealed interface AdminRequest extends WireMessage {
     }
   }
 
-  /** Puts a key that ends with a lease. */
+  /** Puts a key that is attached to a lease. */
   record PutWithLease(long id, String key, String value, long lease) implements AdminRequest {
 
     @Override

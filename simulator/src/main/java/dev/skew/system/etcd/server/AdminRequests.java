@@ -108,11 +108,11 @@ final class AdminRequests {
       succeed(client, move.id());
     } else {
       server.step(new RaftInput.TransferLeadership(move.to()));
-      awaitTransfer(client, move, requests.dueNanos());
+      awaitTransfer(client, move, requests.deadlineNanos());
     }
   }
 
-  /** Polls once a heartbeat interval, as etcd does. */
+  /** Polls once per heartbeat interval, as etcd does. */
   private void awaitTransfer(NodeId client, AdminRequest.MoveLeader move, long dueNanos) {
     server.after(
         settings.tickNanos(),
@@ -139,10 +139,10 @@ final class AdminRequests {
             requests.fail(client, request.id(), Outcome.UNKNOWN, EtcdRequests.TIMED_OUT);
           }
         };
-    context.setTimerAt(requests.dueNanos(), timeout);
+    context.setTimerAt(requests.deadlineNanos(), timeout);
   }
 
   private void succeed(NodeId client, long request) {
-    server.calls().respond(client, request, server.store().nothing());
+    server.calls().respond(client, request, server.store().emptyResult());
   }
 }

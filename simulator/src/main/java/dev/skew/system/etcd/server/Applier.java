@@ -20,7 +20,7 @@ final class Applier {
   private final NodeContext context;
   private final StateMachine machine;
   private final EtcdRequests requests;
-  private final EtcdBallots ballots;
+  private final DoubleVoteDetector doubleVotes;
   private final ArrayDeque<Entry> queued = new ArrayDeque<>();
   private long queuedSinceNanos;
   private long logBytes;
@@ -30,12 +30,12 @@ final class Applier {
       NodeContext context,
       StateMachine machine,
       EtcdRequests requests,
-      EtcdBallots ballots) {
+      DoubleVoteDetector doubleVotes) {
     this.server = server;
     this.context = context;
     this.machine = machine;
     this.requests = requests;
-    this.ballots = ballots;
+    this.doubleVotes = doubleVotes;
   }
 
   void apply(EntryList committed) {
@@ -55,7 +55,9 @@ final class Applier {
     requests.serveReads();
   }
 
-  /** Applies what has waited, if the backend is free. The first entry was blocked on its lock. */
+  /**
+   * Applies the queued entries if the backend is unlocked; only the first counts as a slow apply.
+   */
   void resume() {
     if (server.backend().isLocked()) {
       return;
@@ -80,7 +82,7 @@ final class Applier {
       requests.onApplied(command, result);
     } else if (entry.payload() instanceof MembershipChange change) {
       server.admin().onMembershipApplied(change);
-      ballots.onApplied(change);
+      doubleVotes.onApplied(change);
     }
   }
 
@@ -92,7 +94,7 @@ final class Applier {
     requests.serveReads();
   }
 
-  /** The newest state for a follower. It can be ahead of what raft knows to be applied. */
+  /** The latest state for a follower, which can be ahead of Raft's applied index. */
   Snapshot currentSnapshot() {
     RaftState state = server.state();
     if (server.options().raftOnly()) {
@@ -108,7 +110,7 @@ final class Applier {
     return new Snapshot(machine.index(), machine.term(), members, server.image());
   }
 
-  /** The applied entries that the Raft log keeps in memory. */
+  /** The size of the applied entries that the Raft log keeps in memory. */
   long logBytes() {
     return logBytes;
   }

@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The database file in operation: quota, commits, defragmentation and snapshots ({@code
- * mvcc/backend} and {@code etcdserver/quota.go}).
+ * Simulates the database file's quota, commits, defragmentation and snapshots ({@code mvcc/backend}
+ * and {@code etcdserver/quota.go}).
  */
 public final class Backend {
 
   /** The size of a key where the file is not modeled. */
   private static final long RAFT_ONLY_KEY_BYTES = 256;
 
-  /** What the quota check adds to the size of a put ({@code kvOverhead}). */
+  /** The overhead that the quota check adds to a put ({@code kvOverhead}). */
   private static final long PUT_OVERHEAD_BYTES = 256;
 
   private static final long COMMIT_INTERVAL_NANOS = 100 * SimTime.MILLISECOND;
@@ -30,7 +30,10 @@ public final class Backend {
   private static final long ALARM_RETRY_NANOS = SimTime.SECOND;
   private static final long CHUNK_BYTES = 4 << 20;
 
-  /** Rebuilding the tree. With the disk's share, a defrag takes about 10 seconds per GB in use. */
+  /**
+   * The cost of rebuilding the tree; including disk I/O, a defrag takes about 10 seconds per GB in
+   * use.
+   */
   private static final long DEFRAG_NANOS_PER_BYTE = 6;
 
   private final EtcdServer server;
@@ -112,9 +115,9 @@ public final class Backend {
   }
 
   /**
-   * A command was applied.
+   * Accounts for an applied command.
    *
-   * @param versionsBefore the versions that the store held before
+   * @param versionsBefore the number of versions in the store before it
    */
   void onApplied(long index, EtcdCommand command, KvStore.Applied result, long versionsBefore) {
     if (file.contains(index)) {
@@ -225,7 +228,7 @@ public final class Backend {
         });
   }
 
-  /** Works in chunks, so that WAL syncs can pass. */
+  /** Works in chunks, so that WAL syncs can interleave. */
   private void scan(long bytes, boolean rewrites, Runnable done) {
     long chunk = Math.min(bytes, CHUNK_BYTES);
     Runnable rest = chunk == bytes ? done : () -> scan(bytes - chunk, rewrites, done);

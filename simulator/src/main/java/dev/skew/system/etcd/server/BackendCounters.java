@@ -4,7 +4,7 @@ import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.meter.Histogram;
 
-/** What a process counts of its store and its database file, with etcd's buckets. */
+/** Per-process counters for the store and the database file, with etcd's buckets. */
 public final class BackendCounters {
 
   final Histogram commits = Histogram.doubling(0.001, 14);

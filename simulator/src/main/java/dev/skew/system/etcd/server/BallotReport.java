@@ -6,10 +6,10 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /**
- * Votes that a member passes on to another one.
+ * Votes that one member forwards to another.
  *
- * @param cluster whose terms they belong to, as in {@link ClusterMessage}
- * @param voters who voted for the candidate in this term
+ * @param cluster the cluster of the term, as in {@link ClusterMessage}
+ * @param voters the members that voted for the candidate in this term
  */
 record BallotReport(int cluster, long term, NodeId candidate, List<NodeId> voters)
     implements WireMessage {

@@ -28,9 +28,9 @@ public final class Bootstrap {
   public static RaftWal.Backup joining(EtcdServer peer) {
     KvStore store = new KvStore(0);
     store.setRoster(peer.store().roster());
-    Snapshot nothing =
+    Snapshot emptySnapshot =
         new Snapshot(0, 0, Configuration.ofVoters(List.of()), EtcdImage.packed(store, Map.of()));
-    return startingAt(peer.identity(), 0, nothing);
+    return startingAt(peer.identity(), 0, emptySnapshot);
   }
 
   /** An empty directory and {@code --initial-cluster-state new}: a cluster without keys. */
@@ -41,7 +41,7 @@ public final class Bootstrap {
   /** {@code snapshot restore}: the saved database under a new log and new members. */
   public static RaftWal.Backup restored(
       EtcdImage saved, List<NodeId> voters, long bumpRevision, Identity identity) {
-    KvStore store = saved.thawStore();
+    KvStore store = saved.copyStore();
     store.setRoster(Roster.EMPTY);
     if (bumpRevision > 0) {
       store.bumpRevision(bumpRevision);
@@ -51,8 +51,8 @@ public final class Bootstrap {
   }
 
   /**
-   * {@code --force-new-cluster}: what a stopped member knows to be committed, with all other
-   * members removed. The cluster ID stays.
+   * {@code --force-new-cluster}: a stopped member's committed state, with all other members removed
+   * and the same cluster ID.
    */
   public static RaftWal.Backup forced(NodeId self, EtcdSoftware software, int lineage) {
     RaftWal wal = software.wal();
@@ -71,7 +71,7 @@ public final class Bootstrap {
             machine.index(),
             machine.term(),
             Configuration.ofVoters(List.of(self)),
-            machine.freeze(wal.file().bytes()));
+            machine.image(wal.file().bytes()));
     return startingAt(new Identity(wal.cluster(), lineage, 0), wal.hardState().term(), snapshot);
   }
 

@@ -42,7 +42,7 @@ public final class Certificates {
   private final Set<Long> established = new HashSet<>(); // the order is never used
 
   /**
-   * @param clocks the wall time of a node; empty for one that verifies nothing
+   * @param clocks the wall time of a node; empty if the node does not verify certificates
    */
   public Certificates(Function<NodeId, OptionalLong> clocks) {
     this.clocks = clocks;
@@ -81,7 +81,10 @@ public final class Certificates {
     established.remove(pair(one, other));
   }
 
-  /** Shakes hands unless connected; returns the node whose certificate was rejected, or null. */
+  /**
+   * Performs a handshake unless already connected; returns the node whose certificate was rejected,
+   * or null.
+   */
   @Nullable NodeId connect(NodeId one, NodeId other) {
     if (installed.isEmpty()) {
       return null;

@@ -6,8 +6,8 @@ import dev.skew.world.network.WireMessage;
 import dev.skew.world.raft.RaftMessage;
 
 /**
- * A Raft message with the IDs of its cluster, sender and recipient. Messages between the members
- * that a scenario begins with bear none.
+ * A Raft message with the IDs of its cluster, sender and recipient, which messages between a
+ * scenario's initial members omit.
  *
  * @param toGeneration of the member that the sender expects at the address
  */
@@ -21,7 +21,7 @@ record ClusterMessage(Identity from, int toGeneration, RaftMessage message) impl
         : new ClusterMessage(from, toGeneration, message);
   }
 
-  /** Where rafthttp's {@code peer.pick} puts a message while all streams work. */
+  /** The channel that rafthttp's {@code peer.pick} selects while all streams are healthy. */
   static Channel channelOf(RaftMessage message) {
     if (message instanceof RaftMessage.AppendEntries) {
       return Channel.RAFT_APPEND;

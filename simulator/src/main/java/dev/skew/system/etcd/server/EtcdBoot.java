@@ -3,24 +3,28 @@ package dev.skew.system.etcd.server;
 import dev.skew.kernel.RandomSource;
 
 /**
- * What a member boots with.
+ * The inputs with which a member boots.
  *
- * @param wal what its disk holds
- * @param random for election time-outs; one stream over all lives of the member
- * @param life how often it booted before; keeps the ids of requests apart
- * @param voter what makes it vote twice in a term, if anything does; one over all lives
+ * @param wal the contents of its disk
+ * @param random for election timeouts; one stream for all incarnations
+ * @param incarnation the number of earlier boots, which keeps request IDs unique
+ * @param voter its Byzantine voting behavior, shared by all incarnations
  * @param certificates those of the whole cluster
  */
 public record EtcdBoot(
-    RaftWal wal, RandomSource random, int life, FalseVoter voter, Certificates certificates) {
+    RaftWal wal,
+    RandomSource random,
+    int incarnation,
+    ByzantineVoter voter,
+    Certificates certificates) {
 
   /** A member without TLS. */
-  EtcdBoot(RaftWal wal, RandomSource random, int life, FalseVoter voter) {
-    this(wal, random, life, voter, Certificates.none());
+  EtcdBoot(RaftWal wal, RandomSource random, int incarnation, ByzantineVoter voter) {
+    this(wal, random, incarnation, voter, Certificates.none());
   }
 
-  /** A member that is honest. */
-  EtcdBoot(RaftWal wal, RandomSource random, int life) {
-    this(wal, random, life, new FalseVoter());
+  /** An honest member. */
+  EtcdBoot(RaftWal wal, RandomSource random, int incarnation) {
+    this(wal, random, incarnation, new ByzantineVoter());
   }
 }

@@ -6,26 +6,29 @@ import dev.skew.world.raft.Command;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 
-/** What an etcd member has the group agree on. */
+/** A command that an etcd member replicates through Raft. */
 sealed interface EtcdCommand extends Command {
 
   /** Framing of an {@code InternalRaftRequest}. */
   int HEADER_BYTES = 24;
 
-  /** Unique in the cluster and over restarts; how the proposer finds who waits for the result. */
+  /**
+   * An ID that is unique across the cluster and restarts, by which the proposer finds the waiting
+   * client.
+   */
   long id();
 
   /** The member that proposed it. */
   NodeId proposer();
 
-  /** What it does to keys and leases once it is committed ({@code etcdserver/apply.go}). */
+  /** Applies the committed command to keys and leases ({@code etcdserver/apply.go}). */
   KvStore.Applied applyTo(KvStore store, Lessor lessor, long monotonicNanos);
 
   /**
    * A client's operation.
    *
-   * @param request a digest of the client and its request's id
-   * @param lease the lease to bind the written keys to, 0 for none
+   * @param request a digest of the client and its request ID
+   * @param lease the lease to attach the written keys to, or 0 for none
    */
   record Kv(
       long id,
@@ -47,9 +50,9 @@ sealed interface EtcdCommand extends Command {
 
     @Override
     public KvStore.Applied applyTo(KvStore store, Lessor lessor, long monotonicNanos) {
-      return lease == 0 || lessor.holds(lease)
+      return lease == 0 || lessor.contains(lease)
           ? store.apply(operation, lease, valueBytes)
-          : store.refuse("etcdserver: requested lease not found");
+          : store.failure("etcdserver: requested lease not found");
     }
 
     @Override
@@ -76,17 +79,16 @@ sealed interface EtcdCommand extends Command {
     }
   }
 
-  /** A new lease. */
   record GrantLease(long id, NodeId proposer, long lease, long ttlNanos) implements EtcdCommand {
 
     @Override
     public KvStore.Applied applyTo(KvStore store, Lessor lessor, long monotonicNanos) {
       if (store.isCapped()) {
-        return store.refuse(KvStore.NO_SPACE);
+        return store.failure(KvStore.NO_SPACE);
       }
       return lessor.grant(lease, ttlNanos, monotonicNanos)
-          ? store.nothing()
-          : store.refuse("etcdserver: lease already exists");
+          ? store.emptyResult()
+          : store.failure("etcdserver: lease already exists");
     }
 
     @Override
@@ -100,7 +102,7 @@ sealed interface EtcdCommand extends Command {
     }
   }
 
-  /** A lease ends and takes its keys along. */
+  /** Revokes a lease and deletes its keys. */
   record RevokeLease(long id, NodeId proposer, long lease) implements EtcdCommand {
 
     @Override
@@ -108,7 +110,7 @@ sealed interface EtcdCommand extends Command {
       if (lessor.revoke(lease)) {
         store.revoke(lease);
       }
-      return store.nothing();
+      return store.emptyResult();
     }
 
     @Override
@@ -128,7 +130,7 @@ sealed interface EtcdCommand extends Command {
     @Override
     public KvStore.Applied applyTo(KvStore store, Lessor lessor, long monotonicNanos) {
       store.setRoster(store.roster().withPublished(proposer, version));
-      return store.nothing();
+      return store.emptyResult();
     }
 
     @Override

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What an etcd member's process counts of itself, from its start to its end ({@code
- * etcdserver/metrics.go} and {@code rafthttp/metrics.go} of etcd 3.4).
+ * The per-process counters of an etcd member ({@code etcdserver/metrics.go} and {@code
+ * rafthttp/metrics.go} of etcd 3.4).
  */
 public final class EtcdCounters {
 
-  /** {@code statusMonitoringInterval}, and {@code statusErrorInterval} before the first look. */
+  /** {@code statusMonitoringInterval}, and {@code statusErrorInterval} before the first probe. */
   private static final long PROBE_NANOS = 30 * SimTime.SECOND;
 
   private static final long FIRST_PROBE_NANOS = 5 * SimTime.SECOND;
@@ -40,11 +40,11 @@ public final class EtcdCounters {
   private long readIndexesFailed;
   private long readIndexesSlow;
 
-  /** What a process counts for one of its peers. */
+  /** The counters for one peer. */
   public static final class Peer {
 
     private final NodeId node;
-    private final Traffic before;
+    private final Traffic initialTraffic;
     private final Histogram roundTrips = Histogram.doubling(0.0001, 16);
     private final PeerHealth health = new PeerHealth();
     private int generation;
@@ -52,26 +52,26 @@ public final class EtcdCounters {
     private long disconnects;
     private long lastHeartbeatNanos = NEVER;
 
-    private Peer(NodeId node, Traffic before) {
+    private Peer(NodeId node, Traffic initialTraffic) {
       this.node = node;
-      this.before = before;
+      this.initialTraffic = initialTraffic;
     }
 
     public NodeId node() {
       return node;
     }
 
-    /** That of its member ID when it was last active. */
+    /** The generation of its member ID when it was last active. */
     public int generation() {
       return generation;
     }
 
-    /** Seconds, one observation every half minute. */
+    /** Round-trip times in seconds, observed every 30 seconds. */
     public Histogram roundTrips() {
       return roundTrips;
     }
 
-    /** Messages that found no connection, or no room in its buffer. */
+    /** Messages that were dropped for lack of a connection or buffer space. */
     public long sentFailures() {
       return sentFailures;
     }
@@ -92,38 +92,38 @@ public final class EtcdCounters {
     }
   }
 
-  /** Every peer that this process has had to do with, in their order. */
+  /** All peers known to this process, in node order. */
   public Collection<Peer> peers() {
     return Collections.unmodifiableCollection(peers.values());
   }
 
-  /** The members that were removed while this process ran. Their series stay. */
+  /** The members that were removed while this process ran, whose series remain. */
   public List<Peer> removedPeers() {
     return Collections.unmodifiableList(removed);
   }
 
-  /** Whether a peer has been connected for at least so long. Only a detailed server knows. */
+  /** Whether a peer has been connected for at least this long; tracked only with server details. */
   public boolean isActiveFor(NodeId node, long nanos) {
     Peer peer = peers.get(node);
     return peer != null && peer.health.isActiveSince(context.nowNanos() - nanos);
   }
 
-  /** Bytes sent to a peer, by this process alone. */
+  /** Bytes that this process has sent to a peer. */
   public long sentBytes(Peer peer) {
-    return context.traffic(peer.node).sentBytes() - peer.before.sentBytes();
+    return context.traffic(peer.node).sentBytes() - peer.initialTraffic.sentBytes();
   }
 
-  /** Bytes received from a peer, by this process alone. */
+  /** Bytes that this process has received from a peer. */
   public long receivedBytes(Peer peer) {
-    return context.traffic(peer.node).receivedBytes() - peer.before.receivedBytes();
+    return context.traffic(peer.node).receivedBytes() - peer.initialTraffic.receivedBytes();
   }
 
-  /** How often it saw a leader other than the one it knew last. */
+  /** The number of new leaders seen. */
   public long leaderChanges() {
     return leaderChanges;
   }
 
-  /** Heartbeats that a leader sent too late, as it does when its disk or processor is slow. */
+  /** Heartbeats that a leader sent late, as it does when its disk or CPU is slow. */
   public long heartbeatSendFailures() {
     return heartbeatSendFailures;
   }
@@ -158,12 +158,18 @@ public final class EtcdCounters {
     leaderChanges++;
   }
 
-  /** Whoever leads from now on is measured from its first heartbeat ({@code td.Reset}). */
+  /**
+   * Resets the heartbeat timing, so that a new leader is measured from its first heartbeat ({@code
+   * td.Reset}).
+   */
   void onRoleChanged() {
     peers.values().forEach(peer -> peer.lastHeartbeatNanos = NEVER);
   }
 
-  /** A heartbeat is late when the one before is two intervals old ({@code TimeoutDetector}). */
+  /**
+   * A heartbeat is late if the previous one is more than two intervals old ({@code
+   * TimeoutDetector}).
+   */
   void onSend(NodeId to, RaftMessage message) {
     if (message instanceof RaftMessage.Heartbeat) {
       Peer peer = peer(to);
@@ -183,7 +189,7 @@ public final class EtcdCounters {
     peer(node).sentFailures++;
   }
 
-  /** A member counts as connected while the stream for raft's messages is. */
+  /** A peer counts as connected while its Raft message stream is open. */
   void onDisconnect(NodeId node, Channel channel) {
     if (channel == Channel.RAFT_MESSAGE
         && (!server.options().isDetailed() || peer(node).health.deactivate(context.nowNanos()))) {
@@ -200,13 +206,13 @@ public final class EtcdCounters {
   }
 
   /** Activates peers, and observes those that were unhealthy every five seconds. */
-  private void followPeers(boolean isDue, boolean isDueIfUnhealthy) {
+  private void probePeers(boolean isDue, boolean isDueIfUnhealthy) {
     Configuration members = server.state().configuration();
-    followPeers(members.voters(), isDue, isDueIfUnhealthy);
-    followPeers(members.learners(), isDue, isDueIfUnhealthy);
+    probePeers(members.voters(), isDue, isDueIfUnhealthy);
+    probePeers(members.learners(), isDue, isDueIfUnhealthy);
   }
 
-  private void followPeers(List<NodeId> members, boolean isDue, boolean isDueIfUnhealthy) {
+  private void probePeers(List<NodeId> members, boolean isDue, boolean isDueIfUnhealthy) {
     for (NodeId member : members) {
       if (member.equals(context.self())) {
         continue;
@@ -223,15 +229,15 @@ public final class EtcdCounters {
     }
   }
 
-  /** Looks at round trips when it is time ({@code monitorProbingStatus}). */
+  /** Observes round-trip times when a probe is due ({@code monitorProbingStatus}). */
   void onTick(long ticks) {
     long perProbe = Math.max(1, PROBE_NANOS / tickNanos);
     boolean isDue = ticks % perProbe == FIRST_PROBE_NANOS / tickNanos % perProbe;
     if (server.options().isDetailed()) {
-      followPeers(isDue, ticks % Math.max(1, FIRST_PROBE_NANOS / tickNanos) == 0);
+      probePeers(isDue, ticks % Math.max(1, FIRST_PROBE_NANOS / tickNanos) == 0);
     } else if (isDue) {
       if (!server.options().raftOnly()) {
-        // Followers send each other nothing, so a member that has joined may be unknown.
+        // Followers exchange no messages, so a member that has joined may be unknown.
         server.state().configuration().members().stream()
             .filter(member -> !member.equals(context.self()))
             .forEach(this::peer);

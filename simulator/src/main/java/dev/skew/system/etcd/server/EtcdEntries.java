@@ -5,17 +5,17 @@ import dev.skew.world.network.WireMessage;
 import dev.skew.world.raft.Payload;
 import org.jspecify.annotations.Nullable;
 
-/** What a member's log entries say of the clients who asked for them. */
+/** Extracts client requests from log entries. */
 public final class EtcdEntries {
 
   private EtcdEntries() {}
 
-  /** A digest of the client request that a log entry carries, 0 when no client asked for it. */
+  /** A digest of the client request in a log entry, or 0 if it has none. */
   public static long requestOf(Payload payload) {
     return payload instanceof EtcdCommand.Kv kv ? kv.request() : 0;
   }
 
-  /** What a client asked for that is in a log entry, null when no client did. */
+  /** The client operation in a log entry, or null if it has none. */
   public static @Nullable Operation operationOf(Payload payload) {
     return payload instanceof EtcdCommand.Kv kv ? kv.operation() : null;
   }

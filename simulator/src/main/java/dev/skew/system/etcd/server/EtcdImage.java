@@ -4,10 +4,10 @@ import dev.skew.world.raft.Snapshot;
 import java.util.Map;
 
 /**
- * An etcd member's state machine, frozen for a snapshot.
+ * An immutable snapshot of an etcd member's state machine.
  *
- * @param store never changed once frozen
- * @param leaseTtls nanoseconds by lease id
+ * @param store must not be modified
+ * @param leaseTtls nanoseconds by lease ID
  * @param sizeBytes of the database file, including its free pages
  */
 public record EtcdImage(KvStore store, Map<Long, Long> leaseTtls, long sizeBytes)
@@ -23,8 +23,8 @@ public record EtcdImage(KvStore store, Map<Long, Long> leaseTtls, long sizeBytes
     return snapshot.image() instanceof EtcdImage image ? image : packed(new KvStore(0), Map.of());
   }
 
-  /** A state machine to go on from. */
-  KvStore thawStore() {
+  /** A mutable copy of the store. */
+  KvStore copyStore() {
     return store.copy();
   }
 }

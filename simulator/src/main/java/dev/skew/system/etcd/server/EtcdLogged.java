@@ -5,7 +5,7 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.raft.RaftNotice;
 import dev.skew.world.topology.NodeId;
 
-/** Something that an etcd member writes to its log. */
+/** A Raft event that an etcd member logs. */
 public record EtcdLogged(NodeId node, RaftNotice notice) implements TraceEvent {
 
   @Override

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a member lets others in and out, with {@code --strict-reconfig-check} as by default ({@code
- * AddMember}, {@code RemoveMember} and {@code mayRemoveMember} in {@code etcdserver/server.go} of
- * etcd 3.4). Connections count where etcd looks how long they have been there.
+ * Validates and proposes membership changes with the default {@code --strict-reconfig-check}
+ * ({@code AddMember}, {@code RemoveMember} and {@code mayRemoveMember} in {@code
+ * etcdserver/server.go} of etcd 3.4). Unlike etcd, it ignores the age of connections.
  */
 final class EtcdMembership {
 
@@ -24,15 +24,15 @@ final class EtcdMembership {
   private static final String NOT_FOUND = "etcdserver: member not found";
   private static final String REMOVED = "membership: ID removed";
   private static final String UNHEALTHY = "etcdserver: unhealthy cluster";
-  private static final String NOT_ENOUGH =
+  private static final String NOT_ENOUGH_STARTED_MEMBERS =
       "etcdserver: re-configuration failed due to not enough started members";
 
-  /** An operator who waits for a change. */
-  record Waiting(NodeId client, long request, MembershipChange change) {}
+  /** A request that waits for its change to be applied. */
+  record PendingChange(NodeId client, long request, MembershipChange change) {}
 
   private final EtcdServer server;
   private final NodeContext context;
-  private final List<Waiting> waiting = new ArrayList<>();
+  private final List<PendingChange> pending = new ArrayList<>();
 
   /** Only without a {@link Roster}, which lets a removed node return under a new ID. */
   private final Set<NodeId> removed = new HashSet<>(); // never iterated
@@ -42,17 +42,17 @@ final class EtcdMembership {
     this.context = context;
   }
 
-  /** Why a change is not even proposed; empty when it is, and somebody waits for it then. */
+  /** Proposes a change and tracks it as pending, or returns the error that rejects it. */
   Optional<String> propose(NodeId client, AdminRequest.ChangeMember request) {
     Optional<String> refusal = refusal(request.change());
     if (refusal.isEmpty()) {
-      waiting.add(new Waiting(client, request.id(), request.change()));
+      pending.add(new PendingChange(client, request.id(), request.change()));
       server.step(new RaftInput.ProposeChange(request.change()));
     }
     return refusal;
   }
 
-  /** Why etcd would not propose a change; empty when it would. */
+  /** The error with which etcd would reject a change, if any. */
   Optional<String> refusal(MembershipChange change) {
     Configuration group = server.state().configuration();
     NodeId node = change.node();
@@ -71,22 +71,27 @@ final class EtcdMembership {
     if (removed.contains(node)) {
       return Optional.of(REMOVED);
     }
-    return active(group) == group.voters().size() ? Optional.empty() : Optional.of(UNHEALTHY);
+    return connectedVoters(group) == group.voters().size()
+        ? Optional.empty()
+        : Optional.of(UNHEALTHY);
   }
 
-  /** One that is down may always go; of those that are there as many must stay as a quorum. */
+  /**
+   * A disconnected member can always be removed; a connected one only if a connected quorum
+   * remains.
+   */
   private Optional<String> refuseRemoval(Configuration group, NodeId node) {
     if (group.learners().contains(node)) {
       return Optional.empty();
     }
     int voters = group.voters().size();
     if (voters == 1) {
-      return Optional.of(NOT_ENOUGH);
+      return Optional.of(NOT_ENOUGH_STARTED_MEMBERS);
     }
-    boolean isThere = isThere(node);
-    int left = active(group) - 1;
+    boolean isConnected = isConnected(node);
+    int remaining = connectedVoters(group) - 1;
     int quorum = 1 + (voters - 1) / 2;
-    return isThere && left < quorum ? Optional.of(UNHEALTHY) : Optional.empty();
+    return isConnected && remaining < quorum ? Optional.of(UNHEALTHY) : Optional.empty();
   }
 
   /** A learner is ready once it has 90% of the leader's log ({@code isLearnerReady}). */
@@ -96,34 +101,35 @@ final class EtcdMembership {
     return progress != null && 10 * progress.match() >= 9 * state.lastIndex();
   }
 
-  private int active(Configuration group) {
-    return (int) group.voters().stream().filter(this::isThere).count();
+  private int connectedVoters(Configuration group) {
+    return (int) group.voters().stream().filter(this::isConnected).count();
   }
 
-  private boolean isThere(NodeId node) {
+  private boolean isConnected(NodeId node) {
     return node.equals(context.self()) || server.connectedPeers().contains(node);
   }
 
   /**
-   * A change was applied.
+   * Handles an applied change.
    *
-   * @return who waited for it here
+   * @return the local requests that waited for it
    */
-  List<Waiting> onApplied(MembershipChange change) {
+  List<PendingChange> onApplied(MembershipChange change) {
     if (server.options().raftOnly() && change.kind() == MembershipChange.Kind.REMOVE) {
       removed.add(change.node());
     }
-    List<Waiting> done = waiting.stream().filter(each -> each.change().equals(change)).toList();
-    waiting.removeAll(done);
+    List<PendingChange> done =
+        pending.stream().filter(each -> each.change().equals(change)).toList();
+    pending.removeAll(done);
     return done;
   }
 
-  /** Gives up on a change; false when it was answered before. */
+  /** Expires a pending change; false if it was already answered. */
   boolean expire(long request) {
-    return waiting.removeIf(each -> each.request() == request);
+    return pending.removeIf(each -> each.request() == request);
   }
 
-  /** Whether somebody was a member once. */
+  /** Whether a node has been removed. */
   boolean isRemoved(NodeId node) {
     return removed.contains(node);
   }

@@ -13,19 +13,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The client's side of an etcd member: proposals and who waits for them, and reads ({@code
- * etcdserver/v3_server.go} of etcd 3.4). Nothing fails fast because there is no leader: a request
- * waits out the server's own time-out.
+ * Handles a member's client proposals and reads ({@code etcdserver/v3_server.go} of etcd 3.4).
+ * Without a leader, a request waits for the server's timeout instead of failing fast.
  */
 final class EtcdRequests {
 
-  /** {@code maxGapBetweenApplyAndCommitIndex}: further behind, writes are refused. */
+  /** {@code maxGapBetweenApplyAndCommitIndex}: writes are rejected beyond this lag. */
   private static final long MAX_APPLY_GAP = 5_000;
 
   static final String TIMED_OUT = "etcdserver: request timed out";
   private static final String DEADLINE = "context deadline exceeded";
   private static final String LEADER_CHANGED = "etcdserver: leader changed";
-  private static final String TOO_MANY = "etcdserver: too many requests";
+  private static final String TOO_MANY_REQUESTS = "etcdserver: too many requests";
   private static final String DROPPED = "raft proposal dropped";
   private static final String STOPPED = "etcdserver: server stopped";
 
@@ -34,11 +33,11 @@ final class EtcdRequests {
     READ_LOOP
   }
 
-  /** A read round has not been answered for the whole request time-out. */
+  /** A read round was not confirmed within the request timeout. */
   private record RoundTimeout(long round) {}
 
-  /** The answer to a write, on its way from the apply queue to the client's goroutine. */
-  private record Answer(NodeId client, long request, KvStore.Applied result) {}
+  /** The response to a write, in transit from the apply queue to the client's goroutine. */
+  private record PendingResponse(NodeId client, long request, KvStore.Applied result) {}
 
   /** A reader that waits for a round. */
   private record Reader(NodeId client, long request, String key) {}
@@ -61,32 +60,33 @@ final class EtcdRequests {
   private boolean requestTimerSet;
   private boolean readLoopWoken;
   private boolean closed;
-  private int answering;
+  private int pendingResponses;
   private long roundTimer;
 
   EtcdRequests(
       EtcdServer server,
       NodeContext context,
       EtcdSettings settings,
-      int life,
+      int incarnation,
       EtcdCounters counters) {
     this.server = server;
     this.context = context;
     this.settings = settings;
     this.counters = counters;
     this.calls = server.calls();
-    // Node, life and a count in one positive number, as etcd's idutil packs member, time and count.
-    this.idBase = (context.self().index() + 1L) << 48 | (long) (life & 0xff) << 40;
+    // Packs node, incarnation and count into one positive number, as etcd's idutil packs member,
+    // time and count.
+    this.idBase = (context.self().index() + 1L) << 48 | (long) (incarnation & 0xff) << 40;
   }
 
-  /** Takes no more requests; those that are under way are answered. */
+  /** Rejects new requests, while those in flight complete. */
   void close() {
     closed = true;
   }
 
-  /** Whether nobody waits for an answer. */
+  /** Whether no request is in flight. */
   boolean isIdle() {
-    return pending.isEmpty() && reads.isIdle() && blockedReads.isEmpty() && answering == 0;
+    return pending.isEmpty() && reads.isIdle() && blockedReads.isEmpty() && pendingResponses == 0;
   }
 
   /** Opens a call; false if it was refused because the server is stopping. */
@@ -123,15 +123,16 @@ final class EtcdRequests {
   }
 
   /**
-   * A client's deadline has passed: its proposal is withdrawn if it still waits for a leader here.
-   * What was handed to raft, or forwarded, goes on.
+   * Handles an expired client deadline by withdrawing a proposal that still waits for a leader. One
+   * that was submitted to Raft or forwarded continues.
    */
   void onCancel(NodeId client, long request) {
     long key = RpcCalls.key(client, request);
     long id = proposals.size() > 0 ? pending.idOf(key) : 0;
-    PendingRequests.Waiter withdrawn = id != 0 && proposals.holds(id) ? pending.remove(id) : null;
+    PendingRequests.Waiter withdrawn =
+        id != 0 && proposals.contains(id) ? pending.remove(id) : null;
     if (withdrawn != null) {
-      withdrawn.onCancelled();
+      withdrawn.onCanceled();
     }
     EtcdRpc rpc = settings.raftOnly() ? null : calls.find(key);
     if (rpc == EtcdRpc.RANGE) {
@@ -143,16 +144,16 @@ final class EtcdRequests {
     }
   }
 
-  /** The leader found a lease expired; nobody waits for its end. */
+  /** Proposes to revoke an expired lease, without waiting for the result. */
   void revoke(long lease) {
-    hand(new EtcdCommand.RevokeLease(newId(), context.self(), lease));
+    submit(new EtcdCommand.RevokeLease(newId(), context.self(), lease));
   }
 
   void queueForwarded(RaftInput input) {
     proposals.addForwarded(input);
   }
 
-  /** Hands in what waited, as long as a leader is known. */
+  /** Submits queued proposals while a leader is known. */
   void drainProposals() {
     while (proposals.size() > 0 && server.state().hasLeader()) {
       RaftInput input = proposals.poll(pending::contains);
@@ -172,7 +173,7 @@ final class EtcdRequests {
     }
   }
 
-  /** The core will not append a proposal; a client of this member is told so at once. */
+  /** Immediately fails the local requests whose proposals Raft has dropped. */
   void onDropped(RaftEffect.ProposalDropped dropped) {
     dropped
         .payloads()
@@ -193,7 +194,7 @@ final class EtcdRequests {
     serveReads();
   }
 
-  /** Answers the readers whose index is applied by now, and begins the next round. */
+  /** Serves the readers whose index has been applied, and starts the next round. */
   void serveReads() {
     if (server.backend().isDefragmenting()) {
       return;
@@ -208,7 +209,7 @@ final class EtcdRequests {
     beginRound();
   }
 
-  /** A read round under way asked the old leader: its readers fail, the next ones ask the new. */
+  /** Fails the read round in flight, which went to the old leader, and starts the next one. */
   void onNewLeader() {
     List<Reader> readers = reads.takeForLeaderChange();
     if (!readers.isEmpty()) {
@@ -237,9 +238,9 @@ final class EtcdRequests {
         fail(reader.client(), reader.request(), Outcome.UNKNOWN, TIMED_OUT);
       }
       beginRound();
-    } else if (token instanceof Answer answer) {
-      answering--;
-      calls.respond(answer.client(), answer.request(), answer.result());
+    } else if (token instanceof PendingResponse response) {
+      pendingResponses--;
+      calls.respond(response.client(), response.request(), response.result());
     }
   }
 
@@ -261,11 +262,11 @@ final class EtcdRequests {
   }
 
   private void beginRound() {
-    if (settings.handOverNanos() == 0) {
+    if (settings.handoffNanos() == 0) {
       beginRoundNow();
     } else if (reads.canBegin() && !readLoopWoken) {
       readLoopWoken = true;
-      context.setTimer(settings.handOverNanos(), Timer.READ_LOOP);
+      context.setTimer(settings.handoffNanos(), Timer.READ_LOOP);
     }
   }
 
@@ -281,26 +282,26 @@ final class EtcdRequests {
 
   void propose(EtcdCommand command, NodeId client, long request) {
     if (server.state().commit() > server.appliedIndex() + MAX_APPLY_GAP) {
-      fail(client, request, Outcome.FAILED, TOO_MANY);
+      fail(client, request, Outcome.FAILED, TOO_MANY_REQUESTS);
       return;
     }
     propose(command, new ClientWaiter(client, request, command.id()));
   }
 
   void propose(EtcdCommand command, PendingRequests.Waiter waiter) {
-    pending.add(command.id(), dueNanos(), waiter);
+    pending.add(command.id(), deadlineNanos(), waiter);
     armRequestTimer();
-    hand(command);
+    submit(command);
   }
 
-  /** When a request that comes now is given up. */
-  long dueNanos() {
+  /** The deadline of a request that arrives now. */
+  long deadlineNanos() {
     return context.nowNanos()
         + context.clock().virtualDelay(context.nowNanos(), settings.requestTimeoutNanos());
   }
 
-  /** Hands a proposal to raft. Without a leader it is kept only while somebody waits for it. */
-  void hand(EtcdCommand command) {
+  /** Submits a proposal to Raft or, without a leader, queues it for as long as it has a waiter. */
+  void submit(EtcdCommand command) {
     RaftInput input = RaftInput.Propose.of(command);
     if (server.state().hasLeader()) {
       server.step(input);
@@ -318,7 +319,7 @@ final class EtcdRequests {
     }
   }
 
-  /** Of those that wait, the ones that raft has. */
+  /** The number of pending proposals that have been submitted to Raft. */
   int pendingProposals() {
     return pending.count(key -> key == 0 || calls.find(key) != null)
         - proposals.countLocal(pending::contains);
@@ -333,7 +334,7 @@ final class EtcdRequests {
         client, request, new KvStore.Applied(outcome, List.of(), server.revision(), error));
   }
 
-  /** A client whose write is under way. */
+  /** A client whose write is in flight. */
   private final class ClientWaiter implements PendingRequests.Waiter {
 
     private final NodeId client;
@@ -354,19 +355,19 @@ final class EtcdRequests {
 
     @Override
     public void onApplied(KvStore.Applied result) {
-      if (settings.handOverNanos() == 0) {
+      if (settings.handoffNanos() == 0) {
         calls.respond(client, request, result);
       } else {
-        answering++;
-        context.setTimer(settings.handOverNanos(), new Answer(client, request, result));
+        pendingResponses++;
+        context.setTimer(settings.handoffNanos(), new PendingResponse(client, request, result));
       }
     }
 
-    /** A proposal that never left the queue was certainly not made, and the words differ. */
+    /** A proposal that never left the queue has definitely failed, and gets a different error. */
     @Override
     public void onTimeout() {
       countFailure();
-      if (proposals.holds(id)) {
+      if (proposals.contains(id)) {
         fail(client, request, Outcome.FAILED, DEADLINE);
       } else {
         fail(client, request, Outcome.UNKNOWN, TIMED_OUT);
@@ -374,7 +375,7 @@ final class EtcdRequests {
     }
 
     @Override
-    public void onCancelled() {
+    public void onCanceled() {
       countFailure();
       calls.end(request(), settings.raftOnly() ? GrpcCode.CANCELED : calls.contextError());
     }
@@ -385,7 +386,7 @@ final class EtcdRequests {
       fail(client, request, Outcome.FAILED, DROPPED);
     }
 
-    /** A call whose deadline has passed was counted then. */
+    /** A call whose deadline has passed was already counted. */
     private void countFailure() {
       if (calls.find(request()) != null) {
         counters.onProposalFailed();

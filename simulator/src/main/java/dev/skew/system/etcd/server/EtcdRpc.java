@@ -4,7 +4,7 @@ import dev.skew.kernel.text.Keyword;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.raft.MembershipChange;
 
-/** The calls of etcd's API that members answer here, by their names in gRPC. */
+/** The simulated methods of etcd's gRPC API. */
 public enum EtcdRpc implements Keyword {
   RANGE("etcdserverpb.KV", "Range"),
   PUT("etcdserverpb.KV", "Put"),
@@ -50,7 +50,7 @@ public enum EtcdRpc implements Keyword {
     };
   }
 
-  /** The call that a client's operation comes with. */
+  /** The method that carries a client's operation. */
   static EtcdRpc of(Operation operation) {
     if (operation instanceof Operation.Get) {
       return RANGE;

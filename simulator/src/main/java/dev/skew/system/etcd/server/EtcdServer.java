@@ -53,7 +53,7 @@ public final class EtcdServer implements NodeProcess {
   private final EtcdCounters counters;
   private final EtcdRequests requests;
   private final AdminRequests admin;
-  private final EtcdBallots ballots;
+  private final DoubleVoteDetector doubleVotes;
   private final Applier applier;
   private final RaftLoop raft;
   private final PeerTransport transport;
@@ -72,7 +72,7 @@ public final class EtcdServer implements NodeProcess {
   private long nextTickNanos;
   private @Nullable EtcdShutdown shutdown;
 
-  /** Boots a member from what its disk holds. */
+  /** Boots a member from the contents of its disk. */
   public EtcdServer(
       NodeContext context, EtcdSettings settings, WalDisk<RaftWal.LogRecord> disk, EtcdBoot boot) {
     RaftWal wal = boot.wal();
@@ -87,10 +87,10 @@ public final class EtcdServer implements NodeProcess {
     backend = new Backend(this, context, settings, disk, wal.file());
     counters =
         new EtcdCounters(this, context, settings.tickNanos(), state.configuration().members());
-    requests = new EtcdRequests(this, context, settings, boot.life(), counters);
+    requests = new EtcdRequests(this, context, settings, boot.incarnation(), counters);
     admin = new AdminRequests(this, requests, context, settings);
-    ballots = new EtcdBallots(this, admin, context, settings, boot);
-    applier = new Applier(this, context, machine, requests, ballots);
+    doubleVotes = new DoubleVoteDetector(this, admin, context, settings, boot);
+    applier = new Applier(this, context, machine, requests, doubleVotes);
     raft = new RaftLoop(this, context, settings, disk, requests, applier, state);
     transport = new PeerTransport(this, context, boot.certificates());
     publisher = new Publisher(this, requests, context, settings);
@@ -130,9 +130,9 @@ public final class EtcdServer implements NodeProcess {
         admin.onRequest(from, request);
       }
     } else if (message instanceof BallotReport report) {
-      ballots.onReport(report);
+      doubleVotes.onReport(report);
     }
-    goOnEnding();
+    continueShutdown();
   }
 
   /** Whether a client's request reaches the gRPC server now. */
@@ -154,7 +154,8 @@ public final class EtcdServer implements NodeProcess {
   }
 
   private void onRaftMessage(NodeId from, Identity sender, int toGeneration, RaftMessage message) {
-    if (!transport.admits(from, sender, toGeneration, message) || !ballots.admits(from, message)) {
+    if (!transport.admits(from, sender, toGeneration, message)
+        || !doubleVotes.admits(from, message)) {
       return;
     }
     RaftInput.Receive input = new RaftInput.Receive(from, message);
@@ -173,14 +174,14 @@ public final class EtcdServer implements NodeProcess {
     if (token == Timer.TICK) {
       armTick();
       onTick();
-    } else if (token == FirstElection.Look.DUE) {
-      firstElection.look();
+    } else if (token == FirstElection.PeerCheck.DUE) {
+      firstElection.checkPeers();
     } else if (token instanceof Runnable due) {
       due.run();
     } else {
       requests.onTimer(token);
     }
-    goOnEnding();
+    continueShutdown();
   }
 
   @Override
@@ -190,7 +191,7 @@ public final class EtcdServer implements NodeProcess {
     } else if (token instanceof Runnable done) {
       done.run();
     }
-    goOnEnding();
+    continueShutdown();
   }
 
   @Override
@@ -201,13 +202,13 @@ public final class EtcdServer implements NodeProcess {
     }
   }
 
-  private void goOnEnding() {
+  private void continueShutdown() {
     if (shutdown != null && !ended) {
-      shutdown.goOn();
+      shutdown.checkDrained();
     }
   }
 
-  /** rafthttp reports what it could not send, and a snapshot that broke off, not broken streams. */
+  /** rafthttp reports failed sends and aborted snapshots to Raft, but not broken streams. */
   @Override
   public void onDisconnect(NodeId peer, Channel channel) {
     clients.clear(peer.index());
@@ -227,7 +228,7 @@ public final class EtcdServer implements NodeProcess {
     }
   }
 
-  /** The member as its status API and the checkers see it; valid until its next step. */
+  /** The Raft state for the status API and the checkers; valid until the next step. */
   public RaftState state() {
     return raft.state();
   }
@@ -245,12 +246,14 @@ public final class EtcdServer implements NodeProcess {
     return identity;
   }
 
-  /** The ID of the member at a node, in hexadecimal, as far as this member has applied. */
+  /** The hexadecimal ID of the member at a node, according to this member's applied state. */
   public String memberId(NodeId node) {
     return MemberId.of(node, generation(node));
   }
 
-  /** How often a member of that name had been removed before the present one was added. */
+  /**
+   * The number of times that a member of that name was removed before the current one was added.
+   */
   public int generation(NodeId node) {
     return node.equals(context.self()) ? identity.generation() : store().roster().generation(node);
   }
@@ -264,7 +267,7 @@ public final class EtcdServer implements NodeProcess {
     return shutdown != null;
   }
 
-  /** What the process has counted since its start. */
+  /** The counters since the process started. */
   public EtcdCounters counters() {
     return counters;
   }
@@ -281,7 +284,7 @@ public final class EtcdServer implements NodeProcess {
     return watches;
   }
 
-  /** The peers with which it has a connection, the oldest first. */
+  /** The connected peers, oldest connection first. */
   public List<NodeId> connectedPeers() {
     return transport.connectedPeers();
   }
@@ -291,7 +294,7 @@ public final class EtcdServer implements NodeProcess {
     return transport.certificate();
   }
 
-  /** Proposals that were handed to raft, and wait to be applied. */
+  /** Proposals that were submitted to Raft and are not yet applied. */
   public int pendingProposals() {
     return requests.pendingProposals();
   }
@@ -311,7 +314,7 @@ public final class EtcdServer implements NodeProcess {
     return store().revision();
   }
 
-  /** The newest value of a key as this member has it, or null: what a serializable read gives. */
+  /** A key's local value, as a serializable read returns it, or null. */
   public @Nullable String valueOf(String key) {
     KeyValue found = store().keys().get(key);
     return found == null ? null : found.value();
@@ -319,10 +322,10 @@ public final class EtcdServer implements NodeProcess {
 
   /** A copy of the database as it is now. */
   public EtcdImage image() {
-    return machine.freeze(backend.sizeBytes());
+    return machine.image(backend.sizeBytes());
   }
 
-  /** A keep-alive for a lease; false unless this member leads and the lease is alive. */
+  /** Renews a lease; false unless this member is the leader and the lease is live. */
   public boolean renewLease(long lease) {
     boolean isRenewed = machine.lessor().renew(lease, monotonicNanos());
     backend.counters().leasesRenewed += isRenewed ? 1 : 0;
@@ -347,15 +350,15 @@ public final class EtcdServer implements NodeProcess {
     raft.step(input);
   }
 
-  /** Proposes a command of the member's own, given its ID. Nobody waits for the result. */
+  /** Proposes an internal command, built from its ID, without waiting for the result. */
   void propose(LongFunction<EtcdCommand> command) {
-    requests.hand(command.apply(requests.newId()));
+    requests.submit(command.apply(requests.newId()));
   }
 
   void send(NodeId to, RaftMessage message) {
-    RaftMessage said = ballots.said(to, message);
-    counters.onSend(to, said);
-    transport.send(to, said);
+    RaftMessage outgoing = doubleVotes.rewriteOutgoing(to, message);
+    counters.onSend(to, outgoing);
+    transport.send(to, outgoing);
   }
 
   void onBackendUnlocked() {
@@ -393,30 +396,30 @@ public final class EtcdServer implements NodeProcess {
     }
   }
 
-  /** Ends the process; what is still on the stack must do nothing more. */
-  void panic(String complaint) {
+  /** Terminates the process with an error; callers on the stack must do no further work. */
+  void panic(String message) {
     ended = true;
-    context.panic(complaint);
+    context.panic(message);
   }
 
-  /** Ends the process as it was asked to. */
+  /** Terminates the process normally. */
   void exit() {
     ended = true;
     context.exit();
   }
 
-  /** Ticks keep their phase however late one of them is handled, as Go's tickers do. */
+  /** Ticks keep their phase even if one is handled late, as Go's tickers do. */
   private void armTick() {
     long nowNanos = monotonicNanos();
-    long behind = Math.max(0, nowNanos - nextTickNanos) / settings.tickNanos();
-    nextTickNanos += (behind + 1) * settings.tickNanos();
+    long missedTicks = Math.max(0, nowNanos - nextTickNanos) / settings.tickNanos();
+    nextTickNanos += (missedTicks + 1) * settings.tickNanos();
     context.setTimer(nextTickNanos - nowNanos, Timer.TICK);
   }
 
   private void onTick() {
     ticks++;
     step(RaftInput.Tick.INSTANCE);
-    ballots.onTick();
+    doubleVotes.onTick();
     counters.onTick(ticks);
     long perCheck = Math.max(1, Lessor.CHECK_INTERVAL_NANOS / settings.tickNanos());
     if (leading && machine.lessor().size() > 0 && ticks % perCheck == 0) {
@@ -432,18 +435,18 @@ public final class EtcdServer implements NodeProcess {
     }
   }
 
-  /** Takes note of a new leader, or of the loss of one ({@code updateLeadership}). */
-  void followLeadership() {
-    boolean leads = state().isLeader();
-    if (leads && !leading) {
+  /** Handles the election or loss of a leader ({@code updateLeadership}). */
+  void updateLeadership() {
+    boolean isLeader = state().isLeader();
+    if (isLeader && !leading) {
       machine.lessor().promote(monotonicNanos(), settings.electionTimeoutNanos());
-    } else if (!leads && leading) {
+    } else if (!isLeader && leading) {
       machine.lessor().demote();
     }
-    if (leads != leading) {
+    if (isLeader != leading) {
       counters.onRoleChanged();
     }
-    leading = leads;
+    leading = isLeader;
     NodeId leader = state().leader();
     if (leader != null && !leader.equals(knownLeader)) {
       counters.onNewLeader();

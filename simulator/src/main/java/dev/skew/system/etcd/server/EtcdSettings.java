@@ -4,23 +4,22 @@ import dev.skew.kernel.SimTime;
 import dev.skew.world.raft.RaftSettings;
 
 /**
- * How an etcd member runs.
+ * The settings of an etcd member.
  *
- * @param raft the consensus part, in ticks
- * @param tickNanos one tick by the member's own clock: {@code --heartbeat-interval}
- * @param requestTimeoutNanos after which a request is given up; etcd takes 5 s for disk and quorum
- *     and twice the election time-out ({@code ServerConfig.ReqTimeout})
- * @param handOverNanos what a request costs beside the handling of messages: the ways between its
- *     goroutine, the raft loop, the read loop or the apply queue, and back; 0 where processors are
- *     not looked at so closely
- * @param voteEvidence whether members compare their votes and remove one that voted twice in a
- *     term, which etcd does not
+ * @param raft the consensus settings, in ticks
+ * @param tickNanos one tick on the member's own clock: {@code --heartbeat-interval}
+ * @param requestTimeoutNanos etcd allows 5 s for disk and quorum plus twice the election timeout
+ *     ({@code ServerConfig.ReqTimeout})
+ * @param handoffNanos the cost of handing a request between its goroutine and the Raft loop, read
+ *     loop or apply queue; 0 if the CPU is not modeled in that detail
+ * @param voteEvidence whether members detect and remove one that votes twice in a term, which etcd
+ *     does not
  */
 public record EtcdSettings(
     RaftSettings raft,
     long tickNanos,
     long requestTimeoutNanos,
-    long handOverNanos,
+    long handoffNanos,
     boolean voteEvidence,
     ServerOptions options) {
 
@@ -34,24 +33,24 @@ public record EtcdSettings(
     }
   }
 
-  /** With hand-overs that cost nothing. */
+  /** Creates settings with no handoff cost. */
   public EtcdSettings(RaftSettings raft, long tickNanos, long requestTimeoutNanos) {
     this(raft, tickNanos, requestTimeoutNanos, 0);
   }
 
-  /** Without a word on votes, as etcd. */
+  /** Creates settings without vote evidence, as in etcd. */
   public EtcdSettings(
-      RaftSettings raft, long tickNanos, long requestTimeoutNanos, long handOverNanos) {
-    this(raft, tickNanos, requestTimeoutNanos, handOverNanos, false, ServerOptions.RAFT_ONLY);
+      RaftSettings raft, long tickNanos, long requestTimeoutNanos, long handoffNanos) {
+    this(raft, tickNanos, requestTimeoutNanos, handoffNanos, false, ServerOptions.RAFT_ONLY);
   }
 
   public EtcdSettings withVoteEvidence(boolean on) {
-    return new EtcdSettings(raft, tickNanos, requestTimeoutNanos, handOverNanos, on, options);
+    return new EtcdSettings(raft, tickNanos, requestTimeoutNanos, handoffNanos, on, options);
   }
 
   public EtcdSettings withOptions(ServerOptions other) {
     return new EtcdSettings(
-        raft, tickNanos, requestTimeoutNanos, handOverNanos, voteEvidence, other);
+        raft, tickNanos, requestTimeoutNanos, handoffNanos, voteEvidence, other);
   }
 
   boolean raftOnly() {

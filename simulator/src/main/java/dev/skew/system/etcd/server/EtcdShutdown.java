@@ -8,10 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a member ends that was sent SIGTERM ({@code embed.Etcd.Close} and {@code EtcdServer.Stop} of
- * etcd 3.4): it takes no more requests and answers those under way; a leader hands the leadership
- * to the voter that has been connected longest; then it ends. Neither step may take longer than a
- * request, and what has not come to pass by then is left as it is.
+ * Graceful shutdown on SIGTERM ({@code embed.Etcd.Close} and {@code EtcdServer.Stop} of etcd 3.4):
+ * the member drains its requests, transfers any leadership to the longest-connected voter and
+ * exits. Each step is limited to the request timeout.
  */
 final class EtcdShutdown {
 
@@ -30,11 +29,11 @@ final class EtcdShutdown {
   void begin() {
     requests.close();
     server.after(settings.requestTimeoutNanos(), this::onDrained);
-    goOn();
+    checkDrained();
   }
 
-  /** Looks whether the last request has been answered. */
-  void goOn() {
+  /** Proceeds once the last request has been answered. */
+  void checkDrained() {
     if (requests.isIdle() || !server.isServing()) {
       onDrained();
     }
@@ -56,7 +55,7 @@ final class EtcdShutdown {
     server.after(settings.tickNanos(), this::poll);
   }
 
-  /** Once a heartbeat interval, as for {@code move-leader}. */
+  /** Polls once per heartbeat interval, as for {@code move-leader}. */
   private void poll() {
     if (server.state().leader() != null && server.state().leader().equals(transferee)) {
       server.exit();
@@ -65,7 +64,7 @@ final class EtcdShutdown {
     }
   }
 
-  /** Who takes over ({@code longestConnected}); nobody from a follower, or where nobody is left. */
+  /** The transferee ({@code longestConnected}); empty on a follower or if no voter is connected. */
   private Optional<NodeId> longestConnected() {
     RaftState state = server.state();
     List<NodeId> voters = state.configuration().voters();

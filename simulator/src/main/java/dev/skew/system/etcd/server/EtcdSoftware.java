@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** An etcd member's installation: its disk, and a server for each life. */
+/** An etcd member's installation: its disk, and a server for each incarnation. */
 public final class EtcdSoftware implements ServerSoftware {
 
   private static final long WAL_FILE_BYTES = 64_000_000;
@@ -24,7 +24,7 @@ public final class EtcdSoftware implements ServerSoftware {
   private final RaftWal wal;
   private final WalDisk<RaftWal.LogRecord> disk;
   private final RandomSource random;
-  private final FalseVoter voter = new FalseVoter();
+  private final ByzantineVoter voter = new ByzantineVoter();
   private Certificates certificates = Certificates.none();
   private EtcdSettings settings;
   private Function<NodeId, Optional<String>> startup = node -> Optional.empty();
@@ -32,8 +32,8 @@ public final class EtcdSoftware implements ServerSoftware {
   private boolean isErased;
 
   /**
-   * @param wal what is on the disk at first; {@code disk} writes to it
-   * @param random for election time-outs, one stream over all lives
+   * @param wal the initial disk contents, to which {@code disk} writes
+   * @param random for election timeouts; one stream for all incarnations
    */
   public EtcdSoftware(
       EtcdSettings settings, RaftWal wal, WalDisk<RaftWal.LogRecord> disk, RandomSource random) {
@@ -44,13 +44,13 @@ public final class EtcdSoftware implements ServerSoftware {
   }
 
   @Override
-  public NodeProcess boot(NodeContext context, int life) {
+  public NodeProcess boot(NodeContext context, int incarnation) {
     Optional<String> error = startup.apply(context.self());
     if (error.isPresent()) {
       return new FailedStart(context, error.get());
     }
     return new EtcdServer(
-        context, settings, disk, new EtcdBoot(wal, random, life, voter, certificates));
+        context, settings, disk, new EtcdBoot(wal, random, incarnation, voter, certificates));
   }
 
   /** The settings of the next start. */
@@ -75,11 +75,11 @@ public final class EtcdSoftware implements ServerSoftware {
     return configFiles;
   }
 
-  public void useCertificates(Certificates ofCluster) {
-    certificates = ofCluster;
+  public void useCertificates(Certificates clusterCertificates) {
+    certificates = clusterCertificates;
   }
 
-  /** Sets what a process does before it opens its data. The result is a fatal error, if any. */
+  /** Sets a step that runs before the process opens its data, and returns any fatal error. */
   public void beforeStart(Function<NodeId, Optional<String>> step) {
     startup = step;
   }
@@ -100,29 +100,29 @@ public final class EtcdSoftware implements ServerSoftware {
 
   /** Deletes the data directory of a stopped member. */
   public void erase() {
-    Snapshot nothing = Snapshot.initial(Configuration.ofVoters(List.of()));
+    Snapshot emptySnapshot = Snapshot.initial(Configuration.ofVoters(List.of()));
     wal.restore(
-        new RaftWal.Backup(wal.identity(), HardState.EMPTY, nothing, EntryList.EMPTY),
+        new RaftWal.Backup(wal.identity(), HardState.EMPTY, emptySnapshot, EntryList.EMPTY),
         wal.identity().generation());
     disk.release(disk.usedBytes());
     isErased = true;
   }
 
   /**
-   * Sets how likely the member grants a second vote in a term where it should refuse it.
+   * Sets the probability that the member grants a second vote in a term.
    *
-   * @param stream of its own, which an honest member draws nothing from
+   * @param stream a separate stream, which an honest member never draws from
    */
   public void voteTwice(double probability, RandomSource stream) {
-    voter.lie(probability, stream);
+    voter.voteTwice(probability, stream);
   }
 
-  /** What is on the disk; changed by nobody but {@link #restore} while no process runs. */
+  /** The disk contents; while no process runs, only {@link #restore} changes them. */
   public RaftWal wal() {
     return wal;
   }
 
-  /** Puts another member's data in the place of this one's, as {@code etcdctl snapshot restore}. */
+  /** Replaces the member's data with a backup, as {@code etcdctl snapshot restore} does. */
   public void restore(NodeId self, RaftWal.Backup backup) {
     if (settings.raftOnly()) {
       wal.restore(backup, 0);

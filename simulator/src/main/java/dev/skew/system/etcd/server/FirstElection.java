@@ -5,24 +5,24 @@ import dev.skew.world.node.NodeContext;
 import dev.skew.world.raft.RaftInput;
 
 /**
- * How a member that has just booted shortens its first election time-out ({@code adjustTicks} in
- * {@code etcdserver/server.go}): one that sees its peers connected lets all but two ticks pass at
- * once; it looks for 5 s. A lone one lets all but one pass and does not look.
+ * Shortens a member's first election timeout ({@code adjustTicks} in {@code etcdserver/server.go}).
+ * It skips all but two ticks if peers connect within 5 s, or all but one in a single-member
+ * cluster.
  */
 final class FirstElection {
 
-  /** Time to look whether the peers are there. */
-  enum Look {
+  /** The timer for checking whether peers are connected. */
+  enum PeerCheck {
     DUE
   }
 
   private static final long INTERVAL_NANOS = 50 * SimTime.MILLISECOND;
-  private static final int LOOKS = 100;
+  private static final int MAX_CHECKS = 100;
 
   private final EtcdServer server;
   private final NodeContext context;
   private final int electionTicks;
-  private int looks;
+  private int checks;
 
   FirstElection(EtcdServer server, NodeContext context, int electionTicks) {
     this.server = server;
@@ -32,21 +32,21 @@ final class FirstElection {
 
   void begin() {
     if (server.state().configuration().members().size() == 1) {
-      passTicks(electionTicks - 1);
+      advanceTicks(electionTicks - 1);
     } else {
-      context.setTimer(INTERVAL_NANOS, Look.DUE);
+      context.setTimer(INTERVAL_NANOS, PeerCheck.DUE);
     }
   }
 
-  void look() {
+  void checkPeers() {
     if (context.connectedPeers().size() > 1) {
-      passTicks(electionTicks - 2);
-    } else if (++looks < LOOKS) {
-      context.setTimer(INTERVAL_NANOS, Look.DUE);
+      advanceTicks(electionTicks - 2);
+    } else if (++checks < MAX_CHECKS) {
+      context.setTimer(INTERVAL_NANOS, PeerCheck.DUE);
     }
   }
 
-  private void passTicks(int count) {
+  private void advanceTicks(int count) {
     for (int i = 0; i < count; i++) {
       server.step(RaftInput.Tick.INSTANCE);
     }

@@ -3,7 +3,7 @@ package dev.skew.system.etcd.server;
 import dev.skew.kernel.text.Keyword;
 
 /**
- * How a call ended in the words of gRPC, of which etcd has one for each of its errors ({@code
+ * The gRPC status codes to which etcd maps its errors ({@code
  * etcdserver/api/v3rpc/rpctypes/error.go}).
  */
 public enum GrpcCode implements Keyword {
@@ -27,16 +27,16 @@ public enum GrpcCode implements Keyword {
     this.label = label;
   }
 
-  /** The name as {@code grpc_code} has it. */
+  /** The value of the {@code grpc_code} label. */
   @Override
   public String label() {
     return label;
   }
 
-  /** The code that goes with an error's text; an error that etcd has no code for is unknown. */
+  /** The code for an error message, or {@code UNKNOWN} if etcd has none for it. */
   public static GrpcCode of(String error) {
     return switch (error) {
-      // A transaction whose comparison does not hold has done what it was asked to.
+      // A transaction whose comparison fails is still a successful call.
       case "", KvStore.COMPARE_FAILED -> OK;
       case KvStore.COMPACTED, KvStore.FUTURE_REVISION -> OUT_OF_RANGE;
       case "context deadline exceeded" -> DEADLINE_EXCEEDED;

@@ -25,7 +25,7 @@ public record KeyRange(String from, String end) {
     return end.isEmpty() ? key.equals(from) : key.compareTo(from) >= 0 && endsAfter(key);
   }
 
-  /** Whether it has a key in common with the keys from {@code low} up to, but not, {@code high}. */
+  /** Whether it overlaps the range from {@code low}, inclusive, to {@code high}, exclusive. */
   public boolean overlaps(String low, String high) {
     return from.compareTo(high) < 0 && (end.isEmpty() ? from.compareTo(low) >= 0 : endsAfter(low));
   }

@@ -33,7 +33,7 @@ public final class KvStore {
   /** A version's revision key, leaf header and protobuf fields. */
   private static final int VERSION_BYTES = 48;
 
-  /** What an operation answered when it was applied. */
+  /** The result of applying an operation. */
   record Applied(Outcome outcome, List<String> values, long revision, String error) {}
 
   private final TreeMap<String, KeyValue> keys;
@@ -150,10 +150,10 @@ public final class KvStore {
     }
     if (operation instanceof Operation.Delete delete) {
       delete(keys.containsKey(delete.key()) ? List.of(delete.key()) : List.of());
-      return nothing();
+      return emptyResult();
     }
     if (isCapped()) {
-      return refuse(NO_SPACE);
+      return failure(NO_SPACE);
     }
     if (operation instanceof Operation.Put put) {
       return put(put.key(), put.value(), lease, valueBytes);
@@ -167,22 +167,22 @@ public final class KvStore {
       puts.forEach(put -> set(put.key(), put.value(), 0, valueBytes));
       history.onRevision(revision);
     }
-    return nothing();
+    return emptyResult();
   }
 
   Applied read(String key) {
     KeyValue found = keys.get(key);
-    return done(found == null ? List.of() : List.of(found.value()));
+    return success(found == null ? List.of() : List.of(found.value()));
   }
 
-  /** The answer to a command that was agreed on and cannot be carried out. */
-  Applied refuse(String error) {
+  /** The result of a committed command that fails. */
+  Applied failure(String error) {
     return new Applied(Outcome.FAILED, List.of(), revision, error);
   }
 
-  /** The answer to a command that changes no key. */
-  Applied nothing() {
-    return done(List.of());
+  /** A successful result without values. */
+  Applied emptyResult() {
+    return success(List.of());
   }
 
   /** Removes the keys of a lease, all in one revision. */
@@ -196,18 +196,18 @@ public final class KvStore {
 
   Applied delete(KeyRange range) {
     delete(keys.keySet().stream().filter(range::contains).toList());
-    return nothing();
+    return emptyResult();
   }
 
   Applied compact(long upTo) {
     if (upTo <= history.compactedRevision()) {
-      return refuse(COMPACTED);
+      return failure(COMPACTED);
     }
     if (upTo > revision) {
-      return refuse(FUTURE_REVISION);
+      return failure(FUTURE_REVISION);
     }
     history.compact(upTo, revision);
-    return nothing();
+    return emptyResult();
   }
 
   /** Skips revisions and marks them compacted, so that watchers of a restored store start over. */
@@ -216,14 +216,14 @@ public final class KvStore {
     history.compact(revision, revision);
   }
 
-  /** Answers with the member's ID if its alarm is new. */
+  /** Returns the member's ID if its alarm is new. */
   Applied raiseAlarm(String member) {
-    return done(alarms.add(member) ? List.of(member) : List.of());
+    return success(alarms.add(member) ? List.of(member) : List.of());
   }
 
-  /** Answers with the IDs whose alarms were active. */
+  /** Returns the IDs whose alarms were active. */
   Applied disarm() {
-    Applied result = done(alarms());
+    Applied result = success(alarms());
     alarms.clear();
     return result;
   }
@@ -246,7 +246,7 @@ public final class KvStore {
     revision++;
     set(key, value, lease, valueBytes);
     history.onRevision(revision);
-    return nothing();
+    return emptyResult();
   }
 
   private void set(String key, String value, long lease, int valueBytes) {
@@ -282,7 +282,7 @@ public final class KvStore {
     return (VERSION_BYTES + key.length() + (long) valueBytes) * 10 / 9;
   }
 
-  private Applied done(List<String> values) {
+  private Applied success(List<String> values) {
     return new Applied(Outcome.OK, values, revision, "");
   }
 

@@ -8,20 +8,20 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Leases as etcd 3.4 keeps them ({@code lease/lessor.go}): every member knows them, only the leader
- * lets them expire. It looks every 500 ms and revokes what is due by a proposal of its own; a new
- * leader first gives every lease its whole time again plus the election time-out.
+ * Manages leases as etcd 3.4 does ({@code lease/lessor.go}): every member stores them, but only the
+ * leader expires them, by proposing revocations every 500 ms. A new leader resets each lease to its
+ * full TTL plus the election timeout.
  */
 final class Lessor {
 
-  /** How often the leader looks for expired leases. */
+  /** How often the leader checks for expired leases. */
   static final long CHECK_INTERVAL_NANOS = 500 * SimTime.MILLISECOND;
 
   /** {@code expiredLeaseRetryInterval}. */
   private static final long RETRY_NANOS = 3 * SimTime.SECOND;
 
-  /** Half of {@code leaseRevokeRate}: no more are revoked at one look. */
-  static final int REVOKED_AT_ONCE_MAX = 500;
+  /** Half of {@code leaseRevokeRate}, because there are two checks per second. */
+  static final int MAX_REVOKES_PER_CHECK = 500;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -36,42 +36,40 @@ final class Lessor {
   }
 
   private final TreeMap<Long, Lease> leases = new TreeMap<>();
-  private final long leastTtlNanos;
+  private final long minTtlNanos;
   private boolean primary;
 
   /**
-   * Without leases.
+   * Creates a lessor without leases.
    *
    * @param electionTicks of one heartbeat interval each
    * @param tickNanos the heartbeat interval
    */
   Lessor(int electionTicks, long tickNanos) {
-    this.leastTtlNanos = leastTtl(electionTicks, tickNanos);
+    this.minTtlNanos = minTtl(electionTicks, tickNanos);
   }
 
   /**
-   * No lease is shorter than one and a half election time-outs, in whole seconds, so that an
-   * election alone lets none expire ({@code minTTL} in {@code etcdserver/server.go}, {@code
-   * minLeaseTTL} in {@code lessor.go}).
+   * The minimum TTL is 1.5 election timeouts, rounded up to seconds, so that an election alone
+   * expires no lease ({@code minTTL} in {@code etcdserver/server.go}, {@code minLeaseTTL} in {@code
+   * lessor.go}).
    */
-  private static long leastTtl(int electionTicks, long tickNanos) {
-    long leastNanos = 3L * electionTicks / 2 * tickNanos;
-    return (leastNanos + SimTime.SECOND - 1) / SimTime.SECOND * SimTime.SECOND;
+  private static long minTtl(int electionTicks, long tickNanos) {
+    long minNanos = 3L * electionTicks / 2 * tickNanos;
+    return (minNanos + SimTime.SECOND - 1) / SimTime.SECOND * SimTime.SECOND;
   }
 
-  /**
-   * A grant was applied; refused when the lease exists. Times are the node's own monotonic clock.
-   */
+  /** Applies a grant; false if the lease exists. Times are on the node's monotonic clock. */
   boolean grant(long id, long ttlNanos, long nowNanos) {
     if (leases.containsKey(id)) {
       return false;
     }
-    long ttl = Math.max(ttlNanos, leastTtlNanos);
+    long ttl = Math.max(ttlNanos, minTtlNanos);
     leases.put(id, new Lease(ttl, primary ? nowNanos + ttl : NEVER));
     return true;
   }
 
-  /** A keep-alive reached the leader; false if the lease is gone or has expired. */
+  /** Applies a keep-alive on the leader; false if the lease is missing or expired. */
   boolean renew(long id, long nowNanos) {
     Lease lease = leases.get(id);
     if (lease == null || !primary || lease.expiryNanos <= nowNanos) {
@@ -81,35 +79,35 @@ final class Lessor {
     return true;
   }
 
-  boolean holds(long id) {
+  boolean contains(long id) {
     return leases.containsKey(id);
   }
 
-  /** A revocation was applied; returns whether the lease existed. */
+  /** Applies a revocation; returns whether the lease existed. */
   boolean revoke(long id) {
     return leases.remove(id) != null;
   }
 
-  /** This member was elected: every lease lives {@code extendNanos} longer than its whole TTL. */
+  /** On election, resets every lease to its full TTL plus {@code extendNanos}. */
   void promote(long nowNanos, long extendNanos) {
     primary = true;
     leases.values().forEach(lease -> lease.expiryNanos = nowNanos + lease.ttlNanos + extendNanos);
   }
 
-  /** This member lost the leadership: nothing expires here any more. */
+  /** On loss of leadership, stops expiring leases. */
   void demote() {
     primary = false;
     leases.values().forEach(lease -> lease.expiryNanos = NEVER);
   }
 
   /**
-   * What the leader must revoke now, in the order of ids; each is named again only after {@link
-   * #RETRY_NANOS}, in case its revocation got lost, and the rest of too many at the next look.
+   * The leases to revoke now, in ID order and up to the limit per check. Each is returned again
+   * after {@link #RETRY_NANOS}, in case its revocation was lost.
    */
   List<Long> takeExpired(long nowNanos) {
     List<Long> due = new ArrayList<>();
     for (Map.Entry<Long, Lease> entry : leases.entrySet()) {
-      if (due.size() < REVOKED_AT_ONCE_MAX && entry.getValue().expiryNanos <= nowNanos) {
+      if (due.size() < MAX_REVOKES_PER_CHECK && entry.getValue().expiryNanos <= nowNanos) {
         due.add(entry.getKey());
         entry.getValue().expiryNanos = nowNanos + RETRY_NANOS;
       }
@@ -127,14 +125,14 @@ final class Lessor {
     return lease.expiryNanos == NEVER ? lease.ttlNanos : lease.expiryNanos - nowNanos;
   }
 
-  /** TTLs by lease id, for a snapshot. */
+  /** TTLs by lease ID, for a snapshot. */
   Map<Long, Long> ttls() {
     TreeMap<Long, Long> ttls = new TreeMap<>();
     leases.forEach((id, lease) -> ttls.put(id, lease.ttlNanos));
     return ttls;
   }
 
-  /** Takes over the leases of a snapshot. */
+  /** Replaces the leases with those of a snapshot. */
   void restore(Map<Long, Long> ttls) {
     leases.clear();
     ttls.forEach((id, ttl) -> leases.put(id, new Lease(ttl, NEVER)));

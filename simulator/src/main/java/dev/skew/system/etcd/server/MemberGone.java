@@ -3,7 +3,7 @@ package dev.skew.system.etcd.server;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.network.WireMessage;
 
-/** What a member's transport answers to one that was removed (rafthttp: 410 Gone). */
+/** The transport's response to a removed member (rafthttp: 410 Gone). */
 record MemberGone() implements WireMessage {
 
   @Override

@@ -6,16 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The number by which etcd knows a member, and shows it in metrics and status pages. */
+/** Computes the member IDs that etcd shows in metrics and status output. */
 public final class MemberId {
 
-  private static final String CLUSTER_TOKEN = "etcd-cluster"; // --initial-cluster-token by default
+  private static final String CLUSTER_TOKEN =
+      "etcd-cluster"; // the default of --initial-cluster-token
 
   private MemberId() {}
 
   /**
-   * In hexadecimal: what a member's peer URL and the cluster's token hash to ({@code
-   * membership.NewMember}), so that it is the same in every run.
+   * The hexadecimal hash of the member's peer URL and the cluster token ({@code
+   * membership.NewMember}), which is the same in every run.
    */
   public static String of(NodeId member) {
     return of(member, 0);

@@ -3,7 +3,7 @@ package dev.skew.system.etcd.server;
 import dev.skew.kernel.SimTime;
 
 /**
- * What rafthttp knows of one peer: whether it is active ({@code peer_status.go}), and the smoothed
+ * rafthttp's state for one peer: whether it is active ({@code peer_status.go}), and the smoothed
  * round-trip time of its prober ({@code probing_status.go}).
  */
 final class PeerHealth {
@@ -34,7 +34,7 @@ final class PeerHealth {
     return isActive() && activeSinceNanos <= nanos;
   }
 
-  /** A peer that was frozen now answers the probe that has been waiting in its socket. */
+  /** Marks the peer active; one that was paused now answers the probe that waited in its socket. */
   void activate(long nowNanos) {
     if (waitingSinceNanos != NEVER && nowNanos - waitingSinceNanos <= READ_TIMEOUT_NANOS) {
       delayNanos = WEIGHT * (double) (nowNanos - waitingSinceNanos);
@@ -44,14 +44,14 @@ final class PeerHealth {
     activeSinceNanos = nowNanos;
   }
 
-  /** A stream has ended. The result is whether the peer was active until now. */
+  /** Handles the end of a stream, and returns whether the peer was active. */
   boolean deactivate(long nowNanos) {
     if (isActive()) {
       activeSinceNanos = NEVER;
       inactiveSinceNanos = nowNanos;
       return true;
     }
-    // Only a frozen peer goes on accepting connections that then time out.
+    // Only a paused peer keeps accepting connections that then time out.
     boolean isFrozen = inactiveSinceNanos != NEVER && nowNanos - inactiveSinceNanos >= PROBE_NANOS;
     waitingSinceNanos = isFrozen ? nowNanos : NEVER;
     return false;

@@ -89,7 +89,7 @@ final class PeerTransport {
     return toGeneration == own.generation() || !countsTowardQuorum(message);
   }
 
-  /** The answer of a new member to these would be counted for the one that it replaced. */
+  /** A new member's response to these would be counted for the member that it replaced. */
   private static boolean countsTowardQuorum(RaftMessage message) {
     return message instanceof RaftMessage.VoteRequest
         || message instanceof RaftMessage.PreVoteRequest
@@ -134,7 +134,7 @@ final class PeerTransport {
     }
   }
 
-  /** A process that exits closes the stream to it. One that is frozen or cut off does not. */
+  /** A process that exits closes its stream, but a paused or partitioned one does not. */
   private boolean refusesConnections(NodeId peer) {
     if (!server.options().isDetailed()) {
       return false;

@@ -5,27 +5,27 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests that wait for an answer, each with the same time-out, so that the order of arrival is
- * that of the deadlines and one timer serves them all.
+ * Requests that wait for a result. All have the same timeout, so deadlines are in arrival order and
+ * one timer suffices.
  */
 final class PendingRequests {
 
-  /** How a request ends. */
+  /** Receives the outcome of a request. */
   interface Waiter {
 
     /** The request's command was applied here. */
     void onApplied(KvStore.Applied result);
 
-    /** The request time-out has passed. */
+    /** The request timeout has expired. */
     void onTimeout();
 
     /** The command was refused and will never be applied. */
     void onDropped();
 
-    /** Its client has gone, and its command was never handed in. */
-    void onCancelled();
+    /** The client canceled the request before its command was submitted. */
+    void onCanceled();
 
-    /** A digest of the client and its request's id. */
+    /** A digest of the client and its request ID. */
     long request();
   }
 
@@ -33,15 +33,15 @@ final class PendingRequests {
 
   private final SequenceMap<Pending> requests = new SequenceMap<>();
 
-  /** No request before this one waits. */
+  /** A lower bound on the IDs of pending requests. */
   private long oldest;
 
   private long newest;
 
   /**
-   * Notes a request.
+   * Adds a request.
    *
-   * @param id higher than any before it; so is its deadline
+   * @param id higher than all earlier IDs, with a deadline that is no earlier
    */
   void add(long id, long dueNanos, Waiter waiter) {
     if (requests.size() == 0) {
@@ -59,7 +59,7 @@ final class PendingRequests {
     return requests.size();
   }
 
-  /** How many wait for a request that meets a condition. */
+  /** Counts the pending requests that match a predicate. */
   int count(LongPredicate request) {
     int count = 0;
     for (Pending each : requests.values()) {
@@ -72,7 +72,7 @@ final class PendingRequests {
     return requests.get(id) != null;
   }
 
-  /** The id of the command that a client's request has become, or 0. */
+  /** The ID of the command for a client's request, or 0. */
   long idOf(long request) {
     if (requests.size() > 0) {
       for (long id = oldest; id <= newest; id++) {
@@ -85,7 +85,7 @@ final class PendingRequests {
     return 0;
   }
 
-  /** Removes and returns who waits for {@code id}. */
+  /** Removes and returns the waiter for {@code id}. */
   @Nullable Waiter remove(long id) {
     Pending removed = requests.remove(id);
     return removed == null ? null : removed.waiter();
@@ -103,7 +103,7 @@ final class PendingRequests {
     return first.dueNanos();
   }
 
-  /** Ends every request whose time-out has passed, oldest first. */
+  /** Times out all expired requests, oldest first. */
   void expire(long nowNanos) {
     while (nextDeadlineNanos() <= nowNanos) {
       Waiter waiter = remove(oldest);

@@ -6,9 +6,9 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposals that wait for a leader to be known: etcd's raft loop does not read its proposal channel
- * until then. A local one waits as long as its client does, one that a peer forwarded for ever,
- * which is how a write that its client saw fail can appear after a partition heals.
+ * Proposals that wait for a leader, because etcd's Raft loop does not read its proposal channel
+ * without one. Local proposals wait as long as their client, and forwarded ones indefinitely, so a
+ * write that failed for its client can commit after a partition heals.
  */
 final class ProposalQueue {
 
@@ -18,28 +18,28 @@ final class ProposalQueue {
   private static final long FORWARDED = -1;
   private static final int MIN_SWEEP_SIZE = 64;
 
-  private record Waiting(long id, RaftInput input) {}
+  private record QueuedProposal(long id, RaftInput input) {}
 
-  private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+  private final ArrayDeque<QueuedProposal> queue = new ArrayDeque<>();
   private int forwarded;
   private int sweepAtSize = MIN_SWEEP_SIZE;
 
   void addLocal(long id, RaftInput input) {
-    waiting.addLast(new Waiting(id, input));
+    queue.addLast(new QueuedProposal(id, input));
   }
 
   /** Drops the local proposals that {@link #poll} would skip, each time the queue has doubled. */
   void dropAbandoned(LongPredicate isWanted) {
-    if (waiting.size() >= sweepAtSize) {
-      waiting.removeIf(entry -> entry.id() != FORWARDED && !isWanted.test(entry.id()));
-      sweepAtSize = Math.max(MIN_SWEEP_SIZE, 2 * waiting.size());
+    if (queue.size() >= sweepAtSize) {
+      queue.removeIf(entry -> entry.id() != FORWARDED && !isWanted.test(entry.id()));
+      sweepAtSize = Math.max(MIN_SWEEP_SIZE, 2 * queue.size());
     }
   }
 
   void addForwarded(RaftInput input) {
     if (forwarded < MAX_FORWARDED) {
       forwarded++;
-      waiting.addLast(new Waiting(FORWARDED, input));
+      queue.addLast(new QueuedProposal(FORWARDED, input));
     }
   }
 
@@ -49,8 +49,8 @@ final class ProposalQueue {
    * @param isWanted whether a local request still waits for its answer
    */
   @Nullable RaftInput poll(LongPredicate isWanted) {
-    while (!waiting.isEmpty()) {
-      Waiting next = waiting.removeFirst();
+    while (!queue.isEmpty()) {
+      QueuedProposal next = queue.removeFirst();
       if (next.id() == FORWARDED) {
         forwarded--;
         return next.input();
@@ -63,8 +63,8 @@ final class ProposalQueue {
   }
 
   /** Whether a local proposal still waits here. */
-  boolean holds(long id) {
-    for (Waiting entry : waiting) {
+  boolean contains(long id) {
+    for (QueuedProposal entry : queue) {
       if (entry.id() == id) {
         return true;
       }
@@ -75,13 +75,13 @@ final class ProposalQueue {
   /** How many local proposals are still wanted. */
   int countLocal(LongPredicate isWanted) {
     int count = 0;
-    for (Waiting entry : waiting) {
+    for (QueuedProposal entry : queue) {
       count += entry.id() != FORWARDED && isWanted.test(entry.id()) ? 1 : 0;
     }
     return count;
   }
 
   int size() {
-    return waiting.size();
+    return queue.size();
   }
 }

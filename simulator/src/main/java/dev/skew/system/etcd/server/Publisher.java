@@ -90,7 +90,7 @@ final class Publisher implements PendingRequests.Waiter {
   }
 
   @Override
-  public void onCancelled() {
+  public void onCanceled() {
     throw new AssertionError("no client can cancel the publication");
   }
 

@@ -15,9 +15,9 @@ import dev.skew.world.raft.Snapshot;
 import java.util.List;
 
 /**
- * etcd's loop around the pure Raft core ({@code etcdserver/raft.go}). While the disk is busy the
- * core goes on taking input, and what it wants done waits for the next round; a leader's messages
- * leave beside its own write, a follower's after it.
+ * etcd's loop around the pure Raft core ({@code etcdserver/raft.go}). While the disk is busy, the
+ * core keeps accepting input and its effects wait for the next round; a leader sends messages in
+ * parallel with its write, and a follower after it.
  */
 final class RaftLoop {
 
@@ -76,7 +76,7 @@ final class RaftLoop {
     }
   }
 
-  /** Hands an input to the core and does what it asks for. */
+  /** Passes an input to the core and executes the effects. */
   void step(RaftInput input) {
     if (server.hasEnded()) {
       return;
@@ -94,7 +94,10 @@ final class RaftLoop {
     pump();
   }
 
-  /** A round's write is durable: a follower may now speak, and the next round may begin. */
+  /**
+   * Finishes a round whose write is durable, so that a follower can respond and the next round can
+   * start.
+   */
   void onSaved(Ready.Batch batch) {
     saving = false;
     server.backend().onWalSynced(context.nowNanos() - saveStartNanos);
@@ -109,7 +112,7 @@ final class RaftLoop {
     snapshotIfDue();
   }
 
-  /** What does not wait for the next round; false when the process ended. */
+  /** Executes an effect that does not wait for the next round; false if the process has exited. */
   private boolean perform(RaftEffect effect) {
     if (effect instanceof RaftEffect.Send
         || effect instanceof RaftEffect.Persist
@@ -123,18 +126,18 @@ final class RaftLoop {
     } else if (effect instanceof RaftEffect.SnapshotDue) {
       snapshotDue = true;
     } else if (effect instanceof RaftEffect.ConfigurationChanged changed) {
-      boolean wasMember = isMember; // one that joins reads of times before it did
+      boolean wasMember = isMember; // a joining member replays configurations that predate it
       isMember = changed.configuration().contains(context.self());
       if (wasMember && !isMember && isOwnRemoval()) {
         server.onRemoved();
       }
     } else if (effect instanceof RaftEffect.Panic panic) {
-      server.panic(server.options().isDetailed() ? inEtcdsWords(panic.reason()) : panic.reason());
+      server.panic(server.options().isDetailed() ? toEtcdMessage(panic.reason()) : panic.reason());
     }
     return !server.hasEnded();
   }
 
-  private static String inEtcdsWords(String panic) {
+  private static String toEtcdMessage(String panic) {
     return panic.replaceFirst(
         "commit index (\\d+) is beyond the last index (\\d+)",
         "tocommit($1) is out of range [lastIndex($2)]. Was the raft log corrupted, truncated, or lost?");
@@ -146,15 +149,15 @@ final class RaftLoop {
         || server.store().roster().generation(context.self()) > server.identity().generation();
   }
 
-  /** One round of etcd's loop after another, until there is nothing to do or the disk is busy. */
+  /** Runs rounds of etcd's loop until there is no work or the disk is busy. */
   private void pump() {
     if (pumping) {
-      return; // a step within a round, as applying brings about, leaves its wishes to that round
+      return; // a reentrant step, as from an apply, leaves its effects to the running loop
     }
     pumping = true;
     while (!server.hasEnded() && !saving && !ready.isEmpty()) {
       Ready.Batch batch = ready.take();
-      server.followLeadership();
+      server.updateLeadership();
       for (int i = 0; i < batch.reads().size(); i++) {
         RaftEffect.ReadReady read = batch.reads().get(i);
         requests.onReadReady(read.context(), read.index());
@@ -193,7 +196,7 @@ final class RaftLoop {
     }
   }
 
-  /** What remains of a round once it is on disk. */
+  /** Completes a round after its write. */
   private void finish(Ready.Batch batch) {
     if (!batch.sendsFirst()) {
       send(batch);
@@ -212,14 +215,14 @@ final class RaftLoop {
       RaftEffect.Send send = batch.messages().get(i);
       RaftMessage message = send.message();
       if (message instanceof RaftMessage.InstallSnapshot install) {
-        // etcd merges the newest state of its store into a snapshot as it leaves.
+        // etcd merges the latest state of its store into an outgoing snapshot.
         message = new RaftMessage.InstallSnapshot(install.term(), applier.currentSnapshot());
       }
       server.send(send.to(), message);
     }
   }
 
-  /** Takes a snapshot, and lets the log before it go but for what slow followers may need. */
+  /** Takes a snapshot and compacts the log, keeping the entries that slow followers may need. */
   private void snapshotIfDue() {
     if (!snapshotDue || server.hasEnded()) {
       return;

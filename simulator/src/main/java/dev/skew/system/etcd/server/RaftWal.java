@@ -14,17 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an etcd member's disk holds: the sum of its durable write-ahead log records. */
+/** The contents of an etcd member's disk: the result of all durable write-ahead log records. */
 public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
 
   /**
    * One record of the log.
    *
-   * @param hardState null when it did not change
-   * @param entries replace what stands at their indexes and everything after
-   * @param snapshot replaces all entries up to its index, and a log that contradicts it; null when
-   *     there is none
-   * @param keptEntries with a snapshot: how many entries before its index stay
+   * @param hardState null if unchanged
+   * @param entries replace the existing entries from their first index on
+   * @param snapshot replaces all entries up to its index, or the whole log if it conflicts; null
+   *     for none
+   * @param keptEntries with a snapshot, the number of entries before its index to retain
    */
   public record LogRecord(
       @Nullable HardState hardState,
@@ -42,7 +42,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
   }
 
   /**
-   * A copy of what is on a disk.
+   * A copy of a disk's contents.
    *
    * @param identity of the member that it was copied from
    */
@@ -50,8 +50,8 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
       Identity identity, HardState hardState, Snapshot snapshot, EntryList entries) {
 
     /**
-     * The data of a new cluster: what is known to be committed, and nobody but {@code voters}
-     * ({@code etcd --force-new-cluster} discards the entries behind the commit index, {@code
+     * The data of a new cluster: only the committed entries, with {@code voters} as its members
+     * ({@code etcd --force-new-cluster} discards the entries after the commit index, and {@code
      * etcdctl snapshot restore} has none).
      */
     public Backup ofNewCluster(int id, Configuration voters) {
@@ -70,7 +70,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
           EntryList.of(committed));
     }
 
-    /** The data of a member that joins the cluster of a leader whose data this is. */
+    /** Converts a leader's data into that of a joining follower. */
     public Backup ofFollower(NodeId leader) {
       HardState known = new HardState(hardState.term(), leader, hardState.commit());
       return new Backup(identity, known, snapshot, entries);
@@ -92,8 +92,8 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
     }
   }
 
-  /** How many entries that others took the place of are kept; WAL files are deleted some day. */
-  private static final int SUPERSEDED = 1 << 14;
+  /** The limit on retained overwritten entries, because old WAL files are eventually purged. */
+  private static final int MAX_SUPERSEDED = 1 << 14;
 
   private Identity identity = Identity.INITIAL;
   private final DatabaseFile file = new DatabaseFile();
@@ -102,7 +102,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
   private Snapshot snapshot;
   private final ArrayList<Entry> entries = new ArrayList<>();
 
-  /** A disk on which only the cluster's bootstrap was written. */
+  /** Creates a disk that holds only the bootstrap snapshot. */
   public RaftWal(Snapshot initial) {
     this.snapshot = initial;
     file.replaceWith(initial);
@@ -114,12 +114,12 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
       hardState = record.hardState();
     }
     if (record.snapshot() != null) {
-      take(record.snapshot(), record.keptEntries());
+      installSnapshot(record.snapshot(), record.keptEntries());
     }
-    append(record.entries()); // what came in the same round came after the snapshot
+    append(record.entries()); // entries of the same round follow the snapshot
   }
 
-  /** Which cluster's member it is. */
+  /** The ID of the member's cluster. */
   int cluster() {
     return identity.cluster();
   }
@@ -132,12 +132,12 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
     return file;
   }
 
-  /** All that a member would boot with. */
+  /** A copy of everything that the member boots from. */
   public Backup backup() {
     return new Backup(identity, hardState, snapshot, EntryList.of(entries));
   }
 
-  /** A new data directory: nothing is left of what was there. */
+  /** Replaces the whole data directory. */
   void restore(Backup backup, int generation) {
     identity = new Identity(backup.identity().cluster(), backup.identity().lineage(), generation);
     file.replaceWith(backup.snapshot());
@@ -149,8 +149,8 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
   }
 
   /**
-   * Every entry that was ever appended, oldest first, those too in whose place others stand now: a
-   * WAL is only ever appended to, and shows them ({@code etcd-dump-logs}).
+   * All appended entries, overwritten ones first, as {@code etcd-dump-logs} shows them in the
+   * append-only WAL.
    */
   public List<Entry> appended() {
     List<Entry> all = new ArrayList<>(superseded);
@@ -160,7 +160,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
 
   private void supersede(List<Entry> dropped) {
     for (Entry entry : dropped) {
-      if (superseded.size() == SUPERSEDED) {
+      if (superseded.size() == MAX_SUPERSEDED) {
         superseded.removeFirst();
       }
       superseded.addLast(entry);
@@ -175,14 +175,14 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
     return snapshot;
   }
 
-  /** The log that a member finds when it boots: the snapshot, and the entries after it. */
+  /** The log at boot: the snapshot and the entries after it. */
   RaftLog log() {
-    EntryList held = EntryList.of(entries);
-    if (held.isEmpty() || held.last().index() <= snapshot.index()) {
+    EntryList stored = EntryList.of(entries);
+    if (stored.isEmpty() || stored.last().index() <= snapshot.index()) {
       return RaftLog.startingAt(snapshot);
     }
     return RaftLog.of(
-        snapshot, held.skip((int) Math.max(0, snapshot.index() + 1 - held.first().index())));
+        snapshot, stored.skip((int) Math.max(0, snapshot.index() + 1 - stored.first().index())));
   }
 
   private void append(EntryList added) {
@@ -195,7 +195,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
     }
   }
 
-  private void take(Snapshot newer, long keptEntries) {
+  private void installSnapshot(Snapshot newer, long keptEntries) {
     snapshot = newer;
     if (!agreesWith(newer)) {
       supersede(entries);

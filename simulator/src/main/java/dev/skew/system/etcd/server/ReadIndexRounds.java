@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable reads in rounds, one at a time, as etcd 3.4's {@code linearizableReadLoop}: all that
- * arrive while a round runs wait for it to end and share the next. A round that nobody answers ends
- * after the request time-out and fails its readers.
+ * Batches linearizable reads in rounds, as etcd 3.4's {@code linearizableReadLoop} does: reads that
+ * arrive during a round share the next one. An unconfirmed round fails its readers after the
+ * request timeout.
  *
- * @param <R> what waits for a round
+ * @param <R> the type of reader
  */
 final class ReadIndexRounds<R> {
 
@@ -27,12 +27,12 @@ final class ReadIndexRounds<R> {
     waiting.add(reader);
   }
 
-  /** Whether nobody waits. */
+  /** Whether there are no readers. */
   boolean isIdle() {
     return !open && confirmed == null && waiting.isEmpty();
   }
 
-  /** Whether {@link #begin} may be called: readers wait and no round is under way. */
+  /** Whether {@link #begin} may be called: readers are waiting and no round is in flight. */
   boolean canBegin() {
     return !open && confirmed == null && !waiting.isEmpty();
   }
@@ -55,7 +55,7 @@ final class ReadIndexRounds<R> {
     }
   }
 
-  /** The readers that may be answered now that {@code appliedIndex} is applied, else none. */
+  /** Removes and returns the readers that can be served at {@code appliedIndex}. */
   List<R> takeServable(long appliedIndex) {
     Confirmed<R> current = confirmed;
     if (current == null || current.index() > appliedIndex) {
@@ -65,7 +65,7 @@ final class ReadIndexRounds<R> {
     return current.readers();
   }
 
-  /** The readers of an unanswered round, which fail; none when that round has ended. */
+  /** Removes and returns the readers of a timed-out round; empty if it has already ended. */
   List<R> takeTimedOut(long timedOutRound) {
     if (!open || timedOutRound != round) {
       return List.of();
@@ -76,7 +76,7 @@ final class ReadIndexRounds<R> {
     return readers;
   }
 
-  /** The readers of the round under way, when a new leader makes its answer worthless. */
+  /** Removes and returns the readers of the round in flight, which a leader change invalidates. */
   List<R> takeForLeaderChange() {
     return takeTimedOut(round);
   }

@@ -17,7 +17,7 @@ final class RevisionHistory {
 
   private static final int CHECKPOINTS = 512;
 
-  /** All that had been superseded at a revision. */
+  /** The running totals of superseded data at a revision. */
   private record Total(long revision, long bytes, long versions) {}
 
   private final ArrayDeque<Change> changes = new ArrayDeque<>();
@@ -73,12 +73,12 @@ final class RevisionHistory {
       }
       low = each;
     }
-    double share = (double) (revision - low.revision()) / (high.revision() - low.revision());
+    double fraction = (double) (revision - low.revision()) / (high.revision() - low.revision());
     compacted =
         new Total(
             revision,
-            low.bytes() + Math.round(share * (high.bytes() - low.bytes())),
-            low.versions() + Math.round(share * (high.versions() - low.versions())));
+            low.bytes() + Math.round(fraction * (high.bytes() - low.bytes())),
+            low.versions() + Math.round(fraction * (high.versions() - low.versions())));
     checkpoints.removeIf(each -> each.revision() <= revision);
     changes.removeIf(each -> each.revision() < revision);
     while (stride > 1 && (currentRevision - revision) / stride < CHECKPOINTS / 8) {

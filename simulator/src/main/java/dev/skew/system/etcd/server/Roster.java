@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the replicated state says about members besides the Raft configuration. Raft addresses
- * nodes, so a node that is removed and added again is told apart by its generation.
+ * The replicated member state besides the Raft configuration. Raft addresses nodes, so a generation
+ * distinguishes a node that was removed and added again.
  *
  * @param generations removals by node; never iterated
  * @param published the versions of the members that have started; never iterated

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Something that a member logs outside of Raft.
+ * An event that a member logs outside of Raft.
  *
  * @param peer the node or member ID that it concerns, if its type has one
  * @param value a duration, size or revision, if its type has one; for an unhealthy peer, 1 if it
  *     refuses connections
- * @param isPlainText whether it is worded as by the logger of etcd 3.4, which is not traced
+ * @param isPlainText whether to use the wording of etcd 3.4's logger; not traced
  */
 public record ServerEvent(NodeId node, Kind type, String peer, long value, boolean isPlainText)
     implements TraceEvent {

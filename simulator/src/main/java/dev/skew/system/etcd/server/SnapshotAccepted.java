@@ -3,7 +3,7 @@ package dev.skew.system.etcd.server;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.network.WireMessage;
 
-/** A member's transport took a whole snapshot in: the answer to the request that carried it. */
+/** The transport's acknowledgment of a fully received snapshot. */
 record SnapshotAccepted() implements WireMessage {
 
   @Override

@@ -22,7 +22,7 @@ final class StateMachine {
 
   void restore(Snapshot snapshot) {
     EtcdImage image = EtcdImage.of(snapshot);
-    store = image.thawStore();
+    store = image.copyStore();
     lessor.restore(image.leaseTtls());
     index = snapshot.index();
     term = snapshot.term();
@@ -39,14 +39,14 @@ final class StateMachine {
         && change.kind() == MembershipChange.Kind.REMOVE) {
       remove(change.node());
     }
-    return store.nothing();
+    return store.emptyResult();
   }
 
   void remove(NodeId member) {
     store.setRoster(store.roster().without(member));
   }
 
-  EtcdImage freeze(long fileBytes) {
+  EtcdImage image(long fileBytes) {
     return new EtcdImage(store.copy(), lessor.ttls(), fileBytes);
   }
 

@@ -5,14 +5,14 @@ import dev.skew.kernel.TraceFields;
 import dev.skew.world.raft.BallotBook.DoubleVote;
 import dev.skew.world.topology.NodeId;
 
-/** What becomes of a member of the consensus group that votes twice in a term. */
+/** Trace events about a member that votes twice in a term. */
 public sealed interface VoteEvent extends TraceEvent {
 
   /** The member that recorded it. */
   NodeId node();
 
-  /** A member has voted in a term, and tells another candidate that it votes for that one. */
-  record LieTold(NodeId node, NodeId peer, NodeId voted, long term) implements VoteEvent {
+  /** A member granted a second vote in a term. */
+  record VotedTwice(NodeId node, NodeId peer, NodeId voted, long term) implements VoteEvent {
 
     @Override
     public String kind() {
@@ -26,7 +26,7 @@ public sealed interface VoteEvent extends TraceEvent {
     }
   }
 
-  /** A member has two ballots of another one for one term. */
+  /** A member has proof that a peer voted twice in a term. */
   record Accused(NodeId node, DoubleVote proof) implements VoteEvent {
 
     @Override
@@ -41,7 +41,7 @@ public sealed interface VoteEvent extends TraceEvent {
     }
   }
 
-  /** A member that knew of the proof applied the change that removes the liar. */
+  /** A member that has the proof applied the removal of the Byzantine member. */
   record Expelled(NodeId node, NodeId peer) implements VoteEvent {
 
     @Override

@@ -1,6 +1,6 @@
 package dev.skew.system.host.exporter;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.host.OperatingSystem;
 import java.util.List;
@@ -10,5 +10,5 @@ interface Collector {
 
   List<Metric> metrics();
 
-  void collect(OperatingSystem host, Page page);
+  void collect(OperatingSystem host, MetricWriter page);
 }

@@ -1,6 +1,6 @@
 package dev.skew.system.host.exporter;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.host.Activity;
@@ -8,7 +8,7 @@ import dev.skew.world.host.OperatingSystem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** CPU time, load and pressure. The kernel is taken to spread work evenly over the CPUs. */
+/** CPU time, load and pressure, assuming that the kernel spreads work evenly over the CPUs. */
 final class CpuCollector implements Collector {
 
   private static final Metric CPU =
@@ -51,7 +51,7 @@ final class CpuCollector implements Collector {
   }
 
   @Override
-  public void collect(OperatingSystem host, Page page) {
+  public void collect(OperatingSystem host, MetricWriter page) {
     Activity activity = host.activity();
     double[] seconds = {
       activity.idleSeconds(),

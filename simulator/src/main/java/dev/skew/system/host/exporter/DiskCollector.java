@@ -1,6 +1,6 @@
 package dev.skew.system.host.exporter;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.host.Filesystem;
@@ -81,7 +81,7 @@ final class DiskCollector implements Collector {
   }
 
   @Override
-  public void collect(OperatingSystem host, Page page) {
+  public void collect(OperatingSystem host, MetricWriter page) {
     List<Filesystem> filesystems = host.storage().filesystems();
     for (int i = 0; i < mounts.size(); i++) {
       Filesystem each = filesystems.get(i);

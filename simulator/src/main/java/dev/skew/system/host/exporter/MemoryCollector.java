@@ -1,6 +1,6 @@
 package dev.skew.system.host.exporter;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.host.Memory;
 import dev.skew.world.host.OperatingSystem;
@@ -58,7 +58,7 @@ final class MemoryCollector implements Collector {
   }
 
   @Override
-  public void collect(OperatingSystem host, Page page) {
+  public void collect(OperatingSystem host, MetricWriter page) {
     Memory memory = host.memory();
     page.count(TOTAL, memory.totalBytes());
     page.count(AVAILABLE, memory.availableBytes());

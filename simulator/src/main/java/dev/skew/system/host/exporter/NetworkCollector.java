@@ -1,6 +1,6 @@
 package dev.skew.system.host.exporter;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.host.NetworkCounters;
@@ -81,7 +81,7 @@ final class NetworkCollector implements Collector {
   }
 
   @Override
-  public void collect(OperatingSystem host, Page page) {
+  public void collect(OperatingSystem host, MetricWriter page) {
     NetworkInterface nic = host.network();
     NetworkCounters counters = nic.counters();
     page.flag(UP, DEVICE, true);

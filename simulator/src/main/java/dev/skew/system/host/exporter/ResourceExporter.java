@@ -1,6 +1,6 @@
 package dev.skew.system.host.exporter;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -8,7 +8,7 @@ import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.world.host.OperatingSystem;
 import java.util.List;
 
-/** The part of node_exporter's page that describes a host's resources. */
+/** The node_exporter metrics that describe a host's resources. */
 public final class ResourceExporter implements Exporter {
 
   private static final Metric UNAME =
@@ -45,7 +45,7 @@ public final class ResourceExporter implements Exporter {
 
   @Override
   public void collect(MetricSink sink) {
-    Page page = new Page(sink);
+    MetricWriter page = new MetricWriter(sink);
     page.flag(UNAME, uname, true);
     for (Collector each : collectors) {
       if (sink.needsAny(each.metrics())) {

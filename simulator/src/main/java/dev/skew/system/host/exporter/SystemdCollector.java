@@ -1,6 +1,6 @@
 package dev.skew.system.host.exporter;
 
-import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.host.Neighbor;
@@ -34,7 +34,7 @@ final class SystemdCollector implements Collector {
   }
 
   @Override
-  public void collect(OperatingSystem host, Page page) {
+  public void collect(OperatingSystem host, MetricWriter page) {
     ServiceUnit unit = host.server().unit();
     collect(page, server, unit.state().label(), unit.restarts());
     for (Neighbor each : host.neighbors()) {
@@ -44,7 +44,7 @@ final class SystemdCollector implements Collector {
     }
   }
 
-  private static void collect(Page page, Unit unit, String state, int restarts) {
+  private static void collect(MetricWriter page, Unit unit, String state, int restarts) {
     for (int i = 0; i < STATES.size(); i++) {
       page.flag(STATE, unit.states().get(i), STATES.get(i).equals(state));
     }

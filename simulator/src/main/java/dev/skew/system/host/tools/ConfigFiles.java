@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The configuration files of a node's server. Root can change them, which is recorded. */
 public record ConfigFiles(Hosts hosts) implements FileSource {
 
-  /** What fits into a {@code chaos} line beside the other flags. */
+  /** The longest text that fits in a {@code chaos} line with the other flags. */
   public static final int MAX_ENCODED_LENGTH = 3_800;
 
   @Override
@@ -52,7 +52,7 @@ public record ConfigFiles(Hosts hosts) implements FileSource {
     return Optional.of(
         content.equals(file.text())
             ? Turn.print("")
-            : new Node(hosts, host, call).act(command + encoded));
+            : new Node(hosts, host, call).runChaos(command + encoded));
   }
 
   private List<ConfigFile> of(@Nullable NodeId host) {

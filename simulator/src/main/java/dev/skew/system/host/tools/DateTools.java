@@ -122,7 +122,7 @@ final class DateTools {
   private static Turn timedatectl(Node node, Arguments args) throws OptionException {
     TimeDaemon daemon = node.timeDaemon();
     boolean isActive = daemon != null && daemon.isRunning();
-    // systemd ignores the kernel's status flag, and looks only at its error bound.
+    // systemd ignores the kernel's status flag and checks only its error bound.
     String isSynchronized =
         daemon != null && daemon.timex().maxErrorNanos() < Timex.MAX_ERROR_NANOS ? "yes" : "no";
     String now = Dates.format(node.dateNanos(), "%a %F %T %Z");
@@ -167,7 +167,7 @@ final class DateTools {
         }
         yield daemon == null
             ? Turn.fail(1, "Failed to set ntp: NTP not supported")
-            : node.act(
+            : node.runChaos(
                 "time ntp --state " + (args.operand(1).matches("true|yes|on|1") ? "on" : "off"));
       }
       default ->

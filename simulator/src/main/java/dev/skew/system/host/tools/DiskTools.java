@@ -132,7 +132,7 @@ final class DiskTools {
               each.mountpoint());
       table.add(wanted.stream().map(cells::get).toArray(String[]::new));
     }
-    return table.upTo(wanted.size());
+    return table.render(wanted.size());
   }
 
   private static String percent(long used, long free) {
@@ -197,7 +197,7 @@ final class DiskTools {
     List<Long> totals = new ArrayList<>();
     Turn rows =
         du.each(
-            du.operandsOrHere(),
+            du.operandsOrCurrentDirectory(),
             "access",
             path -> {
               Map<String, Long> usage = usage(du, path);
@@ -221,7 +221,7 @@ final class DiskTools {
                               file ->
                                   amount(total(usage, file), isCount, args)
                                       + "\t"
-                                      + du.spelled(path, file))));
+                                      + du.displayPath(path, file))));
             });
     String total =
         args.has("-c")
@@ -231,7 +231,7 @@ final class DiskTools {
         answer -> Turn.done(answer.then(new ShellAnswer(total, "", answer.exitCode()))));
   }
 
-  /** What each file below a path uses by itself. */
+  /** The usage of each file below a path, excluding directory contents. */
   private static Map<String, Long> usage(FileCall du, String path) throws FileException {
     NodeId host = du.call().host();
     Function<VirtualFile, String> mount =

@@ -21,16 +21,17 @@ record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
     Turn run(FileCall call) throws OptionException;
   }
 
-  /** What a tool does with one operand. */
+  /** A tool's action on one operand. */
   @FunctionalInterface
   interface Action {
     Turn run(String path) throws FileException;
   }
 
-  static ToolSpec tool(String name, String about, String usage, Options options, Command command) {
+  static ToolSpec tool(
+      String name, String description, String usage, Options options, Command command) {
     return new ToolSpec(
             name,
-            about,
+            description,
             name + " " + usage + "\n",
             ToolSpec.EVERYWHERE,
             session ->
@@ -62,7 +63,7 @@ record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
     return files.find(call, path).orElseThrow(() -> VirtualFiles.notFound(call, path));
   }
 
-  List<String> operandsOrHere() {
+  List<String> operandsOrCurrentDirectory() {
     return args.operands().isEmpty() ? List.of(".") : args.operands();
   }
 
@@ -73,8 +74,8 @@ record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
     return args.operands();
   }
 
-  /** The path of a file below an operand, spelled from that operand. */
-  String spelled(String operand, VirtualFile file) {
+  /** The path of a file below an operand, with that operand as its prefix. */
+  String displayPath(String operand, VirtualFile file) {
     String rest = below(operand, file);
     return rest.isEmpty() ? operand : operand.replaceFirst("/+$", "") + rest;
   }

@@ -76,7 +76,7 @@ final class FileChanges {
           // The files of a spool directory have no names, so the shell leaves their pattern as it
           // is.
           String parent = path.replaceFirst("/\\*$", "");
-          if (!parent.equals(path) && isOfFault(rm, parent)) {
+          if (!parent.equals(path) && belongsToFault(rm, parent)) {
             return rm.files().remove(rm.call(), parent);
           }
           if (args.has("-f") && rm.files().find(rm.call(), path).isEmpty()) {
@@ -137,7 +137,7 @@ final class FileChanges {
           if (FileCall.isWithin(destination, source.path())) {
             throw new FileException("the target is the source, or inside it");
           }
-          if (isOfFault(tool, source.path())) {
+          if (belongsToFault(tool, source.path())) {
             throw new FileException(
                 "Operation not supported (this file can only be emptied or deleted)");
           }
@@ -185,10 +185,10 @@ final class FileChanges {
         .andThen(answer -> Turn.done(ShellAnswer.failure(0, note).then(answer)));
   }
 
-  private static boolean isOfFault(FileCall tool, String path) {
+  private static boolean belongsToFault(FileCall tool, String path) {
     NodeId host = tool.call().host();
     return host != null
-        && HostFiles.isOfFault(
+        && HostFiles.belongsToFault(
             tool.hosts().premises().operatingSystem(host), VirtualFiles.resolve(tool.call(), path));
   }
 }

@@ -56,7 +56,7 @@ final class FileListing {
   private FileListing() {}
 
   private static Turn ls(FileCall ls) {
-    List<String> operands = ls.operandsOrHere();
+    List<String> operands = ls.operandsOrCurrentDirectory();
     List<Named> plain = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (String path : operands) {

@@ -155,7 +155,7 @@ final class Find {
     long minDepth = args.number("-mindepth", 0);
     long maxDepth = args.number("-maxdepth", Long.MAX_VALUE);
     return find.each(
-        find.operandsOrHere(),
+        find.operandsOrCurrentDirectory(),
         "access",
         path -> {
           List<VirtualFile> found =
@@ -167,8 +167,10 @@ final class Find {
                               && find.depth(path, file) <= maxDepth)
                   .toList();
           List<VirtualFile> matched =
-              found.stream().filter(file -> matches(find, file, find.spelled(path, file))).toList();
-          List<String> paths = matched.stream().map(file -> find.spelled(path, file)).toList();
+              found.stream()
+                  .filter(file -> matches(find, file, find.displayPath(path, file)))
+                  .toList();
+          List<String> paths = matched.stream().map(file -> find.displayPath(path, file)).toList();
           boolean removesFiles =
               args.value("-type", "").equals("f")
                   && String.join(" ", command).matches("rm( -r?f)? \\{} .");
@@ -181,7 +183,7 @@ final class Find {
           String template = args.value("-printf", args.has("-print0") ? "%p\\0" : "%p\\n");
           String out =
               matched.stream()
-                  .map(file -> format(template, file, find.spelled(path, file)))
+                  .map(file -> format(template, file, find.displayPath(path, file)))
                   .collect(Collectors.joining());
           return Turn.done(new ShellAnswer(out, "", 0));
         });
@@ -199,7 +201,7 @@ final class Find {
               file ->
                   file.isDirectory()
                       && find.args().has("-type")
-                      && HostFiles.isOfFault(
+                      && HostFiles.belongsToFault(
                           find.hosts().premises().operatingSystem(host), file.path()))
           .forEach(file -> paths.add(file.path()));
     }

@@ -44,12 +44,12 @@ record HostFiles(Hosts hosts) implements FileSource {
           log(host, path, entry -> entry.identifier().equals(os.unit()), JournalEntry::serverLine));
     }
     for (DiskUsage each : os.storage().files()) {
-      // An entry can stand for many files, and is then a directory without a listing.
+      // An entry can represent many files, and is then a directory without a listing.
       boolean isFile = each.files() == 1 && each.path().matches(".*(/db|\\.[^/]+)");
       String owner =
           each.path().startsWith(os.storage().dataDirectory())
               ? os.unit()
-              : isOfFault(os, each.path()) ? "app" : "root";
+              : belongsToFault(os, each.path()) ? "app" : "root";
       files.add(
           new VirtualFile(
               each.path(),
@@ -81,12 +81,13 @@ record HostFiles(Hosts hosts) implements FileSource {
       return Optional.empty();
     }
     Node node = new Node(hosts, host, call);
-    if (!isAppend && isOfFault(node.os(), path)) {
+    if (!isAppend && belongsToFault(node.os(), path)) {
       if (!isFiller(node.os(), path) && !path.endsWith(".log")) {
         throw new FileException("Is a directory");
       }
       return Optional.of(
-          node.act(isFiller(node.os(), path) ? "host free-disk" : "host truncate --path " + path));
+          node.runChaos(
+              isFiller(node.os(), path) ? "host free-disk" : "host truncate --path " + path));
     }
     Filesystem filesystem = DiskTools.filesystemOf(node.os(), path);
     if (!text.isEmpty()
@@ -101,15 +102,15 @@ record HostFiles(Hosts hosts) implements FileSource {
   @Override
   public Optional<Turn> remove(Call call, String path) {
     NodeId host = call.host();
-    if (host == null || !isOfFault(hosts.premises().operatingSystem(host), path)) {
+    if (host == null || !belongsToFault(hosts.premises().operatingSystem(host), path)) {
       return Optional.empty();
     }
     Node node = new Node(hosts, host, call);
     return Optional.of(
-        node.act(isFiller(node.os(), path) ? "host free-disk" : "host remove --path " + path));
+        node.runChaos(isFiller(node.os(), path) ? "host free-disk" : "host remove --path " + path));
   }
 
-  static boolean isOfFault(OperatingSystem os, String path) {
+  static boolean belongsToFault(OperatingSystem os, String path) {
     return isFiller(os, path) || os.neighbors().stream().anyMatch(each -> each.owns(path));
   }
 

@@ -34,7 +34,7 @@ public final class HostTools {
               Probes.ALL,
               Sockets.ALL,
               Connections.ALL,
-              Inventory.ALL,
+              SystemInfoTools.ALL,
               Resolver.ALL,
               List.of(Systemctl.SERVICE),
               DateTools.ALL)

@@ -143,7 +143,7 @@ final class Interfaces {
       return Turn.fail(1, "ethtool: name the device eth0");
     }
     if (args.has("-r")) {
-      return node.act("host reset-nic");
+      return node.runChaos("host reset-nic");
     }
     NetworkInterface nic = node.os().network();
     NetworkCounters counters = nic.counters();

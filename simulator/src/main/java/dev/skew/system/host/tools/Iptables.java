@@ -111,7 +111,7 @@ record Iptables(Node node, Arguments args) {
       case "-F" ->
           chain.equals("FORWARD")
               ? Turn.print("")
-              : node.act(
+              : node.runChaos(
                   "firewall flush"
                       + (chain.isEmpty() ? "" : " --chain " + Chain.valueOf(chain).label()));
       case "-X" ->
@@ -161,7 +161,7 @@ record Iptables(Node node, Arguments args) {
     }
     return command.equals("-C")
         ? Turn.print("")
-        : node.act("firewall delete --chain " + chain.label() + " --rule " + found);
+        : node.runChaos("firewall delete --chain " + chain.label() + " --rule " + found);
   }
 
   private Turn add(Rule rule, int position) {
@@ -176,7 +176,7 @@ record Iptables(Node node, Arguments args) {
               + probability
               + " -j DROP");
     }
-    return node.act(
+    return node.runChaos(
         "firewall add --chain "
             + rule.chain().label()
             + (rule.source() == null ? "" : " --source " + rule.source())

@@ -94,7 +94,7 @@ record Journalctl(Node node, Arguments args) {
     return list();
   }
 
-  /** Boots are not numbered, so the previous one stands for all before the current one. */
+  /** Boots are not numbered, so the previous boot includes all earlier ones. */
   private boolean isEarlierBoot() {
     return args.has("-1") || args.value("-b", "").equals("-1");
   }

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param ports the client port first
  * @param aliases other names of its unit
- * @param logFiles where it writes what the journal also has
+ * @param logFiles the files that duplicate its journal entries
  */
 record KnownServer(List<Integer> ports, List<String> aliases, List<String> logFiles) {
 

@@ -138,7 +138,7 @@ record Lsof(Node node, Arguments args) {
         : neighbor(node, task).map(Neighbor::descriptors).orElse(0);
   }
 
-  /** What each descriptor of a process links to in {@code /proc}. */
+  /** The link target of each of a process's descriptors in {@code /proc}. */
   static IntFunction<String> targets(Node node, Task task) {
     IntFunction<Open> files = files(node, task);
     return descriptor -> {

@@ -30,7 +30,8 @@ record Node(Hosts hosts, NodeId id, Call call) {
   }
 
   /** Declares a tool that the bastion does not have. */
-  static ToolSpec tool(String name, String about, String usage, Options options, Command command) {
+  static ToolSpec tool(
+      String name, String description, String usage, Options options, Command command) {
     String forms =
         usage
             .lines()
@@ -38,7 +39,7 @@ record Node(Hosts hosts, NodeId id, Call call) {
             .collect(Collectors.joining());
     return new ToolSpec(
             name,
-            about,
+            description,
             forms.isEmpty() ? "ssh NODE " + name + "\n" : forms,
             ToolSpec.EVERYWHERE,
             session ->
@@ -67,7 +68,7 @@ record Node(Hosts hosts, NodeId id, Call call) {
     return hosts.premises().dateNanos(id);
   }
 
-  /** The time since an instant of the run. */
+  /** The time elapsed since a point in the run. */
   long ageNanos(long sinceNanos) {
     return Math.max(0, hosts.premises().nowNanos() - sinceNanos);
   }
@@ -87,7 +88,7 @@ record Node(Hosts hosts, NodeId id, Call call) {
   }
 
   /** Runs {@code chaos} commands on this node, and prints nothing if they succeed. */
-  Turn act(String... commands) {
+  Turn runChaos(String... commands) {
     return Acts.of(
         Stream.of(commands)
             .map(each -> "chaos " + each + " --nodes " + id)
@@ -100,7 +101,8 @@ record Node(Hosts hosts, NodeId id, Call call) {
   Turn hostCommand(String line) {
     try {
       FaultScript script =
-          FaultGrammar.parse(line, new FaultGrammar.Given(NodeSelector.named(id.name()), null));
+          FaultGrammar.parse(
+              line, new FaultGrammar.LineContext(NodeSelector.named(id.name()), null));
       return Acts.of(FaultGrammar.render(script), "", call.tool() + ": ");
     } catch (FaultSyntaxException e) {
       return Turn.fail(1, String.valueOf(e.getMessage()));

@@ -94,10 +94,10 @@ final class Probes {
   private Probes() {}
 
   private static ToolSpec tool(
-      String name, String about, String usage, Options options, Command command) {
+      String name, String description, String usage, Options options, Command command) {
     return new ToolSpec(
             name,
-            about,
+            description,
             "ssh NODE " + name + " " + usage + " OTHER\n",
             ToolSpec.EVERYWHERE,
             session ->
@@ -162,22 +162,22 @@ final class Probes {
   }
 
   private static Turn pingSummary(Series series) {
-    DoubleSummaryStatistics taken = series.statistics();
+    DoubleSummaryStatistics stats = series.statistics();
     String out =
         Text.format(
             "\n--- %s ping statistics ---\n%d packets transmitted, %d received, %s%% packet loss, time %dms\n",
             series.route().to(),
             series.count(),
-            taken.getCount(),
+            stats.getCount(),
             Text.format("%.4f", series.lossPercent()).replaceFirst("\\.?0{1,4}$", ""),
             series.interval().toMillis() * (series.count() - 1));
-    return taken.getCount() == 0
+    return stats.getCount() == 0
         ? Turn.done(new ShellAnswer(out + "\n", "", 1))
         : Turn.print(
             out
                 + Text.format(
                     "rtt min/avg/max/mdev = %.3f/%.3f/%.3f/%.3f ms",
-                    taken.getMin(), taken.getAverage(), taken.getMax(), series.deviation()));
+                    stats.getMin(), stats.getAverage(), stats.getMax(), series.deviation()));
   }
 
   /** With as many digits as iputils gives: three below a millisecond, fewer above. */
@@ -203,9 +203,9 @@ final class Probes {
         1,
         (sequence, echo) -> ShellAnswer.NOTHING,
         () -> {
-          DoubleSummaryStatistics taken = series.statistics();
+          DoubleSummaryStatistics stats = series.statistics();
           String row =
-              taken.getCount() == 0
+              stats.getCount() == 0
                   ? Text.format(
                       "  1.|-- %-25s 100.0 %5d    0.0   0.0   0.0   0.0   0.0",
                       "???", series.count())
@@ -215,9 +215,9 @@ final class Probes {
                       series.lossPercent(),
                       series.count(),
                       series.millis().get(series.millis().size() - 1),
-                      taken.getAverage(),
-                      taken.getMin(),
-                      taken.getMax(),
+                      stats.getAverage(),
+                      stats.getMin(),
+                      stats.getMax(),
                       series.deviation());
           return Turn.print(
               start

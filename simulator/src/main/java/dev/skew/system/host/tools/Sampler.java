@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** Runs the reports of one call with the operands {@code [SECONDS [COUNT]]}. */
 final class Sampler {
 
-  /** Stands in place of the time in the last report. */
+  /** Replaces the time in the last report. */
   static final String AVERAGE = "Average:";
 
   /** Without a count, the real tools run until they are interrupted. */

@@ -34,9 +34,9 @@ record Sar(Node node, Arguments args) {
   private static final String NONE = Text.UNKNOWN;
 
   /**
-   * One table. A cell is a text, a whole number or a double.
+   * One table, whose cells are strings, integers or doubles.
    *
-   * @param isGauge whether it shows the present state, so that its average is a mean of its rows
+   * @param isGauge whether it shows the current state, so that its average is the mean of its rows
    */
   private record Report(String titles, boolean isGauge, Function<Sample, List<Object>> cells) {}
 

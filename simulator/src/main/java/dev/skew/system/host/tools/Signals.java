@@ -177,7 +177,7 @@ final class Signals {
       return Turn.print("");
     }
     if (task.kind() == Task.Kind.SERVER) {
-      return node.act(
+      return node.runChaos(
           signal.equals("STOP")
               ? "node pause"
               : "unit kill --signal " + signal.toLowerCase(Locale.ROOT));
@@ -186,7 +186,7 @@ final class Signals {
       return Turn.fail(
           1, node.call().tool() + ": SIG" + signal + " to " + task.name() + " is not supported");
     }
-    return node.act(
+    return node.runChaos(
         task.kind() == Task.Kind.NEIGHBOR
             ? "host stop --process " + task.name()
             : "time ntp --state off");

@@ -78,7 +78,7 @@ final class SystemTools {
   private SystemTools() {}
 
   static Turn reboot(Node node) {
-    return node.act("host reboot");
+    return node.runChaos("host reboot");
   }
 
   private static String name(Call call) {

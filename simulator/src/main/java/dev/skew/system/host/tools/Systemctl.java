@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** {@code systemctl}, for the server, the time daemon and the processes of host faults. */
+/** {@code systemctl}, for the server, the NTP daemon and the processes of host faults. */
 record Systemctl(Node node, Arguments args) {
 
   private static final Options OPTIONS =
@@ -36,7 +36,7 @@ record Systemctl(Node node, Arguments args) {
           .values("-t --type", "--state", "-n --lines", "-p --property")
           .unsupported("-H --host --user -o --output -s --signal -f --force");
 
-  /** A job is polled this often, which covers systemd's timeout of 90 s for a stop. */
+  /** The maximum number of polls of a job, which covers systemd's stop timeout of 90 s. */
   private static final int JOB_POLLS = 1000;
 
   static final ToolSpec SPEC =
@@ -99,7 +99,7 @@ record Systemctl(Node node, Arguments args) {
                     || patterns.stream()
                         .anyMatch(pattern -> Text.matchesGlob(pattern, unit.service())))
         .forEach(unit -> table.add(unit.service(), "enabled", "enabled"));
-    return Turn.print(table.upTo(3));
+    return Turn.print(table.render(3));
   }
 
   /** Runbooks reset a unit before they start it, so this succeeds. */
@@ -187,7 +187,7 @@ record Systemctl(Node node, Arguments args) {
                 symbol, unit.service(), unit.service(), unit.active()));
     out.append(unit.isFailed() ? "" : " (" + unit.sub() + ")")
         .append(unit.result().isEmpty() ? "" : " (Result: " + unit.result() + ")");
-    // The start of a time daemon is not recorded.
+    // The start time of the NTP daemon is not recorded.
     unit.main()
         .filter(task -> task.kind() != Task.Kind.TIME_DAEMON)
         .ifPresent(
@@ -312,15 +312,15 @@ record Systemctl(Node node, Arguments args) {
     if (verb.equals("start") && !server.isDown()) {
       return Turn.print("");
     }
-    int life = server.life();
+    int incarnation = server.life();
     boolean wasUp = server.isUp();
     BooleanSupplier isPending =
         () ->
-            (wasUp && server.life() == life)
+            (wasUp && server.life() == incarnation)
                 || (!server.isUp() && server.unit().state() == ServiceUnit.State.ACTIVE)
                 || (server.isRestarting() && !server.unit().isBackingOff());
     boolean waits = node.hasCauses() && !args.has("--no-block");
-    return node.act("unit " + verb)
+    return node.runChaos("unit " + verb)
         .andThen(
             answer ->
                 answer.exitCode() == 0 && waits
@@ -346,14 +346,14 @@ record Systemctl(Node node, Arguments args) {
   private Turn changeTimeDaemon(String verb, Unit unit) {
     String start = "time ntp --state on";
     if (verb.equals("stop")) {
-      return node.act("time ntp --state off");
+      return node.runChaos("time ntp --state off");
     }
     if (verb.equals("restart") && unit.name().equals("ntp")) {
-      return node.act(start, "time ntp --state sync");
+      return node.runChaos(start, "time ntp --state sync");
     }
     return verb.equals("restart") && unit.isActive()
-        ? node.act(start, "time restart")
-        : node.act(start);
+        ? node.runChaos(start, "time restart")
+        : node.runChaos(start);
   }
 
   private Turn changeNeighbor(String verb, Unit unit) {
@@ -361,7 +361,7 @@ record Systemctl(Node node, Arguments args) {
       return Turn.print("");
     }
     return unit.isActive()
-        ? node.act("host " + verb + " --process " + unit.name())
+        ? node.runChaos("host " + verb + " --process " + unit.name())
         : Turn.fail(1, "systemctl: starting " + unit.service() + " again is not supported");
   }
 }

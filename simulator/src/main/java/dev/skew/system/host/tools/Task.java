@@ -68,11 +68,11 @@ record Task(
               server.usage().residentBytes(),
               node.ageNanos(server.startedNanos())));
     }
-    double share = Math.min(1, os.spec().cores() / Math.max(1, os.activity().running()));
+    double cpuFraction = Math.min(1, os.spec().cores() / Math.max(1, os.activity().running()));
     for (Neighbor each : os.neighbors()) {
       if (each.isProcess()) {
         long age = node.ageNanos(each.startedNanos());
-        double cpus = each.threads() * share;
+        double cpus = each.threads() * cpuFraction;
         tasks.add(
             new Task(
                 Kind.NEIGHBOR,

@@ -80,7 +80,7 @@ final class Tc {
       case "replace" -> node.hostCommand(replace);
       case "del", "delete" ->
           exists || !node.hasCauses()
-              ? node.act("qdisc delete")
+              ? node.runChaos("qdisc delete")
               : Turn.fail(2, "Error: Cannot delete qdisc with handle of zero.");
       default -> Turn.fail(1, "tc: expected qdisc show, add, change, replace or del, got " + verb);
     };

@@ -12,10 +12,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats of the host tools. */
+/** Formatting and parsing helpers for the host tools. */
 final class Text {
 
-  /** Stands in a column whose figure is not simulated. */
+  /** The placeholder for a value that is not simulated. */
   static final String UNKNOWN = "-";
 
   private Text() {}

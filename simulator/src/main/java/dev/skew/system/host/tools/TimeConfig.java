@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration file of a node's time daemon. Only its list of servers can be changed. */
+/** The configuration file of a node's NTP daemon, of which only the server list can be changed. */
 record TimeConfig(Hosts hosts) implements FileSource {
 
   private static final int MAX_SERVERS = 10;
@@ -59,7 +59,7 @@ record TimeConfig(Hosts hosts) implements FileSource {
     }
     return Optional.of(
         new Node(hosts, host, call)
-            .act(
+            .runChaos(
                 "time configure"
                     + (servers.isEmpty() ? "" : " --servers " + String.join(",", servers))));
   }

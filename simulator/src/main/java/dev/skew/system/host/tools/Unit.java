@@ -27,7 +27,7 @@ record Unit(
   private static final List<String> TIME_DAEMONS =
       List.of("ntp", "ntpd", "ntpsec", "chrony", "chronyd", "systemd-timesyncd");
 
-  /** By name. */
+  /** A node's units, sorted by name. */
   static List<Unit> list(Node node) {
     List<Task> tasks = Task.list(node);
     Function<String, Optional<Task>> task =
@@ -61,7 +61,10 @@ record Unit(
     return units;
   }
 
-  /** The server also answers to its role, and the time daemon to the names of the others. */
+  /**
+   * Finds a unit by name; the server also matches its role, and the NTP daemon the names of other
+   * NTP daemons.
+   */
   static Optional<Unit> named(Node node, String given) {
     String name = given.replaceFirst("\\.service$", "");
     return list(node).stream()

@@ -1,4 +1,4 @@
-/** Shell tools that show and remove what uses the resources of a host. */
+/** Shell tools that diagnose and repair a host's resource usage. */
 @NullMarked
 package dev.skew.system.host.tools;
 

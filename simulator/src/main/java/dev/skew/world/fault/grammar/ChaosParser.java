@@ -1,11 +1,11 @@
 package dev.skew.world.fault.grammar;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import dev.skew.world.fault.NodeSelector;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import dev.skew.world.fault.spi.Arguments;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Flag;
@@ -22,19 +22,19 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one {@code chaos} command by the table of {@link FaultTypes}. */
+/** Parses one {@code chaos} command according to {@link FaultTypes}. */
 final class ChaosParser {
 
   private final Words words;
-  private final Given given;
-  private final List<Mistake> mistakes;
-  private final int mistakesBefore;
+  private final LineContext context;
+  private final List<Mistake> errors;
+  private final int errorsBefore;
 
-  ChaosParser(Words words, Given given, List<Mistake> mistakes) {
+  ChaosParser(Words words, LineContext context, List<Mistake> errors) {
     this.words = words;
-    this.given = given;
-    this.mistakes = mistakes;
-    this.mistakesBefore = mistakes.size();
+    this.context = context;
+    this.errors = errors;
+    this.errorsBefore = errors.size();
   }
 
   Optional<FaultCommand> parse(Word chaos) {
@@ -43,36 +43,39 @@ final class ChaosParser {
       return Optional.empty();
     }
     Arguments arguments = arguments(verb);
-    refuseMissing(verb, arguments, chaos);
-    if (mistakes.size() > mistakesBefore) {
+    checkRequired(verb, arguments, chaos);
+    if (errors.size() > errorsBefore) {
       return Optional.empty();
     }
     try {
       return Optional.of(command(verb, arguments));
-    } catch (IllegalArgumentException wrong) {
-      mistake(chaos, verb.call() + ": " + wrong.getMessage());
+    } catch (IllegalArgumentException e) {
+      addError(chaos, verb.call() + ": " + e.getMessage());
       return Optional.empty();
     }
   }
 
-  private void mistake(Word word, String message) {
-    mistakes.add(new Mistake(word.offset(), message));
+  private void addError(Word word, String message) {
+    errors.add(new Mistake(word.offset(), message));
   }
 
   private @Nullable Verb<?> verb(Word chaos) {
     List<String> groups =
         FaultTypes.verbs().stream().map(ChaosParser::firstWord).distinct().toList();
     if (!words.hasNext()) {
-      mistake(chaos, "chaos requires a command; expected one of " + String.join(", ", groups));
+      addError(chaos, "chaos requires a command; expected one of " + String.join(", ", groups));
       return null;
     }
     Word first = words.next();
     List<Verb<?>> candidates = new ArrayList<>(FaultTypes.verbs());
     candidates.removeIf(verb -> !firstWord(verb).equals(first.text()));
     if (candidates.isEmpty()) {
-      mistake(
+      addError(
           first,
-          "unknown command \"chaos " + first.text() + "\"" + Nearest.hint(first.text(), groups));
+          "unknown command \"chaos "
+              + first.text()
+              + "\""
+              + Suggestions.hint(first.text(), groups));
       return null;
     }
     return candidates.get(0).group().isEmpty() ? candidates.get(0) : verb(first, candidates);
@@ -81,9 +84,9 @@ final class ChaosParser {
   private @Nullable Verb<?> verb(Word group, List<Verb<?>> candidates) {
     List<String> names = candidates.stream().map(Verb::name).toList();
     if (!words.hasNext() || words.peek().text().startsWith("--")) {
-      mistake(
+      addError(
           group,
-          "chaos " + group.text() + " requires a subcommand; expected one of " + listed(names));
+          "chaos " + group.text() + " requires a subcommand; expected one of " + join(names));
       return null;
     }
     Word name = words.next();
@@ -93,7 +96,7 @@ final class ChaosParser {
       }
     }
     String call = group.text() + " " + name.text();
-    mistake(name, "unknown command \"chaos " + call + "\"" + Nearest.hint(name.text(), names));
+    addError(name, "unknown command \"chaos " + call + "\"" + Suggestions.hint(name.text(), names));
     return null;
   }
 
@@ -101,7 +104,7 @@ final class ChaosParser {
     return verb.group().isEmpty() ? verb.name() : verb.group();
   }
 
-  private static String listed(List<String> names) {
+  private static String join(List<String> names) {
     return String.join(", ", names);
   }
 
@@ -130,13 +133,13 @@ final class ChaosParser {
       String name = equals < 0 ? word.text() : word.text().substring(0, equals);
       Flag<?> flag = flags.get(name);
       if (flag == null) {
-        unknown(verb, word, name, flags);
-        // Whoever mistypes a flag has not forgotten it.
-        Nearest.of(name, flags.keySet())
+        reportUnknown(verb, word, name, flags);
+        // Do not also report a misspelled flag as missing.
+        Suggestions.closest(name, flags.keySet())
             .map(flags::get)
-            .ifPresent(meant -> arguments.put(meant, Missing.VALUE));
+            .ifPresent(intended -> arguments.put(intended, Missing.VALUE));
       } else if (arguments.has(flag)) {
-        mistake(word, name + " is specified more than once");
+        addError(word, name + " is specified more than once");
         skipValue(flag, equals);
       } else {
         value(flag, word, equals).ifPresent(value -> arguments.put(flag, value));
@@ -145,17 +148,18 @@ final class ChaosParser {
     return arguments;
   }
 
-  private void unknown(Verb<?> verb, Word word, String name, Map<String, Flag<?>> flags) {
+  private void reportUnknown(Verb<?> verb, Word word, String name, Map<String, Flag<?>> flags) {
     if (!name.startsWith("--")) {
-      mistake(word, "unexpected argument \"" + name + "\"; " + verb.call() + " accepts only flags");
+      addError(
+          word, "unexpected argument \"" + name + "\"; " + verb.call() + " accepts only flags");
       return;
     }
     String hint =
         name.equals("--duration")
             ? ": it is a one-time action"
-            : Nearest.hint(name, List.copyOf(flags.keySet()));
-    mistake(word, verb.call() + " does not accept " + name + hint);
-    // What follows is taken for its value, so that one mistake is reported once.
+            : Suggestions.hint(name, List.copyOf(flags.keySet()));
+    addError(word, verb.call() + " does not accept " + name + hint);
+    // Skip its presumed value, so that the error is reported once.
     if (name.length() == word.text().length()
         && words.hasNext()
         && !words.peek().text().startsWith("--")) {
@@ -172,78 +176,78 @@ final class ChaosParser {
   private Optional<Object> value(Flag<?> flag, Word word, int equals) {
     if (flag.isSwitch()) {
       if (equals >= 0) {
-        mistake(word, "--" + flag.name() + " does not take a value");
+        addError(word, "--" + flag.name() + " does not take a value");
       }
       return Optional.of(true);
     }
     if (equals < 0
         && (!words.hasNext() || (!words.peek().quoted() && words.peek().text().startsWith("--")))) {
-      mistake(word, "--" + flag.name() + " requires a value: " + flag.value());
+      addError(word, "--" + flag.name() + " requires a value: " + flag.value());
       return Optional.of(Missing.VALUE);
     }
     Word source = equals < 0 ? words.next() : word;
     String text = equals < 0 ? source.text() : word.text().substring(equals + 1);
     try {
       return Optional.of(Objects.requireNonNull(flag.read().apply(text)));
-    } catch (IllegalArgumentException wrong) {
-      mistake(source, "--" + flag.name() + " " + wrong.getMessage());
+    } catch (IllegalArgumentException e) {
+      addError(source, "--" + flag.name() + " " + e.getMessage());
       return Optional.of(Missing.VALUE);
     }
   }
 
-  /** Stands for a value that was given but is wrong, so that it is not reported as absent too. */
+  /** Marks an invalid value, so that it is not also reported as missing. */
   private enum Missing {
     VALUE
   }
 
-  private void refuseMissing(Verb<?> verb, Arguments arguments, Word chaos) {
+  private void checkRequired(Verb<?> verb, Arguments arguments, Word chaos) {
     for (Verb.Binding<?, ?> binding : verb.bindings()) {
       Flag<?> flag = binding.flag();
       if (flag.fallback() == null && !arguments.has(flag)) {
-        mistake(
+        addError(
             chaos,
             verb.call() + " requires --" + flag.name() + " " + flag.value() + ": " + flag.help());
       }
     }
-    boolean named = names(verb, arguments);
-    if (verb.nodes() == Nodes.NEEDED && !named && given.nodes() == null) {
-      mistake(chaos, verb.call() + " requires --" + usage(verb.who()));
+    boolean hasNodes = specifiesNodes(verb, arguments);
+    if (verb.nodes() == Nodes.NEEDED && !hasNodes && context.nodes() == null) {
+      addError(chaos, verb.call() + " requires --" + usage(verb.who()));
     }
-    if (verb.nodes() == Nodes.NONE && given.nodes() != null) {
-      mistake(chaos, verb.call() + " does not apply to nodes; remove the \"nodes\" field");
+    if (verb.nodes() == Nodes.NONE && context.nodes() != null) {
+      addError(chaos, verb.call() + " does not apply to nodes; remove the \"nodes\" field");
     }
-    if (verb.nodes() != Nodes.NONE && named && given.nodes() != null) {
-      mistake(chaos, "nodes are set by both the command and the \"nodes\" field; remove one");
+    if (verb.nodes() != Nodes.NONE && hasNodes && context.nodes() != null) {
+      addError(chaos, "nodes are set by both the command and the \"nodes\" field; remove one");
     }
-    if (verb.lasts() && arguments.has(Verb.DURATION) && given.lasting() != null) {
-      mistake(chaos, "the duration is set by both --duration and the \"for\" field; remove one");
+    if (verb.lasts() && arguments.has(Verb.DURATION) && context.duration() != null) {
+      addError(chaos, "the duration is set by both --duration and the \"for\" field; remove one");
     }
-    if (!verb.lasts() && given.lasting() != null) {
-      mistake(chaos, verb.call() + " is a one-time action and does not take a duration");
+    if (!verb.lasts() && context.duration() != null) {
+      addError(chaos, verb.call() + " is a one-time action and does not take a duration");
     }
   }
 
-  private static String usage(Flag<NodeSelector> who) {
-    return who.name() + " " + who.value() + ": " + who.help();
+  private static String usage(Flag<NodeSelector> nodeFlag) {
+    return nodeFlag.name() + " " + nodeFlag.value() + ": " + nodeFlag.help();
   }
 
-  private static boolean names(Verb<?> verb, Arguments arguments) {
+  private static boolean specifiesNodes(Verb<?> verb, Arguments arguments) {
     return arguments.has(verb.who()) || arguments.has(Verb.ROLE) || arguments.has(Verb.REGION);
   }
 
   private FaultCommand command(Verb<?> verb, Arguments arguments) {
     Fault fault = verb.make().apply(arguments);
-    Duration lasting =
-        given.lasting() != null ? given.lasting() : arguments.getOrNull(Verb.DURATION);
+    Duration duration =
+        context.duration() != null ? context.duration() : arguments.getOrNull(Verb.DURATION);
     if (verb.nodes() == Nodes.NONE) {
-      return new FaultCommand(fault, NodeSelector.ALL, FaultCommand.Require.ANY, lasting);
+      return new FaultCommand(fault, NodeSelector.ALL, FaultCommand.Require.ANY, duration);
     }
-    return new FaultCommand(fault, nodes(verb, arguments), arguments.get(Verb.REQUIRE), lasting);
+    return new FaultCommand(fault, nodes(verb, arguments), arguments.get(Verb.REQUIRE), duration);
   }
 
   private NodeSelector nodes(Verb<?> verb, Arguments arguments) {
-    if (given.nodes() != null && !names(verb, arguments)) {
-      return given.nodes();
+    if (context.nodes() != null && !specifiesNodes(verb, arguments)) {
+      return context.nodes();
     }
     NodeSelector nodes = arguments.getOrNull(verb.who());
     nodes = nodes == null ? NodeSelector.ALL : nodes;

@@ -12,20 +12,20 @@ import dev.skew.world.fault.spi.Verb;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Writes commands in the form in which they are read back to equal ones. */
+/** Formats commands so that they parse back to equal ones. */
 final class CommandWriter {
 
   private CommandWriter() {}
 
   static String write(FaultScript script) {
     StringBuilder line = new StringBuilder();
-    Duration passed = Duration.ZERO;
+    Duration elapsed = Duration.ZERO;
     for (Step step : script.steps()) {
       line.append(line.isEmpty() ? "" : " && ");
-      if (!step.after().equals(passed)) {
-        line.append("sleep ").append(Quantities.duration(step.after().minus(passed)));
+      if (!step.after().equals(elapsed)) {
+        line.append("sleep ").append(Quantities.duration(step.after().minus(elapsed)));
         line.append(" && ");
-        passed = step.after();
+        elapsed = step.after();
       }
       line.append(write(step.command()));
     }
@@ -46,9 +46,9 @@ final class CommandWriter {
 
   private static void writeNodes(FaultCommand command, Verb<?> verb, StringBuilder line) {
     NodeSelector nodes = command.nodes();
-    NodeSelector absent = verb.who().fallback();
-    NodeSelector.Amount standard = absent == null ? Group.ALL : absent.amount();
-    if (verb.nodes() == Verb.Nodes.NEEDED || !nodes.amount().equals(standard)) {
+    NodeSelector defaultNodes = verb.who().fallback();
+    NodeSelector.Amount defaultAmount = defaultNodes == null ? Group.ALL : defaultNodes.amount();
+    if (verb.nodes() == Verb.Nodes.NEEDED || !nodes.amount().equals(defaultAmount)) {
       line.append(" --").append(verb.who().name()).append(' ');
       line.append(SelectorText.write(nodes.amount()));
     }

@@ -10,69 +10,69 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one grammar in which faults are written: {@code chaos ...} lines, and the host commands of a
- * runbook ({@code tc}, {@code iptables}, {@code date}, {@code ntpdate}). Nothing is executed.
+ * The grammar of fault commands: {@code chaos ...} lines, and the host commands of a runbook
+ * ({@code tc}, {@code iptables}, {@code date}, {@code ntpdate}). It executes nothing.
  */
 public final class FaultGrammar {
 
   private FaultGrammar() {}
 
   /**
-   * Reads a line: one command, or several joined by {@code &&}, with {@code sleep} between them.
+   * Parses a line: one command, or several joined by {@code &&} and {@code sleep}.
    *
-   * @throws FaultSyntaxException with everything that is wrong and what would be right
+   * @throws FaultSyntaxException with all errors and their fixes
    */
   public static FaultScript parse(String line) throws FaultSyntaxException {
-    return parse(line, Given.NOTHING);
+    return parse(line, LineContext.EMPTY);
   }
 
   /**
-   * Reads a line to which something was said beside it.
+   * Parses a line with settings that were specified outside it.
    *
-   * @throws FaultSyntaxException with everything that is wrong and what would be right
+   * @throws FaultSyntaxException with all errors and their fixes
    */
-  public static FaultScript parse(String line, Given given) throws FaultSyntaxException {
-    return new LineParser(line, given).parse();
+  public static FaultScript parse(String line, LineContext context) throws FaultSyntaxException {
+    return new LineParser(line, context).parse();
   }
 
   /**
-   * What is said beside a line; a line must not say it again.
+   * Settings specified outside a line, which the line must not repeat.
    *
-   * @param nodes on which nodes it runs: a host command cannot say it itself
-   * @param lasting how long its faults last
+   * @param nodes the target nodes, which a host command cannot specify
+   * @param duration the duration of its faults
    */
-  public record Given(@Nullable NodeSelector nodes, @Nullable Duration lasting) {
+  public record LineContext(@Nullable NodeSelector nodes, @Nullable Duration duration) {
 
-    public static final Given NOTHING = new Given(null, null);
+    public static final LineContext EMPTY = new LineContext(null, null);
   }
 
-  /** Writes a line that {@link #parse} reads back to an equal script. */
+  /** Formats a line that {@link #parse} reads back to an equal script. */
   public static String render(FaultScript script) {
     return CommandWriter.write(script);
   }
 
-  /** Writes one command, as {@code chaos network partition --nodes 40% --duration 1m}. */
+  /** Formats one command, such as {@code chaos network partition --nodes 40% --duration 1m}. */
   public static String render(FaultCommand command) {
     return CommandWriter.write(command);
   }
 
   /**
-   * Reads a selector as it stands after {@code --nodes}.
+   * Parses the value of {@code --nodes}.
    *
-   * @throws IllegalArgumentException with what would be right
+   * @throws IllegalArgumentException with the expected form
    */
   public static NodeSelector selector(String text) {
     return SelectorText.read(text);
   }
 
-  /** The help that a line asks for, if it holds {@code --help}. */
+  /** The help that a line requests with {@code --help}, if any. */
   public static Optional<String> helpFor(String line) {
-    return HelpText.askedBy(line);
+    return HelpText.requestedBy(line);
   }
 
   /**
-   * The help text of {@code chaos} (for an empty topic), of a group ({@code network}) or of a verb
-   * ({@code network partition}); for an unknown topic, says so and names the nearest.
+   * The help text of {@code chaos} (for an empty topic), a group ({@code network}) or a verb
+   * ({@code network partition}); for an unknown topic, an error with the nearest match.
    */
   public static String help(String topic) {
     return HelpText.of(topic);

@@ -1,6 +1,6 @@
 package dev.skew.world.fault.grammar;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.Verb;
@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Help, written from the table of {@link FaultTypes}. */
+/** Generates help from {@link FaultTypes}. */
 final class HelpText {
 
   static final String EXAMPLE = "try chaos network partition --nodes 40% --duration 60s";
@@ -19,7 +19,7 @@ final class HelpText {
 
   private HelpText() {}
 
-  static Optional<String> askedBy(String line) {
+  static Optional<String> requestedBy(String line) {
     List<String> words = List.of(line.strip().split("\\s+"));
     if (!words.contains("--help") && !words.contains("-h")) {
       return Optional.empty();
@@ -52,7 +52,7 @@ final class HelpText {
     return "Unknown command \"chaos "
         + wanted
         + "\""
-        + Nearest.hint(wanted, calls)
+        + Suggestions.hint(wanted, calls)
         + "\n\n"
         + overview();
   }
@@ -101,20 +101,20 @@ final class HelpText {
   private static String verb(Verb<?> verb) {
     StringBuilder text = new StringBuilder("Usage: ").append(verb.call());
     List<Flag<?>> flags = ChaosParser.flags(verb);
-    text.append(flags.isEmpty() ? "" : " FLAGS").append("\n\n").append(capital(verb.summary()));
+    text.append(flags.isEmpty() ? "" : " FLAGS").append("\n\n").append(capitalize(verb.summary()));
     text.append(".\n").append(flags.isEmpty() ? "" : "\n");
     for (Flag<?> flag : flags) {
-      text.append(row("--" + flag.name() + " " + flag.value(), flag.help() + standard(flag)));
+      text.append(row("--" + flag.name() + " " + flag.value(), flag.help() + defaultSuffix(flag)));
     }
     return text.toString();
   }
 
-  private static <T> String standard(Flag<T> flag) {
+  private static <T> String defaultSuffix(Flag<T> flag) {
     if (flag.isSwitch() || flag.fallback() == null) {
       return "";
     }
-    String written = flag.write().apply(flag.fallback());
-    return written.isEmpty() ? "" : " (default: " + written + ")";
+    String formatted = flag.write().apply(flag.fallback());
+    return formatted.isEmpty() ? "" : " (default: " + formatted + ")";
   }
 
   private static String row(String left, String right) {
@@ -124,7 +124,7 @@ final class HelpText {
     return "  " + left + " ".repeat(FLAG_WIDTH - left.length()) + right + "\n";
   }
 
-  private static String capital(String text) {
+  private static String capitalize(String text) {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 }

@@ -1,11 +1,11 @@
 package dev.skew.world.fault.grammar;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import dev.skew.world.fault.NodeSelector;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.Words;
 import dev.skew.world.fault.spi.Words.Word;
@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the commands that a runbook types on a node itself; each becomes the fault that it is. */
-record HostParser(Words words, Given given, List<Mistake> mistakes) {
+/** Parses the commands that a runbook runs on a node into the equivalent faults. */
+record HostParser(Words words, LineContext context, List<Mistake> errors) {
 
   static final Map<String, Function<Words, List<Fault>>> COMMANDS = new LinkedHashMap<>();
 
@@ -31,15 +31,15 @@ record HostParser(Words words, Given given, List<Mistake> mistakes) {
     if (command == null) {
       List<String> known = new java.util.ArrayList<>(List.of("chaos"));
       known.addAll(COMMANDS.keySet());
-      mistakes.add(
+      errors.add(
           new Mistake(
               name.offset(),
-              "unknown command \"" + name.text() + "\"" + Nearest.hint(name.text(), known)));
+              "unknown command \"" + name.text() + "\"" + Suggestions.hint(name.text(), known)));
       return List.of();
     }
-    NodeSelector nodes = given.nodes();
+    NodeSelector nodes = context.nodes();
     if (nodes == null) {
-      mistakes.add(
+      errors.add(
           new Mistake(
               name.offset(),
               name.text()
@@ -47,15 +47,18 @@ record HostParser(Words words, Given given, List<Mistake> mistakes) {
                   + " nodes: 20%"));
     }
     try {
-      NodeSelector on = nodes == null ? NodeSelector.ALL : nodes;
-      return command.apply(words).stream().map(fault -> on(fault, on, given.lasting())).toList();
-    } catch (IllegalArgumentException wrong) {
-      mistakes.add(new Mistake(name.offset(), name.text() + ": " + wrong.getMessage()));
+      NodeSelector targets = nodes == null ? NodeSelector.ALL : nodes;
+      return command.apply(words).stream()
+          .map(fault -> toCommand(fault, targets, context.duration()))
+          .toList();
+    } catch (IllegalArgumentException e) {
+      errors.add(new Mistake(name.offset(), name.text() + ": " + e.getMessage()));
       return List.of();
     }
   }
 
-  private static FaultCommand on(Fault fault, NodeSelector nodes, @Nullable Duration lasting) {
-    return new FaultCommand(fault, nodes, FaultCommand.Require.ANY, lasting);
+  private static FaultCommand toCommand(
+      Fault fault, NodeSelector nodes, @Nullable Duration duration) {
+    return new FaultCommand(fault, nodes, FaultCommand.Require.ANY, duration);
   }
 }

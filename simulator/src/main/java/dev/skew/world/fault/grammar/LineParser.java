@@ -6,46 +6,46 @@ import dev.skew.world.fault.FaultScript.Step;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import dev.skew.world.fault.Quantities;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import dev.skew.world.fault.spi.Words;
 import dev.skew.world.fault.spi.Words.Word;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads one line: commands joined by {@code &&}, collecting everything that is wrong. */
+/** Parses one line of commands joined by {@code &&}, collecting all errors. */
 final class LineParser {
 
   private static final int MAX_LENGTH = 4_096;
-  private static final Duration LONGEST_SLEEP = Duration.ofDays(1);
+  private static final Duration MAX_SLEEP = Duration.ofDays(1);
 
   private final String line;
-  private final Given given;
-  private final List<Mistake> mistakes = new ArrayList<>();
+  private final LineContext context;
+  private final List<Mistake> errors = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
-  private Duration passed = Duration.ZERO;
+  private Duration elapsed = Duration.ZERO;
 
-  LineParser(String line, Given given) {
+  LineParser(String line, LineContext context) {
     this.line = line;
-    this.given = given;
+    this.context = context;
   }
 
   FaultScript parse() throws FaultSyntaxException {
     if (line.length() > MAX_LENGTH) {
-      mistakes.add(
+      errors.add(
           new Mistake(
               0,
               "a line must be at most %d characters, got %d".formatted(MAX_LENGTH, line.length())));
-      throw new FaultSyntaxException(mistakes);
+      throw new FaultSyntaxException(errors);
     }
-    for (List<Word> command : commands(Words.split(line, mistakes))) {
+    for (List<Word> command : commands(Words.split(line, errors))) {
       parseCommand(Words.of(command));
     }
-    if (mistakes.isEmpty() && steps.isEmpty()) {
-      mistakes.add(new Mistake(0, "missing command; " + HelpText.EXAMPLE));
+    if (errors.isEmpty() && steps.isEmpty()) {
+      errors.add(new Mistake(0, "missing command; " + HelpText.EXAMPLE));
     }
-    if (!mistakes.isEmpty()) {
-      throw new FaultSyntaxException(mistakes);
+    if (!errors.isEmpty()) {
+      throw new FaultSyntaxException(errors);
     }
     return new FaultScript(steps);
   }
@@ -56,7 +56,7 @@ final class LineParser {
     for (Word word : words) {
       if (word.is("&&")) {
         if (current.isEmpty()) {
-          mistakes.add(new Mistake(word.offset(), "&& requires a command on each side"));
+          errors.add(new Mistake(word.offset(), "&& requires a command on each side"));
         }
         commands.add(current);
         current = new ArrayList<>();
@@ -72,44 +72,44 @@ final class LineParser {
   private void parseCommand(Words words) {
     words.skip("sudo");
     if (!words.hasNext()) {
-      mistakes.add(new Mistake(words.offset(), "sudo requires a command"));
+      errors.add(new Mistake(words.offset(), "sudo requires a command"));
       return;
     }
     Word name = words.next();
     if (name.is("sleep")) {
       sleep(words, name);
     } else if (name.is("chaos")) {
-      new ChaosParser(words, given, mistakes).parse(name).ifPresent(this::add);
+      new ChaosParser(words, context, errors).parse(name).ifPresent(this::add);
     } else {
-      List<FaultCommand> commands = new HostParser(words, given, mistakes).parse(name);
+      List<FaultCommand> commands = new HostParser(words, context, errors).parse(name);
       commands.forEach(this::add);
     }
   }
 
   private void add(FaultCommand command) {
-    steps.add(new Step(passed, command));
+    steps.add(new Step(elapsed, command));
   }
 
   private void sleep(Words words, Word name) {
     if (!words.hasNext()) {
-      mistakes.add(
+      errors.add(
           new Mistake(name.offset(), "sleep requires a duration, such as sleep 1 or sleep 500ms"));
       return;
     }
     Word time = words.next();
-    // As coreutils have it: a bare number is in seconds.
+    // As in coreutils, a bare number is in seconds.
     boolean bare = !time.text().isEmpty() && Character.isDigit(lastOf(time.text()));
     try {
       Duration pause = Quantities.duration(bare ? time.text() + "s" : time.text());
-      if (pause.compareTo(LONGEST_SLEEP) > 0) {
+      if (pause.compareTo(MAX_SLEEP) > 0) {
         throw new IllegalArgumentException("must be at most 1d, got " + time.text());
       }
-      passed = passed.plus(pause);
-    } catch (IllegalArgumentException wrong) {
-      mistakes.add(new Mistake(time.offset(), "sleep " + wrong.getMessage()));
+      elapsed = elapsed.plus(pause);
+    } catch (IllegalArgumentException e) {
+      errors.add(new Mistake(time.offset(), "sleep " + e.getMessage()));
     }
     if (words.hasNext()) {
-      mistakes.add(new Mistake(words.offset(), "sleep takes exactly one argument"));
+      errors.add(new Mistake(words.offset(), "sleep takes exactly one argument"));
     }
   }
 

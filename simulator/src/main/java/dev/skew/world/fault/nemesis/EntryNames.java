@@ -4,7 +4,7 @@ import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.grammar.FaultGrammar;
 
-/** Names for timeline entries that have none of their own: what they say. */
+/** Derives names for unnamed timeline entries from their time and commands. */
 final class EntryNames {
 
   private EntryNames() {}

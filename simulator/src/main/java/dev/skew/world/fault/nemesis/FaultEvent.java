@@ -8,13 +8,13 @@ import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
-/** What the nemesis leaves in the trace. */
+/** A trace event of the nemesis. */
 public sealed interface FaultEvent extends TraceEvent {
 
   /** The timeline entry's name, or the operator's command id. */
   String entry();
 
-  /** What was done, or was to be done. */
+  /** The command that was executed or attempted. */
   FaultCommand command();
 
   /** The command as an operator types it. */
@@ -22,7 +22,7 @@ public sealed interface FaultEvent extends TraceEvent {
     return FaultGrammar.render(command());
   }
 
-  /** A fault began on the nodes that were chosen. */
+  /** A fault started on the selected nodes. */
   record Injected(String entry, FaultCommand command, List<NodeId> nodes) implements FaultEvent {
 
     public Injected {
@@ -40,7 +40,7 @@ public sealed interface FaultEvent extends TraceEvent {
     }
   }
 
-  /** A fault ended, by itself or because someone ended it. */
+  /** A fault expired or was cleared. */
   record Cleared(String entry, FaultCommand command, List<NodeId> nodes) implements FaultEvent {
 
     public Cleared {
@@ -58,7 +58,7 @@ public sealed interface FaultEvent extends TraceEvent {
     }
   }
 
-  /** A command could not be carried out. */
+  /** A command was rejected. */
   record Refused(String entry, FaultCommand command, Reason cause) implements FaultEvent {
 
     public Refused(String entry, FaultCommand command, String reason) {
@@ -81,9 +81,9 @@ public sealed interface FaultEvent extends TraceEvent {
   }
 
   /**
-   * What the tool said with which an operator acted.
+   * The tool's response to an operator action.
    *
-   * @param done whether it did what it was told
+   * @param done whether the action succeeded
    */
   record Answered(String entry, FaultCommand command, boolean done, Reason reply)
       implements FaultEvent {

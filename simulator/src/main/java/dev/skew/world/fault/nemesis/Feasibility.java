@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells before a run what no run could carry out. */
+/** Finds, before a run, the commands that no run could execute. */
 public final class Feasibility {
 
   private Feasibility() {}
@@ -34,8 +34,8 @@ public final class Feasibility {
     try {
       return FaultTypes.of(command.fault())
           .runPreflight(command.fault(), choices.of(command), choices);
-    } catch (SelectionRefusedException refused) {
-      return Optional.of(refused.reason());
+    } catch (SelectionRefusedException e) {
+      return Optional.of(e.reason());
     }
   }
 }

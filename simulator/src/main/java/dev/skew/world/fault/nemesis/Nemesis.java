@@ -18,31 +18,30 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Carries a timeline of faults out, and whatever an operator injects beside it.
+ * Executes a timeline of faults, and the commands that an operator injects.
  *
- * <p>Every entry draws from a stream of its own, named by what the entry says and not by its place
- * in the file, so that one more entry changes no other: until the new one begins, a run is equal to
- * the bit.
+ * <p>Each entry has its own random stream, named by its content rather than its position. Adding an
+ * entry therefore changes no other, and the run is bit-identical until the new one starts.
  */
 public final class Nemesis {
 
   private final EventQueue queue;
   private final Seed seed;
   private final FaultTargets targets;
-  private final FaultsInForce inForce;
+  private final FaultTracker tracker;
   private final Map<String, Integer> injected = new HashMap<>();
 
   public Nemesis(EventQueue queue, Trace trace, Seed seed, FaultTargets targets) {
     this.queue = queue;
     this.seed = seed;
     this.targets = targets;
-    this.inForce = new FaultsInForce(queue, trace, targets);
+    this.tracker = new FaultTracker(queue, trace, targets);
   }
 
-  /** Puts a timeline into the queue; to be called once, at the start of the run. */
+  /** Schedules a timeline; call it once, at the start of the run. */
   public void schedule(List<TimelineEntry> timeline) {
     for (PlannedEntry planned : PlannedEntry.of(timeline, seed)) {
-      scheduleOccurrence(new Occurrence(planned, planned.beginsNanos(), 0));
+      scheduleOccurrence(new Occurrence(planned, planned.startNanos(), 0));
     }
   }
 
@@ -67,52 +66,49 @@ public final class Nemesis {
   }
 
   /**
-   * Runs an operator's line now. What is chosen by chance depends on the seed, the instant and the
-   * line, so that one more command, or one fewer, changes no other.
+   * Runs an operator's line now. Random choices depend only on the seed, the time and the line, so
+   * adding or removing a command changes no other.
    *
    * @param id unique within the run; names the command in the trace
-   * @return the nodes that the line's first command has chosen; none when there is no such choice,
-   *     of which nothing is left then but that it was refused
+   * @return the nodes that the first command selected; empty if the selection is impossible, in
+   *     which case only the rejection is recorded
    */
   public List<NodeId> inject(String id, FaultScript line) {
     FaultScript script = effective(line);
-    String said = queue.nowNanos() + " " + FaultGrammar.render(script);
-    int twin = injected.merge(said, 1, Integer::sum);
-    Choices choices = choices(seed.fork("command", said + " #" + twin).random());
+    String key = queue.nowNanos() + " " + FaultGrammar.render(script);
+    int ordinal = injected.merge(key, 1, Integer::sum);
+    Choices choices = choices(seed.fork("command", key + " #" + ordinal).random());
     FaultCommand first = script.steps().get(0).command();
     List<NodeId> chosen;
     try {
       chosen = choices.of(first);
-    } catch (SelectionRefusedException refused) {
-      inForce.refused(id, first, refused.reason());
+    } catch (SelectionRefusedException e) {
+      tracker.recordRejection(id, first, e.reason());
       return List.of();
     }
     runSteps(id, script, choices);
     return chosen;
   }
 
-  /** What is in force now, in the order of injection. */
+  /** The active faults, in the order of injection. */
   public List<Injection> active() {
-    return inForce.list();
+    return tracker.list();
   }
 
-  /** Everything that was begun, ended or refused so far, in that order of time. */
-  public List<Deed> deeds() {
-    return inForce.deeds();
+  /** All injections, ends and rejections so far, in time order. */
+  public List<FaultAuditEntry> auditLog() {
+    return tracker.auditLog();
   }
 
-  /**
-   * Whether a fault is in force now. What is done at once, as a clock that was set, is not: it has
-   * no end that anybody could wait for.
-   */
-  public boolean isDisturbing() {
-    return inForce.disturbs();
+  /** Whether a disruptive fault is active. A one-time action, such as a clock step, never is. */
+  public boolean isDisrupting() {
+    return tracker.hasDisruptiveFault();
   }
 
-  /** The same, where what an operator does against faults is none. */
-  public boolean isFaultInForce() {
+  /** The same, ignoring remediations. */
+  public boolean isFaultActive() {
     return active().stream()
-        .filter(Injection::disturbs)
+        .filter(Injection::isDisruptive)
         .anyMatch(each -> !each.command().fault().isRemedy());
   }
 
@@ -143,13 +139,13 @@ public final class Nemesis {
 
   private void runStep(String name, FaultCommand command, Choices choices) {
     try {
-      inForce.begin(name, command, choices);
-    } catch (SelectionRefusedException refused) {
-      inForce.refused(name, command, refused.reason());
+      tracker.start(name, command, choices);
+    } catch (SelectionRefusedException e) {
+      tracker.recordRejection(name, command, e.reason());
     }
   }
 
-  /** One of an entry's beginnings. */
+  /** One execution of an entry. */
   private record Occurrence(PlannedEntry planned, long dueNanos, int count) {
 
     Occurrence next(long nextDueNanos) {

@@ -10,24 +10,24 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A timeline entry as the run of a certain seed has it.
+ * A timeline entry resolved for one seed.
  *
- * @param name of its stream of chance and in its trace events; unique within its timeline
- * @param stream from which it draws everything
- * @param beginsNanos when it begins for the first time, drawn from its window
+ * @param name names its random stream and trace events; unique within its timeline
+ * @param stream the source of all its randomness
+ * @param startNanos its first start time, drawn from its window
  */
-public record PlannedEntry(TimelineEntry entry, String name, Seed stream, long beginsNanos) {
+public record PlannedEntry(TimelineEntry entry, String name, Seed stream, long startNanos) {
 
   /** The entries that run with a seed, in the order of the timeline. */
   public static List<PlannedEntry> of(List<TimelineEntry> timeline, Seed seed) {
-    Map<String, Integer> twins = new HashMap<>();
+    Map<String, Integer> nameCounts = new HashMap<>();
     List<PlannedEntry> planned = new ArrayList<>();
     String cause = cause(timeline, seed).orElse("");
     for (TimelineEntry entry : timeline) {
       String name = EntryNames.of(entry);
-      int twin = twins.merge(name, 1, Integer::sum);
+      int ordinal = nameCounts.merge(name, 1, Integer::sum);
       if (entry.cause().isEmpty() || entry.cause().equals(cause)) {
-        planned.add(planned(entry, twin == 1 ? name : name + " #" + twin, seed));
+        planned.add(planned(entry, ordinal == 1 ? name : name + " #" + ordinal, seed));
       }
     }
     return planned;
@@ -63,22 +63,22 @@ public record PlannedEntry(TimelineEntry entry, String name, Seed stream, long b
     Seed stream = seed.fork("timeline", name);
     long from = entry.window().from().toNanos();
     long width = entry.window().to().toNanos() - from;
-    long begins = width == 0 ? from : from + stream.fork("window", "").random().nextLong(width + 1);
-    return new PlannedEntry(entry, name, stream, begins);
+    long start = width == 0 ? from : from + stream.fork("window", "").random().nextLong(width + 1);
+    return new PlannedEntry(entry, name, stream, start);
   }
 
-  /** Its first beginning at or after an instant; empty when there is none. */
+  /** Its first start at or after a time; empty if there is none. */
   public OptionalLong nextNanos(long fromNanos) {
-    if (beginsNanos >= fromNanos) {
-      return OptionalLong.of(beginsNanos);
+    if (startNanos >= fromNanos) {
+      return OptionalLong.of(startNanos);
     }
     TimelineEntry.Repeat repeat = entry.repeat();
     if (repeat == null) {
       return OptionalLong.empty();
     }
     long everyNanos = repeat.every().toNanos();
-    long missed = (fromNanos - beginsNanos + everyNanos - 1) / everyNanos;
-    long next = beginsNanos + missed * everyNanos;
+    long missed = (fromNanos - startNanos + everyNanos - 1) / everyNanos;
+    long next = startNanos + missed * everyNanos;
     return next <= repeat.until().toNanos() ? OptionalLong.of(next) : OptionalLong.empty();
   }
 }

@@ -10,7 +10,7 @@ import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 
-/** One injection of a fault, as its declaration sees it. */
+/** One injection of a fault, as passed to its declaration. */
 public interface ActiveFault<F extends Fault> {
 
   F fault();
@@ -29,7 +29,7 @@ public interface ActiveFault<F extends Fault> {
   /** Keeps a one-time action active on some nodes for a time. */
   void keep(List<NodeId> nodes, Duration time);
 
-  /** Sets what runs when it ends, in addition to the undo of its declaration. */
+  /** Sets an action to run when it ends, in addition to the undo of its declaration. */
   void onEnd(Runnable action);
 
   /** Undoes it, unless it has ended. */

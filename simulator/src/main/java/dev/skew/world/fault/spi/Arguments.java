@@ -18,13 +18,13 @@ public final class Arguments {
     return values.containsKey(flag.name());
   }
 
-  /** The value, or the flag's fallback. */
+  /** The value, or the flag's default. */
   public <T> T get(Flag<T> flag) {
     return Objects.requireNonNull(getOrNull(flag), flag.name());
   }
 
-  /** The value, or null where the flag is absent and has no fallback. */
-  @SuppressWarnings("unchecked") // only a flag's own reader makes its value
+  /** The value, or null if the flag is absent and has no default. */
+  @SuppressWarnings("unchecked") // only the flag's own parser produces its value
   public <T> @Nullable T getOrNull(Flag<T> flag) {
     Object value = values.get(flag.name());
     return value == null ? flag.fallback() : (T) value;

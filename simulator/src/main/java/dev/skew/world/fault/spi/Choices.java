@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What one line has chosen: commands of a line that name the same nodes mean the same nodes. */
+/**
+ * The node selections of one line, so that equal selectors in its commands select the same nodes.
+ */
 public final class Choices {
 
   private final FaultScope scope;
@@ -49,7 +51,7 @@ public final class Choices {
     return selector.choose(candidates, scope.leader(), random);
   }
 
-  /** Selects among the eligible members, and refuses any other that is named. */
+  /** Selects among the eligible members, and rejects any other that is named. */
   public List<NodeId> only(
       List<Member> eligible, NodeSelector selector, Function<Member, Reason> refusal) {
     boolean named = selector.amount() instanceof NodeSelector.Named;
@@ -81,7 +83,7 @@ public final class Choices {
         other -> Refusal.WRONG_ROLE.with(other.id(), other.role(), role));
   }
 
-  /** The members of a role; refuses the command if there are none. */
+  /** The members of a role; rejects the command if there are none. */
   public List<Member> require(String role, ReasonCode ifNone) {
     List<Member> members = scope.withRole(role);
     if (members.isEmpty()) {

@@ -3,8 +3,8 @@ package dev.skew.world.fault.spi;
 import java.util.List;
 
 /**
- * What can be wrong, in the words of an engineer who sees it from outside. The constants apply to
- * any system; a system can add its own.
+ * A category of fault, as an on-call engineer diagnoses it. The constants apply to any system; a
+ * system can add its own.
  *
  * @param order its position in lists and reports
  * @param whereToLook the first hint of a drill
@@ -158,7 +158,7 @@ public record FaultClass(
     this(order, label, whereToLook, alerts, List.of(aliases));
   }
 
-  boolean isCalled(String word) {
+  boolean hasName(String word) {
     return label.equals(word) || aliases.contains(word);
   }
 }

@@ -32,10 +32,10 @@ public final class FaultType<F extends Fault> {
   private Function<ActiveFault<F>, Optional<Reason>> refusal = active -> Optional.empty();
   private Consumer<ActiveFault<F>> apply = active -> {};
   private Consumer<ActiveFault<F>> undo = active -> {};
-  private Predicate<F> isAtOnce = fault -> false;
+  private Predicate<F> isOneTime = fault -> false;
   private List<FaultClass> classes = List.of();
   private Function<F, List<FaultClass>> classification = fault -> classes;
-  private Function<F, String> place = fault -> "";
+  private Function<F, String> location = fault -> "";
   private boolean isAnswered;
   private boolean isByApplication;
 
@@ -45,7 +45,7 @@ public final class FaultType<F extends Fault> {
     List<NodeId> select(F fault, NodeSelector selector, Choices choices);
   }
 
-  /** Says why no run could apply a fault to the nodes that were chosen. */
+  /** Returns the reason why no run could apply a fault to the selected nodes. */
   @FunctionalInterface
   public interface Preflight<F> {
     Optional<Reason> check(F fault, List<NodeId> nodes, Choices choices);
@@ -64,48 +64,48 @@ public final class FaultType<F extends Fault> {
   }
 
   /** Replaces the default, which selects among all servers. */
-  public FaultType<F> select(Selection<F> how) {
-    selection = how;
+  public FaultType<F> select(Selection<F> handler) {
+    selection = handler;
     return this;
   }
 
   /** Checks the names in a command, both in a scenario file and when it is injected. */
-  public FaultType<F> validate(BiFunction<F, FaultScope, Optional<Reason>> how) {
-    validation = how;
+  public FaultType<F> validate(BiFunction<F, FaultScope, Optional<Reason>> handler) {
+    validation = handler;
     return this;
   }
 
   /** Adds a check that runs only when a scenario file is read. */
-  public FaultType<F> preflight(Preflight<F> how) {
-    preflight = how;
+  public FaultType<F> preflight(Preflight<F> handler) {
+    preflight = handler;
     return this;
   }
 
   /** Adds a check of the running cluster, which must change nothing. */
-  public FaultType<F> refuse(Function<ActiveFault<F>, Optional<Reason>> how) {
-    refusal = how;
+  public FaultType<F> refuse(Function<ActiveFault<F>, Optional<Reason>> handler) {
+    refusal = handler;
     return this;
   }
 
-  public FaultType<F> apply(Consumer<ActiveFault<F>> how) {
-    apply = how;
+  public FaultType<F> apply(Consumer<ActiveFault<F>> handler) {
+    apply = handler;
     return this;
   }
 
   /** Runs when the fault ends, and is no longer listed as active. */
-  public FaultType<F> undo(Consumer<ActiveFault<F>> how) {
-    undo = how;
+  public FaultType<F> undo(Consumer<ActiveFault<F>> handler) {
+    undo = handler;
     return this;
   }
 
   /** Both applies and undoes, by deriving the state from the faults that are active. */
-  public FaultType<F> reconcile(Consumer<ActiveFault<F>> how) {
-    return apply(how).undo(how);
+  public FaultType<F> reconcile(Consumer<ActiveFault<F>> handler) {
+    return apply(handler).undo(handler);
   }
 
   /** Makes some forms of a lasting fault one-time actions. */
   public FaultType<F> atOnceIf(Predicate<F> condition) {
-    isAtOnce = condition;
+    isOneTime = condition;
     return this;
   }
 
@@ -129,7 +129,7 @@ public final class FaultType<F extends Fault> {
 
   /** The group of nodes that a drill attributes it to, for a fault that selects none. */
   public FaultType<F> locatedAt(Function<F, String> group) {
-    place = group;
+    location = group;
     return this;
   }
 
@@ -162,13 +162,13 @@ public final class FaultType<F extends Fault> {
   }
 
   public String placeOf(F fault) {
-    return place.apply(fault);
+    return location.apply(fault);
   }
 
   /** Whether the fault is listed as active once the command is applied. */
   public boolean staysActive(FaultCommand command) {
     return switch (verb.lifetime()) {
-      case LASTING -> !isAtOnce.test(verb.type().cast(command.fault()));
+      case LASTING -> !isOneTime.test(verb.type().cast(command.fault()));
       case IF_TIMED -> command.duration().isPresent();
       case UNTIL_DONE -> true;
       case AT_ONCE -> false;
@@ -200,7 +200,7 @@ public final class FaultType<F extends Fault> {
   }
 
   boolean isInstantaneous(F fault) {
-    return !verb.lasts() || isAtOnce.test(fault);
+    return !verb.lasts() || isOneTime.test(fault);
   }
 
   List<FaultClass> classes() {

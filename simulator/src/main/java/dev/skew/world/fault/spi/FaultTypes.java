@@ -60,6 +60,6 @@ public final class FaultTypes {
 
   /** The class with this label or alias. */
   public static Optional<FaultClass> classNamed(String word) {
-    return classes().stream().filter(each -> each.isCalled(word)).findFirst();
+    return classes().stream().filter(each -> each.hasName(word)).findFirst();
   }
 }

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A flag of a command: how its value is read and written.
+ * A flag of a command, with its parser and formatter.
  *
  * @param name without the dashes
- * @param value what stands after it in help, empty for a switch
- * @param fallback its value where it is absent; null where it must be there
+ * @param value the placeholder in help; empty for a switch
+ * @param fallback the default value; null if the flag is required
  * @param help one line
  */
 public record Flag<T>(
@@ -53,7 +53,7 @@ public record Flag<T>(
     return new Flag<>(name, "RATE", Quantities::rate, Quantities::rate, null, help);
   }
 
-  /** A fraction, written as a share or as a bare number up to 1. */
+  /** A fraction, written as a percentage or as a number up to 1. */
   public static Flag<Double> probability(String name, @Nullable Double fallback, String help) {
     return new Flag<>(name, "FRACTION", Flag::probability, Quantities::share, fallback, help);
   }
@@ -136,10 +136,10 @@ public record Flag<T>(
   public static <E extends Keyword> Flag<E> choice(
       String name, E[] values, @Nullable E fallback, String help) {
     String all = String.join("|", Arrays.stream(values).map(Keyword::label).toList());
-    return new Flag<>(name, all, text -> chosen(text, values), Keyword::label, fallback, help);
+    return new Flag<>(name, all, text -> parseChoice(text, values), Keyword::label, fallback, help);
   }
 
-  private static <E extends Keyword> E chosen(String text, E[] values) {
+  private static <E extends Keyword> E parseChoice(String text, E[] values) {
     for (E value : values) {
       if (value.label().equals(text)) {
         return value;

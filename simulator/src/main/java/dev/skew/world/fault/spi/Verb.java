@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A command of the grammar: what it is called, what it takes, and how it becomes a fault and back.
+ * The syntax of a command, and its conversion to and from a fault.
  *
- * @param group as {@code network}, empty for a command without verbs
- * @param name as {@code partition}
- * @param nodes whether it says on which nodes
- * @param who the flag with which it says so
+ * @param group such as {@code network}; empty for a command without subcommands
+ * @param name such as {@code partition}
+ * @param nodes whether it selects nodes
+ * @param who the flag that selects them
  * @param filtered whether it accepts {@code --role}, {@code --region} and {@code --require}
  * @param lifetime how long the fault stays active
  */
@@ -51,13 +51,13 @@ public record Verb<F extends Fault>(
   public static final Flag<Duration> DURATION =
       Flag.duration("duration", null, "time until it is cleared (default: no limit)");
 
-  /** Whether a command says on which nodes. */
+  /** Whether a command selects nodes. */
   public enum Nodes {
-    /** It must. */
+    /** A selection is required. */
     NEEDED,
-    /** It may; otherwise it is about all. */
+    /** A selection is optional and defaults to all nodes. */
     ALL,
-    /** There is nothing to say. */
+    /** It takes no selection. */
     NONE
   }
 
@@ -78,7 +78,7 @@ public record Verb<F extends Fault>(
     return lifetime == Lifetime.LASTING || lifetime == Lifetime.IF_TIMED;
   }
 
-  /** A flag and where a fault keeps its value. */
+  /** A flag and the accessor of its value in a fault. */
   public record Binding<F, T>(Flag<T> flag, Function<F, T> get) {
 
     void write(F fault, StringBuilder line) {
@@ -93,15 +93,15 @@ public record Verb<F extends Fault>(
     }
   }
 
-  /** The words that call it. */
+  /** The command's full name. */
   public String call() {
     return ("chaos " + group + " " + name).strip().replace("  ", " ");
   }
 
-  /** Writes the flags that are not at their fallback. */
+  /** Writes the flags that differ from their defaults. */
   public void writeFlags(Fault fault, StringBuilder line) {
-    F own = type.cast(fault);
-    bindings.forEach(binding -> binding.write(own, line));
+    F typed = type.cast(fault);
+    bindings.forEach(binding -> binding.write(typed, line));
   }
 
   /** Declares the syntax of a fault. */
@@ -112,7 +112,7 @@ public record Verb<F extends Fault>(
     private final Class<F> type;
     private final List<Binding<F, ?>> bindings = new ArrayList<>();
     private Nodes nodes = Nodes.NEEDED;
-    private Flag<NodeSelector> who = NODES;
+    private Flag<NodeSelector> nodeFlag = NODES;
     private boolean filtered = true;
     private Lifetime lifetime = Lifetime.LASTING;
 
@@ -134,13 +134,13 @@ public record Verb<F extends Fault>(
 
     /** Replaces the default and help of {@code --nodes}. */
     public Builder<F> onNodes(NodeSelector fallback, String help) {
-      who = Flag.nodes("nodes", fallback, help);
+      nodeFlag = Flag.nodes("nodes", fallback, help);
       return onAllNodes();
     }
 
-    /** Calls the nodes by another flag. */
+    /** Selects the nodes with another flag. */
     public Builder<F> on(Flag<NodeSelector> flag) {
-      who = flag;
+      nodeFlag = flag;
       filtered = false;
       return this;
     }
@@ -149,8 +149,8 @@ public record Verb<F extends Fault>(
       return active(Lifetime.AT_ONCE);
     }
 
-    public Builder<F> active(Lifetime howLong) {
-      lifetime = howLong;
+    public Builder<F> active(Lifetime value) {
+      lifetime = value;
       return this;
     }
 
@@ -167,7 +167,7 @@ public record Verb<F extends Fault>(
               type,
               summary,
               nodes,
-              who,
+              nodeFlag,
               filtered,
               lifetime,
               List.copyOf(bindings),

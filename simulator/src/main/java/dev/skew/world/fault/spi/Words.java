@@ -4,7 +4,7 @@ import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A line as words, as a shell would split it; nothing else of a shell is understood. */
+/** A line split into words as by a shell, with no other shell syntax. */
 public final class Words {
 
   private final List<Word> words;
@@ -26,7 +26,7 @@ public final class Words {
     }
   }
 
-  public static List<Word> split(String line, List<Mistake> mistakes) {
+  public static List<Word> split(String line, List<Mistake> errors) {
     List<Word> words = new ArrayList<>();
     int at = 0;
     while (at < line.length()) {
@@ -37,13 +37,13 @@ public final class Words {
         words.add(new Word("&&", at, false));
         at += 2;
       } else {
-        at = readWord(line, at, words, mistakes);
+        at = readWord(line, at, words, errors);
       }
     }
     return words;
   }
 
-  private static int readWord(String line, int start, List<Word> words, List<Mistake> mistakes) {
+  private static int readWord(String line, int start, List<Word> words, List<Mistake> errors) {
     StringBuilder text = new StringBuilder();
     boolean quoted = false;
     int at = start;
@@ -52,7 +52,7 @@ public final class Words {
       if (c == '\'' || c == '"') {
         int end = line.indexOf(c, at + 1);
         if (end < 0) {
-          mistakes.add(new Mistake(at, "missing closing quote " + c));
+          errors.add(new Mistake(at, "missing closing quote " + c));
           end = line.length();
         }
         text.append(line, at + 1, end);
@@ -85,16 +85,16 @@ public final class Words {
     return words.get(next);
   }
 
-  /** Takes the next word if it is this one. */
+  /** Consumes the next word if it matches. */
   public boolean skip(String text) {
-    boolean there = hasNext() && peek().is(text);
-    if (there) {
+    boolean matches = hasNext() && peek().is(text);
+    if (matches) {
       next++;
     }
-    return there;
+    return matches;
   }
 
-  /** Where the next word begins, or where the last one did. */
+  /** The offset of the next word, or of the last one at the end. */
   public int offset() {
     return words.isEmpty() ? 0 : words.get(Math.min(next, words.size() - 1)).offset();
   }

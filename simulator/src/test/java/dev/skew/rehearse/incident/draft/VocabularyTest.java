@@ -68,9 +68,10 @@ class VocabularyTest {
   @Test
   void everyRuleHasAValidCommand() {
     Clause clause = Clause.split("for a while, at 2 s").get(1);
-    Targets targets = new Targets(new Inventory(Map.of(), Map.of(), "", List.of()));
-    Template template =
-        new Template(clause, Target.stated("etcd", List.of("etcd-1")), targets, false);
+    TargetResolver targets =
+        new TargetResolver(new DraftInventory(Map.of(), Map.of(), "", List.of()));
+    CommandTemplate template =
+        new CommandTemplate(clause, ClauseTarget.stated("etcd", List.of("etcd-1")), targets, false);
 
     assertThat(Vocabulary.STANDARD.rules())
         .filteredOn(rule -> !rule.template().isEmpty())

@@ -28,7 +28,7 @@ class FitterTest {
   }
 
   @Test
-  void reportsWhatNoFindingExplains() {
+  void reportsUnexplainedDifferences() {
     Analysis analysis = analyze("etcd", "{ at: 100s, for: 60s, fault: chaos workload --factor 6 }");
 
     Fit fit = fit(analysis, Fitter.DEFAULT_RUNS);

@@ -38,7 +38,7 @@ class RealEtcdIncidentTest {
     assertMatches(findings.get(0), "kill", "start");
     assertMatches(findings.get(1), "stop", "continue");
     assertThat(findings.get(0).alternatives()).isEmpty();
-    // Without node_exporter, a member that nobody can reach looks the same.
+    // Without node_exporter, an unreachable member looks the same.
     assertThat(findings.get(1).alternatives()).containsExactly(Kind.PARTITION);
   }
 

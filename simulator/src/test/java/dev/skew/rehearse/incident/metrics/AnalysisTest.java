@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same incident, recorded in the ways in which real data differs from a run's export. */
+/** Analyzes one incident, varied in the ways that real data differs from a run's export. */
 class AnalysisTest {
   private static final String ETCD =
       SimulatedIncident.export(
@@ -81,7 +81,7 @@ class AnalysisTest {
   }
 
   @Test
-  void aGapInAllSeriesIsNoFault() {
+  void aGapInAllSeriesIsNotAFault() {
     Analysis analysis =
         SimulatedIncident.analyze(keep(line -> seconds(line) < 135 || seconds(line) > 225));
 
@@ -92,7 +92,7 @@ class AnalysisTest {
   }
 
   @Test
-  void missedScrapesThatNoPeerNoticedAreNoFault() {
+  void missedScrapesThatNoPeerNoticedAreNotAFault() {
     Analysis analysis =
         SimulatedIncident.analyze(
             keep(
@@ -130,7 +130,7 @@ class AnalysisTest {
   }
 
   @Test
-  void asksWhichOfSeveralClustersToUse() {
+  void severalClustersRequireASelector() {
     String servers = keep(line -> line.contains(":2379"));
     byte[] both =
         (servers.replace("# EOF\n", "") + servers.replace("job=\"etcd\"", "job=\"events\""))
@@ -239,7 +239,7 @@ class AnalysisTest {
     RecordedMetrics metrics = MetricsDump.read("dump.om", ETCD.getBytes(UTF_8));
     List<Object> result = new ArrayList<>();
     for (Series series : metrics.series().select(List.of(), 0, Long.MAX_VALUE)) {
-      Curve curve = Target.read(series, 0, Long.MAX_VALUE);
+      Curve curve = RecordedTarget.read(series, 0, Long.MAX_VALUE);
       List<Object> values = new ArrayList<>();
       for (long time = metrics.fromMillis() / 1000;
           time * 1000 <= metrics.toMillis();

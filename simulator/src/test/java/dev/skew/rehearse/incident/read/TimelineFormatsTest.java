@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.incident.Row;
-import dev.skew.rehearse.incident.Row.Measured;
+import dev.skew.rehearse.incident.Row.Measurement;
 import dev.skew.rehearse.incident.read.TimelineReader.Options;
 import dev.skew.rehearse.incident.read.TimelineReader.Result;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -91,7 +91,7 @@ class TimelineFormatsTest {
   }
 
   @Test
-  void aBarInTheLastCellOfATableIsText() throws BadFileException {
+  void aPipeInTheLastCellOfATableIsText() throws BadFileException {
     Result result =
         read("| Time | Event |\n|---|---|\n| 2024-03-05 14:32 UTC | Ran dmesg | tail |");
 
@@ -143,14 +143,13 @@ class TimelineFormatsTest {
         "3/5/2024 15:32 CET a | --date",
         "2024-03-05 15:32 IST a | --zone"
       })
-  void whatIsAmbiguousNamesTheFlagThatResolvesIt(String line, String remedy)
-      throws BadFileException {
+  void ambiguityErrorNamesTheFlagThatResolvesIt(String line, String hint) throws BadFileException {
     Options options = new Options(ZoneId.of("Europe/Paris"), LocalDate.of(2024, 3, 5), NOW);
 
     assertThatThrownBy(() -> read(line + "\n" + line))
         .isInstanceOfSatisfying(
             BadFileException.class,
-            e -> assertThat(e.problems()).singleElement().asString().contains("a:1:1", remedy));
+            e -> assertThat(e.problems()).singleElement().asString().contains("a:1:1", hint));
     assertThat(rows(TimelineReader.read(List.of(new TimelineFile("a", line)), options)))
         .extracting(Row::datetime)
         .containsExactly(FAILURE);
@@ -171,7 +170,7 @@ class TimelineFormatsTest {
   }
 
   @Test
-  void everythingThatIsLeftOutIsReported() throws BadFileException {
+  void allIgnoredContentIsReported() throws BadFileException {
     Result result =
         read(
             """
@@ -191,7 +190,7 @@ class TimelineFormatsTest {
     assertThat(rows(result))
         .extracting(Row::message)
         .containsExactly("A switch fails; Later, it recovers", "Over");
-    assertThat(result.remarks()).extracting(Problem::line).containsExactly(2, 3, 5, 9, 11);
+    assertThat(result.warnings()).extracting(Problem::line).containsExactly(2, 3, 5, 9, 11);
   }
 
   @Test
@@ -216,12 +215,12 @@ class TimelineFormatsTest {
     assertThat(rows(TimelineReader.read(List.of(file("query-range.json")), NONE)))
         .extracting(Row::datetime, Row::measured)
         .containsExactly(
-            tuple(FAILURE, new Measured("up{instance=\"etcd-0:2379\"}", 1)),
-            tuple(FAILURE.plusSeconds(180), new Measured("up{instance=\"etcd-0:2379\"}", 0)));
+            tuple(FAILURE, new Measurement("up{instance=\"etcd-0:2379\"}", 1)),
+            tuple(FAILURE.plusSeconds(180), new Measurement("up{instance=\"etcd-0:2379\"}", 0)));
   }
 
   @Test
-  void pagerDutyKeepsNotesAndWarnsUntilAllPagesAreThere() throws Exception {
+  void pagerDutyKeepsNotesAndWarnsAboutMissingPages() throws Exception {
     TimelineFile first = file("pagerduty-first-page.json");
     TimelineFile second =
         new TimelineFile(
@@ -231,11 +230,11 @@ class TimelineFormatsTest {
 
     Result both = TimelineReader.read(List.of(second, first), NONE);
 
-    assertThat(TimelineReader.read(List.of(first), NONE).remarks())
+    assertThat(TimelineReader.read(List.of(first), NONE).warnings())
         .singleElement()
         .asString()
         .contains("more pages", "offset=2");
-    assertThat(both.remarks()).isEmpty();
+    assertThat(both.warnings()).isEmpty();
     assertThat(rows(both))
         .extracting(Row::message)
         .containsExactly(
@@ -281,14 +280,14 @@ class TimelineFormatsTest {
             tuple("postmortem-list.md", FAILURE),
             tuple("b", FAILURE.plusSeconds(60)),
             tuple("postmortem-list.md", FAILURE.plusSeconds(180)));
-    assertThat(merged.remarks())
+    assertThat(merged.warnings())
         .singleElement()
         .asString()
         .contains("semicolons.csv:2", "imported once");
   }
 
   @Test
-  void inputPastTheLimitOrInAnArchiveIsRefused() {
+  void inputPastTheLimitOrInAnArchiveIsRejected() {
     assertThatThrownBy(
             () -> read("offset_s,message\n" + "1,a\n".repeat(TimelineReader.MAX_ROWS + 1)))
         .hasMessageContaining("limit of 500000 rows");
@@ -320,7 +319,7 @@ class TimelineFormatsTest {
         .containsExactly(
             tuple(FAILURE, 0L, "A switch fails"),
             tuple(FAILURE.plusSeconds(180), 180_000_000_000L, "The first page goes out"));
-    assertThat(result.remarks()).isEmpty();
+    assertThat(result.warnings()).isEmpty();
   }
 
   private static TimelineFile file(String name) throws IOException, BadFileException {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.incident.Row;
-import dev.skew.rehearse.incident.Row.Measured;
+import dev.skew.rehearse.incident.Row.Measurement;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
 import java.time.Instant;
@@ -20,7 +20,7 @@ class TimelineTest {
 
   private static final Instant NOW = Instant.parse("2022-01-01T00:00:00Z");
 
-  /** With a field that is not ours, and an instant before the incident began. */
+  /** Has an unknown field, and a row from before the incident started. */
   private static final String INCIDENTS =
       """
       {"incident": "github-2018-10-21", "datetime": "2018-10-21T22:52:00+00:00", "offset_s": 0, "timestamp_desc": "fault", "actor": "network", "message": "link between East hub and primary East DC lost (43 s)", "grade": "P", "time_quality": "minute"}
@@ -31,21 +31,21 @@ class TimelineTest {
 
   @Test
   void readsEachIncidentOfAFile() throws BadFileException {
-    TimelineReader.Result found = read(INCIDENTS);
+    TimelineReader.Result result = read(INCIDENTS);
 
-    assertThat(found.remarks())
+    assertThat(result.warnings())
         .extracting(Problem::message)
         .containsExactly("time_quality is not a timeline field and is ignored");
-    assertThat(found.incidents())
+    assertThat(result.incidents())
         .extracting(Timeline::incident)
         .containsExactly("github-2018-10-21", "roblox-2021-10-28");
-    assertThat(found.incidents().get(1).rows())
+    assertThat(result.incidents().get(1).rows())
         .extracting(Row::offsetNanos)
         .containsExactly(-85_020_000_000_000L, 0L);
   }
 
   @Test
-  void readsWhatItWrites() throws BadFileException {
+  void writtenTimelineRoundTrips() throws BadFileException {
     List<Row> rows =
         read("""
             {"datetime": "2018-10-21T22:52:00Z", "fault": "chaos network heal", "actor": "me"}
@@ -56,7 +56,7 @@ class TimelineTest {
             .rows();
 
     assertThat(read(TimelineJson.of(rows)).incidents().get(0).rows()).isEqualTo(rows);
-    assertThat(rows.get(1).measured()).isEqualTo(new Measured("up{job=\"etcd\"}", 0.25));
+    assertThat(rows.get(1).measured()).isEqualTo(new Measurement("up{job=\"etcd\"}", 0.25));
   }
 
   @Test
@@ -73,12 +73,12 @@ class TimelineTest {
 
     assertThat(rows).extracting(Row::message).containsExactly("cut, as planned", "said \"hello\"");
     assertThat(rows.get(0).fault()).isEqualTo("chaos network partition --nodes etcd-1");
-    assertThat(rows.get(1).measured()).isEqualTo(new Measured("up{job=\"etcd\"}", 1));
+    assertThat(rows.get(1).measured()).isEqualTo(new Measurement("up{job=\"etcd\"}", 1));
   }
 
   @Test
-  void readsAnAnswerOfPagerDuty() throws BadFileException {
-    TimelineReader.Result found =
+  void readsAPagerDutyResponse() throws BadFileException {
+    TimelineReader.Result result =
         read(
             """
             {
@@ -97,17 +97,17 @@ class TimelineTest {
             }
             """);
 
-    assertThat(found.remarks()).as("the newest come first there").isEmpty();
-    assertThat(found.incidents()).hasSize(1);
-    assertThat(found.incidents().get(0).rows())
+    assertThat(result.warnings()).as("PagerDuty lists the newest first").isEmpty();
+    assertThat(result.incidents()).hasSize(1);
+    assertThat(result.incidents().get(0).rows())
         .extracting(Row::kind)
         .containsExactly("trigger", "acknowledge", "resolve");
-    assertThat(found.incidents().get(0).rows().get(2).actor()).isEqualTo("Ada");
+    assertThat(result.incidents().get(0).rows().get(2).actor()).isEqualTo("Ada");
   }
 
   @Test
-  void putsARowInItsPlaceAndSaysSo() throws BadFileException {
-    TimelineReader.Result found =
+  void sortsAnOutOfOrderRowWithAWarning() throws BadFileException {
+    TimelineReader.Result result =
         read(
             """
             {"offset_s": 0, "message": "one"}
@@ -115,17 +115,17 @@ class TimelineTest {
             {"offset_s": 30, "message": "two"}
             """);
 
-    assertThat(found.incidents().get(0).rows())
+    assertThat(result.incidents().get(0).rows())
         .extracting(Row::message)
         .containsExactly("one", "two", "three");
-    assertThat(found.remarks()).extracting(Problem::line).containsExactly(3);
+    assertThat(result.warnings()).extracting(Problem::line).containsExactly(3);
   }
 
   @Test
   void aCarriageReturnWithoutALineFeedDoesNotEndACsvRow() throws BadFileException {
-    TimelineReader.Result found = read("offset_s,message\r\n1,a\rb\r\r\n2,c");
+    TimelineReader.Result result = read("offset_s,message\r\n1,a\rb\r\r\n2,c");
 
-    assertThat(found.incidents().get(0).rows())
+    assertThat(result.incidents().get(0).rows())
         .extracting(Row::message)
         .containsExactly("a\rb", "c");
   }
@@ -154,7 +154,7 @@ class TimelineTest {
         "{'offset_s': 1, 'message': 'x' | 31 | invalid JSON",
         "{'datetime': '2018-10-21T22:53:00Z', 'offset_s': 7, 'message': 'x'} | 1 | datetime implies 60",
       })
-  void saysWhereARowIsWrongAndWhatWouldBeRight(String row, int column, String message) {
+  void invalidRowIsReportedWithPositionAndExpectedFormat(String row, int column, String message) {
     String first = "{'datetime': '2018-10-21T22:52:00Z', 'offset_s': 0, 'message': 'began'}\n";
 
     assertThat(problems(first + row))

@@ -3,10 +3,10 @@ package dev.skew.rehearse.shell.kubectl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.shell.Desk;
-import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,13 +29,16 @@ class KubectlTest {
         - { at: 5s, fault: chaos node disk --fault full --nodes mysql-0 }
       """;
 
-  private final Desk desk =
-      new Desk(
-          RunRequest.of(Plays.read(CLUSTER), 1), 60 * SimTime.SECOND, List.of(), RunListener.NONE);
+  private final SingleUserShell session =
+      new SingleUserShell(
+          RunRequest.of(TestScenarios.read(CLUSTER), 1),
+          60 * SimTime.SECOND,
+          List.of(),
+          RunListener.NONE);
 
   @AfterEach
   void close() {
-    desk.close();
+    session.close();
   }
 
   @Test
@@ -98,13 +101,13 @@ class KubectlTest {
 
   @Test
   void aClientProgramIsADeploymentThatCanBeStopped() {
-    desk.type("chaos etcd runaway-writer");
+    session.type("chaos etcd runaway-writer");
     assertThat(kubectl("describe deploy bulk")).containsPattern("Name: +bulk-import");
     assertThat(kubectl("get pods -l app=bulk-import"))
         .containsPattern("bulk-import-0 +1/1 +Running");
     assertThat(kubectl("describe pod bulk-import-0")).containsPattern("State: +Running");
     assertThat(kubectl("top pods")).contains("etcd-0").doesNotContain("bulk-import");
-    assertThat(desk.type("kubectl delete pod bulk-import-0").err())
+    assertThat(session.type("kubectl delete pod bulk-import-0").err())
         .contains("scale its deployment");
 
     assertThat(kubectl("scale deploy bulk-import --replicas=0"))
@@ -128,11 +131,11 @@ class KubectlTest {
             "set image sts/etcd etcd=nginx",
             "apply -f x.yaml",
             "wait pod/etcd-0")) {
-      assertThat(desk.type("kubectl " + line).exitCode()).as(line).isOne();
+      assertThat(session.type("kubectl " + line).exitCode()).as(line).isOne();
     }
   }
 
   private String kubectl(String arguments) {
-    return desk.type("kubectl " + arguments).text();
+    return session.type("kubectl " + arguments).text();
   }
 }

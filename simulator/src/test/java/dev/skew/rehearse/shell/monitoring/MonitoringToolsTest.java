@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.shell.Desk;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One member is down and another is cut off, so the cluster of five still has a leader. */
+/** One member is down and another is partitioned, so the cluster of five still has a leader. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 class MonitoringToolsTest {
@@ -36,16 +36,16 @@ class MonitoringToolsTest {
         - { at: 10s, fault: chaos node crash --nodes etcd-3 }
       """;
 
-  private final Desk desk;
+  private final SingleUserShell session;
 
   MonitoringToolsTest() throws ScenarioException {
     RunRequest request = RunRequest.of(ScenarioReader.read("monitoring.yaml", SCENARIO), 1);
-    desk = new Desk(request, 360 * SimTime.SECOND, List.of(), RunListener.NONE);
+    session = new SingleUserShell(request, 360 * SimTime.SECOND, List.of(), RunListener.NONE);
   }
 
   @AfterAll
   void close() {
-    desk.close();
+    session.close();
   }
 
   @ParameterizedTest
@@ -85,8 +85,8 @@ class MonitoringToolsTest {
           amtool silence expire nosuch ; 1 ; not found
           amtool config routes ; 0 ; default-route  receiver:
           """)
-  void answersLikeTheRealTool(String line, int exitCode, String pattern) {
-    ShellAnswer answer = desk.type(line);
+  void outputMatchesTheRealTool(String line, int exitCode, String pattern) {
+    ShellAnswer answer = session.type(line);
 
     assertThat(answer.text()).containsPattern(pattern);
     assertThat(answer.exitCode()).isEqualTo(exitCode);
@@ -96,15 +96,15 @@ class MonitoringToolsTest {
   void aSilenceSuppressesAlertsUntilItIsExpired() {
     String count = "amtool alert query -o json | jq length";
 
-    String id = desk.type("amtool silence add 'alertname=~.+' -c maintenance").out().strip();
+    String id = session.type("amtool silence add 'alertname=~.+' -c maintenance").out().strip();
 
-    assertThat(desk.type(count).out()).isEqualTo("0\n");
-    assertThat(desk.type("amtool alert query --silenced").out()).contains("suppressed");
-    assertThat(desk.type("amtool silence query").out()).contains(id, "alertname=~\".+\"");
+    assertThat(session.type(count).out()).isEqualTo("0\n");
+    assertThat(session.type("amtool alert query --silenced").out()).contains("suppressed");
+    assertThat(session.type("amtool silence query").out()).contains(id, "alertname=~\".+\"");
 
-    desk.type("amtool silence expire " + id);
+    session.type("amtool silence expire " + id);
 
-    assertThat(desk.type(count).out()).isNotEqualTo("0\n");
-    assertThat(desk.type("amtool silence query -q --expired").out()).isEqualTo(id + "\n");
+    assertThat(session.type(count).out()).isNotEqualTo("0\n");
+    assertThat(session.type("amtool silence query -q --expired").out()).isEqualTo(id + "\n");
   }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.shell.Desk;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.io.InputStream;
@@ -63,17 +63,17 @@ class TextToolsTest {
           {"none": null, "empty": [], "members": [{"name": "a", "up": true, "lag": 0.25},
            {"name": "b", "up": false, "lag": 12}, {"name": "c", "up": true, "lag": 3}]}""");
 
-  private final Desk desk;
+  private final SingleUserShell session;
 
   TextToolsTest() throws ScenarioException {
     RunRequest request = RunRequest.of(ScenarioReader.read("text.yaml", SCENARIO), 1);
-    desk = new Desk(request, 10 * SimTime.SECOND, List.of(), RunListener.NONE);
-    FILES.forEach((name, text) -> desk.type("echo '" + text + "' | tee " + name));
+    session = new SingleUserShell(request, 10 * SimTime.SECOND, List.of(), RunListener.NONE);
+    FILES.forEach((name, text) -> session.type("echo '" + text + "' | tee " + name));
   }
 
   @AfterAll
   void close() {
-    desk.close();
+    session.close();
   }
 
   @Test
@@ -96,7 +96,7 @@ class TextToolsTest {
 
     SoftAssertions softly = new SoftAssertions();
     for (int i = 0; i < corpus.size(); i++) {
-      ShellAnswer answer = desk.type(corpus.get(i));
+      ShellAnswer answer = session.type(corpus.get(i));
       softly
           .assertThat(answer.out() + "exit " + answer.exitCode())
           .as("%s%n%s", corpus.get(i), answer.err())
@@ -123,10 +123,10 @@ class TextToolsTest {
   void jqKeepsSixtyFourBitIntegersExact() {
     String ids = "echo '[18446744073709551615, 18446744073709551614]' | jq -c ";
 
-    assertThat(desk.type(ids + "'.[0] == .[1], .[0] - .[1], unique, (.[0] | tostring)'").text())
+    assertThat(session.type(ids + "'.[0] == .[1], .[0] - .[1], unique, (.[0] | tostring)'").text())
         .isEqualTo(
             "false\n1\n[18446744073709551614,18446744073709551615]\n\"18446744073709551615\"\n");
-    assertThat(desk.type(ids + "'index(.[1]), map(. == 18446744073709551614)'").text())
+    assertThat(session.type(ids + "'index(.[1]), map(. == 18446744073709551614)'").text())
         .isEqualTo("1\n[false,true]\n");
   }
 
@@ -134,33 +134,37 @@ class TextToolsTest {
   void jqFindsTheLeaderAndCountsMembers() {
     String leader = "jq -r '.[] | select(.Status.leader == .Status.header.member_id) | .Endpoint'";
 
-    assertThat(desk.type("etcdctl endpoint status --cluster -w json | " + leader).out())
+    assertThat(session.type("etcdctl endpoint status --cluster -w json | " + leader).out())
         .matches("http://etcd-\\d:2379\n");
-    assertThat(desk.type("etcdctl member list -w json | jq '.members | length'").out())
+    assertThat(session.type("etcdctl member list -w json | jq '.members | length'").out())
         .isEqualTo("3\n");
   }
 
   @Test
   void jqAcceptsIfWithoutElse() {
     assertThat(
-            desk.type("jq -nc '[1, 2, 3] | map(if . == 1 then 7 elif . == 2 then 8 end)'").text())
+            session
+                .type("jq -nc '[1, 2, 3] | map(if . == 1 then 7 elif . == 2 then 8 end)'")
+                .text())
         .isEqualTo("[7,8,3]\n");
   }
 
   @Test
   void bcTruncatesToItsScale() {
     assertThat(
-            desk.type("echo '7 / 2; scale=2; x = 2 / 3; x; -1.5 * 1.55; 2 ^ 64; x < 1' | bc")
+            session
+                .type("echo '7 / 2; scale=2; x = 2 / 3; x; -1.5 * 1.55; 2 ^ 64; x < 1' | bc")
                 .text())
         .isEqualTo("3\n.66\n-2.32\n18446744073709551616\n1\n");
   }
 
   @Test
   void programsSeeOnlyTheSimulatedClockEnvironmentAndFiles() {
-    assertThat(desk.type("jq -nr 'now | todate'").out()).startsWith("2026-11-01T09:0");
-    assertThat(desk.type("awk 'BEGIN {print strftime(\"%F\")}'").out()).isEqualTo("2026-11-01\n");
-    assertThat(desk.type("export A=b; jq -nr 'env.A, $ENV.A'").out()).isEqualTo("b\nb\n");
-    assertThat(desk.type("cat pom.xml").err()).contains("No such file");
+    assertThat(session.type("jq -nr 'now | todate'").out()).startsWith("2026-11-01T09:0");
+    assertThat(session.type("awk 'BEGIN {print strftime(\"%F\")}'").out())
+        .isEqualTo("2026-11-01\n");
+    assertThat(session.type("export A=b; jq -nr 'env.A, $ENV.A'").out()).isEqualTo("b\nb\n");
+    assertThat(session.type("cat pom.xml").err()).contains("No such file");
   }
 
   @ParameterizedTest
@@ -187,7 +191,7 @@ class TextToolsTest {
         "grep -E '((a{999}){999}){999}' pods"
       })
   void endlessAndHugeProgramsEndWithAnError(String line) {
-    ShellAnswer answer = desk.type(line);
+    ShellAnswer answer = session.type(line);
 
     assertThat(answer.exitCode()).isNotZero();
     assertThat(answer.err()).containsPattern("stopped|too (big|large)|limited|nested");
@@ -209,6 +213,6 @@ class TextToolsTest {
           sed 'e date' pods                 @ the command e
           """)
   void missingFeaturesAreNamed(String line, String feature) {
-    assertThat(desk.type(line).err()).contains(feature, "is not supported");
+    assertThat(session.type(line).err()).contains(feature, "is not supported");
   }
 }

@@ -24,12 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BacktestCommandTest {
   private static final long START_SECONDS = Instant.parse("2026-11-02T00:00:00Z").getEpochSecond();
 
-  private final Path folder;
+  private final Path directory;
   private final String rules;
   private final String dump;
 
-  BacktestCommandTest(@TempDir Path folder) throws IOException {
-    this.folder = folder;
+  BacktestCommandTest(@TempDir Path directory) throws IOException {
+    this.directory = directory;
     rules =
         write(
             "rules.yml",
@@ -56,11 +56,11 @@ class BacktestCommandTest {
   }
 
   private String write(String name, String text) throws IOException {
-    return Files.writeString(folder.resolve(name), text).toString();
+    return Files.writeString(directory.resolve(name), text).toString();
   }
 
   private Terminal.Answer backtest(String... options) {
-    return Terminal.wired()
+    return Terminal.real()
         .type(
             Stream.concat(Stream.of("backtest", rules, "--openmetrics", dump), Stream.of(options))
                 .toArray(String[]::new));
@@ -144,8 +144,8 @@ class BacktestCommandTest {
             .formatted(values);
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.reply(200, body))) {
       Terminal.Answer answer =
-          Terminal.wired()
-              .watched()
+          Terminal.real()
+              .interactive()
               .type(
                   "backtest",
                   rules,

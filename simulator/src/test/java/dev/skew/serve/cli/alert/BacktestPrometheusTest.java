@@ -66,12 +66,12 @@ class BacktestPrometheusTest {
 
   private final AtomicInteger scrapes = new AtomicInteger();
   private final HttpClient http = HttpClient.newHttpClient();
-  private final Path folder;
+  private final Path directory;
   private @Nullable Process prometheus;
   private String address = "";
 
-  BacktestPrometheusTest(@TempDir Path folder) {
-    this.folder = folder;
+  BacktestPrometheusTest(@TempDir Path directory) {
+    this.directory = directory;
   }
 
   @AfterEach
@@ -93,11 +93,12 @@ class BacktestPrometheusTest {
         dump.append("depth{queue=\"" + queue + "\"} " + depth + " " + (start + second) + "\n");
       }
     }
-    Path file = Files.writeString(folder.resolve("dump.om"), dump + "# EOF\n");
-    RealTools.promtool("tsdb", "create-blocks-from", "openmetrics", file, folder.resolve("data"));
+    Path file = Files.writeString(directory.resolve("dump.om"), dump + "# EOF\n");
+    RealTools.promtool(
+        "tsdb", "create-blocks-from", "openmetrics", file, directory.resolve("data"));
     start("{}", "basic_auth_users: {ann: '" + PASSWORD_HASH + "'}");
     Files.writeString(
-        folder.resolve("rules.yml"),
+        directory.resolve("rules.yml"),
         "groups: [{name: g, rules: [{alert: Deep, expr: depth > 5, for: 2m}]}]");
     String to = String.valueOf(start + 1800);
 
@@ -147,16 +148,17 @@ class BacktestPrometheusTest {
   @Test
   @Tag("soak")
   void aPrivateCertificateNeedsItsCaFile() throws Exception {
-    String certificate = folder.resolve("cert.pem").toString();
+    String certificate = directory.resolve("cert.pem").toString();
     String openssl =
         "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=test -addext subjectAltName=IP:127.0.0.1";
     assumeTrue(
-        new ProcessBuilder("sh", "-c", openssl).directory(folder.toFile()).start().waitFor() == 0,
+        new ProcessBuilder("sh", "-c", openssl).directory(directory.toFile()).start().waitFor()
+            == 0,
         "openssl is missing");
     start(
         "{}",
         "tls_server_config: {cert_file: '%s', key_file: '%s'}"
-            .formatted(certificate, folder.resolve("key.pem")));
+            .formatted(certificate, directory.resolve("key.pem")));
     String url = "https://" + address + "/prom";
 
     assertThat(backtest(url).err()).contains("not trusted", "--ca-file");
@@ -249,23 +251,23 @@ class BacktestPrometheusTest {
     Stream<String> command =
         Stream.of(
             "backtest",
-            folder.resolve("rules.yml").toString(),
+            directory.resolve("rules.yml").toString(),
             "--format=json",
             "--prometheus",
             url);
-    return Terminal.wired().type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    return Terminal.real().type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 
   private void start(String config, String webConfig) throws Exception {
     RealTools.require("prometheus");
-    Files.writeString(folder.resolve("rules.yml"), RULES);
-    Path log = folder.resolve("log");
+    Files.writeString(directory.resolve("rules.yml"), RULES);
+    Path log = directory.resolve("log");
     Process process =
         new ProcessBuilder(
                 "prometheus",
-                "--config.file=" + Files.writeString(folder.resolve("prometheus.yml"), config),
-                "--web.config.file=" + Files.writeString(folder.resolve("web.yml"), webConfig),
-                "--storage.tsdb.path=" + folder.resolve("data"),
+                "--config.file=" + Files.writeString(directory.resolve("prometheus.yml"), config),
+                "--web.config.file=" + Files.writeString(directory.resolve("web.yml"), webConfig),
+                "--storage.tsdb.path=" + directory.resolve("data"),
                 "--storage.tsdb.retention.time=100y",
                 "--web.listen-address=127.0.0.1:0",
                 "--web.route-prefix=/prom",

@@ -29,30 +29,30 @@ class BacktestTuneTest {
       """;
 
   @Test
-  void theRecommendedRuleIgnoresNoiseAndStillCatchesTheIncident(@TempDir Path folder)
+  void theRecommendedRuleIgnoresNoiseAndStillCatchesTheIncident(@TempDir Path directory)
       throws IOException {
     String dump =
         IntStream.rangeClosed(0, 1440)
             .mapToObj(
                 minute -> "node_ntp_offset_seconds " + offsetSeconds(minute) + " " + 60 * minute)
             .collect(Collectors.joining("\n", "", "\n# EOF\n"));
-    String history = "--openmetrics=" + Files.writeString(folder.resolve("dump.om"), dump);
+    String history = "--openmetrics=" + Files.writeString(directory.resolve("dump.om"), dump);
     String incident = "--exclude=1970-01-01T10:00..1970-01-01T11:00";
-    String better = folder.resolve("better.yml").toString();
-    Terminal terminal = Terminal.wired();
+    String tuned = directory.resolve("better.yml").toString();
+    Terminal terminal = Terminal.real();
 
     Terminal.Answer tuning =
         terminal.type(
             "tune",
-            Files.writeString(folder.resolve("rules.yml"), RULES).toString(),
-            "--scenario=" + Files.writeString(folder.resolve("small.yaml"), SCENARIO),
+            Files.writeString(directory.resolve("rules.yml"), RULES).toString(),
+            "--scenario=" + Files.writeString(directory.resolve("small.yaml"), SCENARIO),
             "--seeds=1..2",
-            "--write=" + better,
+            "--write=" + tuned,
             history,
             incident);
 
     assertThat(tuning.out()).contains("history (3 times)");
-    assertThat(terminal.type("backtest", better, history, incident).out())
+    assertThat(terminal.type("backtest", tuned, history, incident).out())
         .contains("Clock: fired 1 time (1 in known incidents)");
   }
 

@@ -47,13 +47,13 @@ class TuneCommandTest {
         - {alert: Always, expr: up}
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private Path scenario = Path.of("");
 
   @BeforeEach
   void writeScenario() throws IOException {
-    scenario = written("small.yaml", SCENARIO);
+    scenario = write("small.yaml", SCENARIO);
   }
 
   @Test
@@ -72,7 +72,7 @@ class TuneCommandTest {
   }
 
   @Test
-  void reportsAreEqualHoweverManyRunAtATime() throws IOException {
+  void reportsAreEqualAtAnyParallelism() throws IOException {
     for (String format : Soak.ENABLED ? List.of("text", "html") : List.of("html")) {
       Answer one = tune(RULES, "--seeds", "1..4", "--jobs", "1", "--format", format);
       Answer three = tune(RULES, "--seeds", "1..4", "--jobs", "3", "--format", format);
@@ -82,7 +82,7 @@ class TuneCommandTest {
   }
 
   @Test
-  void aFileThatMissesWhatIsRequiredFails() throws IOException {
+  void unmetRequirementFails() throws IOException {
     Answer answer =
         tune(
             RULES,
@@ -99,12 +99,12 @@ class TuneCommandTest {
   }
 
   @Test
-  void mistakesAreWrittenAsTestsThatPass() throws IOException {
-    Answer answer = tune(RULES, "--seeds", "1..2", "--export", folder.resolve("out").toString());
-    Path test = folder.resolve("out/small-1-clock-skew.tests.yml");
+  void detectionErrorsAreExportedAsPassingTests() throws IOException {
+    Answer answer = tune(RULES, "--seeds", "1..2", "--export", directory.resolve("out").toString());
+    Path test = directory.resolve("out/small-1-clock-skew.tests.yml");
 
     assertThat(answer.err()).contains("missed clock-skew", "false positive");
-    assertThat(folder.resolve("out/small-1-clock-skew.om")).exists();
+    assertThat(directory.resolve("out/small-1-clock-skew.om")).exists();
     assertThat(new Terminal(new Simulation()).type("test-rules", test.toString()).exitCode())
         .isEqualTo(ExitCode.MET);
   }
@@ -113,8 +113,8 @@ class TuneCommandTest {
   @Tag("soak")
   void exportedTestsFindBuiltInRules() {
     new Terminal(new Simulation())
-        .type("tune", "up-only", "--scenario=" + scenario, "--seeds=1..2", "--export=" + folder);
-    Path test = folder.resolve("small-1-clock-skew.tests.yml");
+        .type("tune", "up-only", "--scenario=" + scenario, "--seeds=1..2", "--export=" + directory);
+    Path test = directory.resolve("small-1-clock-skew.tests.yml");
 
     assertThat(test).content().contains("blind-spots/up-only.yml");
     assertThat(new Terminal(new Simulation()).type("test-rules", test.toString()).exitCode())
@@ -122,8 +122,8 @@ class TuneCommandTest {
   }
 
   @Test
-  void anOlderFileIsComparedInTheSameFutures() throws IOException {
-    Path old = written("old.yml", RULES);
+  void olderFileIsComparedOnTheSameRuns() throws IOException {
+    Path old = write("old.yml", RULES);
 
     Answer answer =
         tune(
@@ -138,14 +138,14 @@ class TuneCommandTest {
   }
 
   @Test
-  void theBetterRulesAreWrittenWithTheCommentsOfTheOthers() throws IOException {
-    Path better = folder.resolve("better.yml");
+  void writtenRulesKeepTheOriginalComments() throws IOException {
+    Path tuned = directory.resolve("better.yml");
     String rules = "# Ours.\n" + RULES.replace("5m", "0s");
 
-    Answer answer = tune(rules, "--seeds", "1..4", "--write", better.toString());
+    Answer answer = tune(rules, "--seeds", "1..4", "--write", tuned.toString());
 
     assertThat(answer.out()).contains("--against", "--seeds 5..8");
-    assertThat(Files.readString(better))
+    assertThat(Files.readString(tuned))
         .startsWith("# Ours.")
         .contains("{alert: Late, expr: abs(node_ntp_offset_seconds) > 0.2, for: ")
         .doesNotContain("for: 0s")
@@ -160,9 +160,11 @@ class TuneCommandTest {
         "10,000 alerting rules exceed the limit of 5,000");
     assertRefused(tune("groups: [{name: g, rules: []}]"), "no alerting rules");
     assertRefused(tune(RULES.replace("0.2", "0.2x")), "invalid PromQL");
-    assertRefused(tune(RULES, "--against", folder.resolve("old.yml").toString()), "no such file");
     assertRefused(
-        tune(RULES, "--write", folder.resolve("no/b.yml").toString()), "directory does not exist");
+        tune(RULES, "--against", directory.resolve("old.yml").toString()), "no such file");
+    assertRefused(
+        tune(RULES, "--write", directory.resolve("no/b.yml").toString()),
+        "directory does not exist");
     assertRefused(tune(RULES, "--seeds", "1..1"), "--seeds");
     assertRefused(tune(RULES, "--seeds", "9..2"), "--seeds");
     assertRefused(tune(RULES, "--seeds", "many"), "--seeds");
@@ -173,7 +175,7 @@ class TuneCommandTest {
     assertRefused(tune(RULES), "no faults to detect");
   }
 
-  /** Silence is no virtue where nothing could have been heard. */
+  /** The absence of false positives proves nothing about rules that cannot fire. */
   @Test
   void rulesThatCannotBeTestedMeetNoRequirement() throws IOException {
     String rules =
@@ -203,13 +205,13 @@ class TuneCommandTest {
 
   private Answer tune(String rules, String... options) throws IOException {
     List<String> line = new ArrayList<>();
-    line.addAll(List.of("tune", written("rules.yml", rules).toString()));
+    line.addAll(List.of("tune", write("rules.yml", rules).toString()));
     line.addAll(List.of("--scenario", scenario.toString()));
     line.addAll(List.of(options));
     return new Terminal(new Simulation()).type(line.toArray(String[]::new));
   }
 
-  private Path written(String name, String text) throws IOException {
-    return Files.writeString(folder.resolve(name), text);
+  private Path write(String name, String text) throws IOException {
+    return Files.writeString(directory.resolve(name), text);
   }
 }

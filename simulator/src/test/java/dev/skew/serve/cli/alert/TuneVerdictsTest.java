@@ -75,7 +75,7 @@ class TuneVerdictsTest {
 
   @ParameterizedTest
   @CsvSource({"dropped, no integration", "muted, muted"})
-  void anAlertThatReachesNobodyFailsTheGate(String routing, String reason) throws IOException {
+  void undeliveredAlertFailsTheGate(String routing, String reason) throws IOException {
     Answer answer =
         skew.run(
             "tune hold.rules.yml --scenario outage.yaml --seeds 1..2 --routine off --alertmanager "

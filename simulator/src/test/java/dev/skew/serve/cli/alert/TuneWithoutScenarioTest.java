@@ -55,7 +55,7 @@ class TuneWithoutScenarioTest {
             .toArray(String[]::new));
 
     String out =
-        skew.run(new Terminal(new Simulation()).watched(), GATE)
+        skew.run(new Terminal(new Simulation()).interactive(), GATE)
             .out()
             .replaceAll("\\e\\[[\\d;]*m", "");
 
@@ -197,7 +197,7 @@ class TuneWithoutScenarioTest {
     "--scenario outage.yaml --scenario outage.yaml, rename one",
     "--require recall>=95, must be a ratio"
   })
-  void invalidOptionsAreRejectedWithARemedy(String options, String message) throws IOException {
+  void invalidOptionsAreRejectedWithAHint(String options, String message) throws IOException {
     Answer answer = skew.run("tune hold.rules.yml " + options);
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DebtCommandTest {
 
-  private static final String SHIPPED = "../scenarios/debt/trust-database-timestamp.yml";
+  private static final String BUILT_IN = "../scenarios/debt/trust-database-timestamp.yml";
 
   @Test
-  void aDatabaseWhoseClockIsSetBackLosesWhatVectorClocksKeep() throws IOException {
-    Answer answer = debt(SHIPPED, "--seeds", "1..2", "--format", "json");
+  void databaseClockStepLosesWritesThatVectorClocksKeep() throws IOException {
+    Answer answer = debt(BUILT_IN, "--seeds", "1..2", "--format", "json");
     JsonNode json = new ObjectMapper().readTree(answer.out());
 
     assertThat(json.at("/without/lostUpdates/high").asDouble()).isZero();
@@ -36,8 +36,8 @@ class DebtCommandTest {
 
   @Test
   @Tag("soak")
-  void builtInDecisionsAndTheirCopiesFindTheScenario(@TempDir Path folder) throws IOException {
-    Path copy = Files.copy(Path.of(SHIPPED), folder.resolve("copy.yml"));
+  void builtInDecisionsAndTheirCopiesFindTheScenario(@TempDir Path directory) throws IOException {
+    Path copy = Files.copy(Path.of(BUILT_IN), directory.resolve("copy.yml"));
 
     Answer builtIn = debt("trust-database-timestamp", "--seeds", "1..2");
     Answer copied = debt(copy.toString(), "--seeds", "1..2");
@@ -47,7 +47,7 @@ class DebtCommandTest {
 
   @Test
   void oneSeedHasNoInterval() {
-    Answer answer = debt(SHIPPED, "--seeds", "1..1");
+    Answer answer = debt(BUILT_IN, "--seeds", "1..1");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(answer.err()).contains("at least two seeds");
@@ -66,7 +66,7 @@ class DebtCommandTest {
                         OptionalLong.of(1_000_000_000)),
                     listener);
 
-    Answer answer = new Terminal(stopped).type("debt", SHIPPED);
+    Answer answer = new Terminal(stopped).type("debt", BUILT_IN);
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(answer.err())
@@ -74,10 +74,10 @@ class DebtCommandTest {
   }
 
   @Test
-  void whatTheDecisionMakesWrongIsReportedAsItsOwn(@TempDir Path folder) throws IOException {
-    Path decision = folder.resolve("guess.yml");
+  void scenarioErrorsAreAttributedToTheDecision(@TempDir Path directory) throws IOException {
+    Path decision = directory.resolve("guess.yml");
     Path scenario = Path.of("../scenarios/debt/orders.yaml").toAbsolutePath();
-    String text = Files.readString(Path.of(SHIPPED));
+    String text = Files.readString(Path.of(BUILT_IN));
     Files.writeString(
         decision,
         text.replace("orders.yaml", scenario.toString()).replace("db-timestamp", "guesswork"));
@@ -90,7 +90,7 @@ class DebtCommandTest {
 
   @Test
   void decisionsCanBeChecked() {
-    Answer answer = new Terminal(new Simulation()).type("check", SHIPPED);
+    Answer answer = new Terminal(new Simulation()).type("check", BUILT_IN);
 
     assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
   }

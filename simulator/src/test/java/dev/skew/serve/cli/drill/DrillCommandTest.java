@@ -31,22 +31,23 @@ class DrillCommandTest {
         - { at: 10s, fault: chaos node pause --nodes etcd-1 --duration 20s }
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private String scenario = "";
   private String script = "";
 
   @BeforeEach
-  void writeADrill() throws IOException {
-    scenario = Files.writeString(folder.resolve("drill.yaml"), DRILL).toString();
-    script = Files.writeString(folder.resolve("script"), "15s ann: claim pause etcd-1").toString();
+  void writeDrill() throws IOException {
+    scenario = Files.writeString(directory.resolve("drill.yaml"), DRILL).toString();
+    script =
+        Files.writeString(directory.resolve("script"), "15s ann: claim pause etcd-1").toString();
   }
 
   @Test
-  void saysWhatWasEarnedAndWhy() {
-    Answer answer = type("drill", scenario, "--script", script);
+  void reportsMedalsAndTheirReasons() {
+    Answer result = execute("drill", scenario, "--script", script);
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(result.out())
         .contains("chaos node pause --nodes etcd-1 --duration 20s  [etcd-1]")
         .contains(
             "gold    detection   ann submitted \"claim pause etcd-1\" 5s after the fault started")
@@ -54,52 +55,54 @@ class DrillCommandTest {
   }
 
   @Test
-  void aCourseDrillShowsTheResponderBesideTheReference() throws IOException {
+  void courseDrillComparesTheResponderWithTheReference() throws IOException {
     String text =
         "etcdctl version\n" + Files.readString(Path.of("../scenarios/course/member-down.sh"));
-    String responder = Files.writeString(folder.resolve("mine.sh"), text).toString();
+    String responder = Files.writeString(directory.resolve("mine.sh"), text).toString();
 
-    Answer answer = type("drill", "../scenarios/course/member-down.yaml", "--responder", responder);
+    Answer result =
+        execute("drill", "../scenarios/course/member-down.yaml", "--responder", responder);
 
-    assertThat(answer.out())
+    assertThat(result.out())
         .contains("What happened", "Time to resolve", "etcdctl version")
         .containsPattern("Your commands +Reference responder");
-    assertThat(type("drill", scenario, "--responder", responder, "--script", script).err())
+    assertThat(execute("drill", scenario, "--responder", responder, "--script", script).err())
         .contains("either --script or --responder");
   }
 
   @Test
-  void aRecordingIsTheSameDrill() throws IOException {
-    String recording = folder.resolve("run.recording").toString();
-    type("run", scenario, "--seed", "3", "--record", recording);
+  void recordingScoresTheSameAsItsScenario() throws IOException {
+    String recording = directory.resolve("run.recording").toString();
+    execute("run", scenario, "--seed", "3", "--record", recording);
 
-    JsonNode again =
-        json(type("drill", "--recording", recording, "--script", script, "--format", "json"));
+    JsonNode replayed =
+        json(execute("drill", "--recording", recording, "--script", script, "--format", "json"));
 
-    assertThat(again)
+    assertThat(replayed)
         .isEqualTo(
-            json(type("drill", scenario, "--seed", "3", "--script", script, "--format", "json")));
-    assertThat(again.at("/faults/0/detection/medal").asText()).isEqualTo("gold");
+            json(
+                execute("drill", scenario, "--seed", "3", "--script", script, "--format", "json")));
+    assertThat(replayed.at("/faults/0/detection/medal").asText()).isEqualTo("gold");
   }
 
   @Test
-  void whoeverSaysNothingFails() {
-    assertThat(type("drill", scenario).exitCode()).isEqualTo(ExitCode.FAILED);
+  void drillWithoutAResponseFails() {
+    assertThat(execute("drill", scenario).exitCode()).isEqualTo(ExitCode.FAILED);
   }
 
   @Test
-  void asksWhichRun() {
-    Answer answer = type("drill");
+  void requiresAScenarioOrRecording() {
+    Answer result = execute("drill");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("either SCENARIO or --recording FILE");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains("either SCENARIO or --recording FILE");
   }
 
-  private static JsonNode json(Answer answer) throws IOException {
-    return new ObjectMapper().readTree(answer.out());
+  private static JsonNode json(Answer result) throws IOException {
+    return new ObjectMapper().readTree(result.out());
   }
 
-  private static Answer type(String... words) {
-    return new Terminal(new Simulation()).type(words);
+  private static Answer execute(String... arguments) {
+    return new Terminal(new Simulation()).type(arguments);
   }
 }

@@ -31,7 +31,7 @@ class TrainCommandTest {
 
   private Terminal.Answer train(String input, String... arguments) {
     Stream<String> common = Stream.of("train", "--progress", progress().toString());
-    return Terminal.wired()
+    return Terminal.real()
         .piped(input)
         .type(Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
   }
@@ -83,7 +83,7 @@ class TrainCommandTest {
 
       assertThat(exitCode).isEqualTo(130);
       assertThat(screen).hasToString("begun\n10\n");
-      assertThat(drill.isOver()).isFalse();
+      assertThat(drill.hasEnded()).isFalse();
     }
   }
 
@@ -107,14 +107,14 @@ class TrainCommandTest {
   }
 
   @Test
-  void badInputIsRefusedBeforeTheDrill() throws IOException {
+  void badInputIsRejectedBeforeTheDrill() throws IOException {
     assertThat(train("", "member-dwn").err()).contains("unknown drill", "member-down");
     assertThat(train("", "member-down", "--surprise").err()).contains("only one of");
     assertThat(train("", "--trainee", "a/b").err()).contains("--trainee must be");
 
     Files.createDirectory(progress());
-    Terminal.Answer refused = train("");
-    assertThat(refused.err()).contains("cannot write the progress file", "--progress");
-    assertThat(refused.exitCode()).isEqualTo(2);
+    Terminal.Answer rejected = train("");
+    assertThat(rejected.err()).contains("cannot write the progress file", "--progress");
+    assertThat(rejected.exitCode()).isEqualTo(2);
   }
 }

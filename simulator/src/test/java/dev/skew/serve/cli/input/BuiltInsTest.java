@@ -29,11 +29,11 @@ class BuiltInsTest {
 
   @Test
   void checkAcceptsEveryKindByTheLastPartOfItsName() {
-    Answer answer =
+    Answer result =
         terminal.type(
             "check", "github-2018", "truth-health", "runbooks/split-brain", "skip-vector-clocks");
 
-    assertThat(answer.out().lines()).filteredOn(line -> line.endsWith(": ok")).hasSize(4);
+    assertThat(result.out().lines()).filteredOn(line -> line.endsWith(": ok")).hasSize(4);
   }
 
   @Test
@@ -44,11 +44,11 @@ class BuiltInsTest {
 
   @Test
   void missingFileIsNotReplacedByABuiltIn() {
-    Answer answer =
+    Answer result =
         terminal.type("run", "plain-cluster", "--alerts", "--rules", "truth-health.yml");
 
-    assertThat(answer.exitCode()).isEqualTo(2);
-    assertThat(answer.err()).contains("no such file; did you mean the built-in truth-health?");
+    assertThat(result.exitCode()).isEqualTo(2);
+    assertThat(result.err()).contains("no such file; did you mean the built-in truth-health?");
   }
 
   @Test

@@ -47,24 +47,24 @@ class ExportTest {
           annotations: {summary: "{{ $labels.instance }} isn't there"}
       """;
 
-  @TempDir Path folder = Path.of("");
+  @TempDir Path directory = Path.of("");
 
   private final Terminal terminal = new Terminal(new Simulation());
 
   @BeforeEach
   void writeScenarioAndRules() throws IOException {
-    Files.writeString(folder.resolve("crash.yaml"), SCENARIO);
-    Files.writeString(folder.resolve("rules.yml"), RULES);
+    Files.writeString(directory.resolve("crash.yaml"), SCENARIO);
+    Files.writeString(directory.resolve("rules.yml"), RULES);
   }
 
   @Test
-  void aRunBecomesATestThatItsAlertsPass() throws IOException {
+  void exportedRuleTestPasses() throws IOException {
     Answer run = run("--alerts", "--rules", path("rules.yml"), export("promtool", "a.yml"));
 
     Answer tested = terminal.type("test-rules", path("a.yml"));
 
     assertThat(run.err()).contains("telemetry written to " + path("a.yml"));
-    assertThat(Files.readString(folder.resolve("a.yml")))
+    assertThat(Files.readString(directory.resolve("a.yml")))
         .contains("rule_files: ['rules.yml']")
         .contains("exp_annotations: {summary: 'etcd-1:2379 isn''t there'}")
         .doesNotContain("node_time_seconds");
@@ -72,18 +72,18 @@ class ExportTest {
   }
 
   @Test
-  void promtoolPassesTheTestOfARun() throws IOException, InterruptedException {
+  void exportedRuleTestPassesInPromtool() throws IOException, InterruptedException {
     RealTools.require("promtool");
 
     run("--alerts", "--rules", path("rules.yml"), export("promtool", "own.yml"));
     run("--alerts", export("promtool", "shipped.tests.yml"));
 
-    assertThat(folder.resolve("shipped.truth-health.yml")).exists();
+    assertThat(directory.resolve("shipped.truth-health.yml")).exists();
     RealTools.promtool("test", "rules", path("own.yml"), path("shipped.tests.yml"));
   }
 
   @Test
-  void parquetHoldsEverySampleAndTheEndsOfSeries() throws SQLException {
+  void parquetContainsEverySampleAndStalenessMarker() throws SQLException {
     Answer run = run(export("parquet", "a.parquet"), export("openmetrics", "a.om"));
 
     assertThat(run.err()).contains("a.parquet").contains("a.om");
@@ -104,25 +104,25 @@ class ExportTest {
   }
 
   @Test
-  void whatCannotBeWrittenIsSaidBeforeTheRun() {
-    assertBad(
+  void invalidExportIsRejectedBeforeTheRun() {
+    assertBadInput(
         run("--export", "xml"),
         "unknown format 'xml'; expected one of openmetrics, promtool, parquet");
-    assertBad(run("--export", "parquet="), "unknown format 'parquet='");
-    assertBad(run("--export", "promtool"), "--export promtool requires --alerts");
-    assertBad(run(export("openmetrics", "none/a.om")), "its directory does not exist");
+    assertBadInput(run("--export", "parquet="), "unknown format 'parquet='");
+    assertBadInput(run("--export", "promtool"), "--export promtool requires --alerts");
+    assertBadInput(run(export("openmetrics", "none/a.om")), "its directory does not exist");
   }
 
-  private static void assertBad(Answer answer, String problem) {
-    assertThat(answer.err()).contains(problem);
-    assertThat(answer.out()).isEmpty();
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+  private static void assertBadInput(Answer result, String problem) {
+    assertThat(result.err()).contains(problem);
+    assertThat(result.out()).isEmpty();
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
   }
 
   private Answer run(String... options) {
-    List<String> words = new ArrayList<>(List.of("run", path("crash.yaml")));
-    words.addAll(List.of(options));
-    return terminal.type(words.toArray(String[]::new));
+    List<String> arguments = new ArrayList<>(List.of("run", path("crash.yaml")));
+    arguments.addAll(List.of(options));
+    return terminal.type(arguments.toArray(String[]::new));
   }
 
   private String export(String format, String file) {
@@ -130,6 +130,6 @@ class ExportTest {
   }
 
   private String path(String name) {
-    return folder.resolve(name).toString();
+    return directory.resolve(name).toString();
   }
 }

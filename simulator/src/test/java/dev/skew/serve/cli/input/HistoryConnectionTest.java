@@ -24,23 +24,25 @@ class HistoryConnectionTest {
     Map<String, String> token = Map.of("SKEW_PROMETHEUS_TOKEN", "env");
     String file = Files.writeString(directory.resolve("secret"), "pw\n").toString();
 
-    assertThat(sent("Authorization", token)).isEqualTo("Bearer env");
-    assertThat(sent("Authorization", token, "--bearer-token-file", file)).isEqualTo("Bearer pw");
-    assertThat(sent("Authorization", token, "--user", "ann", "--password-file", file))
+    assertThat(sentHeader("Authorization", token)).isEqualTo("Bearer env");
+    assertThat(sentHeader("Authorization", token, "--bearer-token-file", file))
+        .isEqualTo("Bearer pw");
+    assertThat(sentHeader("Authorization", token, "--user", "ann", "--password-file", file))
         .isEqualTo("Basic YW5uOnB3");
     assertThat(
-            sent(
+            sentHeader(
                 "Authorization",
                 Map.of("SKEW_PROMETHEUS_USER", "ann", "SKEW_PROMETHEUS_PASSWORD", "pw")))
         .isEqualTo("Basic YW5uOnB3");
-    assertThat(sent("X-Scope-OrgID", Map.of(), "--header", "X-Scope-OrgID: a|b")).isEqualTo("a|b");
+    assertThat(sentHeader("X-Scope-OrgID", Map.of(), "--header", "X-Scope-OrgID: a|b"))
+        .isEqualTo("a|b");
   }
 
-  private static String sent(String header, Map<String, String> environment, String... options)
-      throws Exception {
-    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+  private static String sentHeader(
+      String header, Map<String, String> environment, String... options) throws Exception {
+    PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
     Console console =
-        new Console(InputStream.nullInputStream(), nowhere, nowhere, false, false, false, 0);
+        new Console(InputStream.nullInputStream(), discarded, discarded, false, false, false, 0);
     try (ScriptedServer server =
         new ScriptedServer(ScriptedServer.reply(200, ScriptedServer.EMPTY))) {
       ServerSettings.read(

@@ -34,15 +34,15 @@ class ModelOptionTest {
       timeline: [{ at: 10ms, fault: chaos node crash --nodes leader }]
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
   private SimulationRunner runner = new Simulation();
 
   @BeforeEach
   void writeInputs() throws IOException {
-    Files.writeString(folder.resolve("s.yaml"), SCENARIO);
-    Files.writeString(folder.resolve("i.jsonl"), "{\"offset_s\": 1, \"message\": \"page\"}\n");
+    Files.writeString(directory.resolve("s.yaml"), SCENARIO);
+    Files.writeString(directory.resolve("i.jsonl"), "{\"offset_s\": 1, \"message\": \"page\"}\n");
     Files.writeString(
-        folder.resolve("r.yml"), "groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]");
+        directory.resolve("r.yml"), "groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]");
   }
 
   @ParameterizedTest
@@ -56,7 +56,7 @@ class ModelOptionTest {
   })
   void theFlagOverridesTheFileAndTheRecordingKeepsIt(String key, String flag, int model)
       throws IOException {
-    Files.writeString(folder.resolve("s.yaml"), SCENARIO + key);
+    Files.writeString(directory.resolve("s.yaml"), SCENARIO + key);
 
     JsonNode run =
         new ObjectMapper().readTree(skew("run @s.yaml --format json --record @r" + flag).out());
@@ -88,9 +88,9 @@ class ModelOptionTest {
           throw new IllegalStateException("the test needs only the request");
         };
 
-    Answer answer = skew(command + " --model 1");
+    Answer result = skew(command + " --model 1");
 
-    assertThat(models).as(answer.err()).containsOnly(Model.V1);
+    assertThat(models).as(result.err()).containsOnly(Model.V1);
   }
 
   @ParameterizedTest
@@ -102,10 +102,10 @@ class ModelOptionTest {
   @ParameterizedTest
   @CsvSource({"99, unknown model 99", "0, unknown model 0", "one, expected a model number"})
   void rejectsAnUnknownModel(String model, String message) {
-    Answer answer = skew("check @s.yaml --model " + model);
+    Answer result = skew("check @s.yaml --model " + model);
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains(message);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains(message);
   }
 
   @ParameterizedTest
@@ -117,20 +117,20 @@ class ModelOptionTest {
         "import @i.jsonl"
       })
   void rejectsTheFlagWithoutAScenario(String command) {
-    Answer answer = skew(command + " --model 1");
+    Answer result = skew(command + " --model 1");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("--model applies only to a scenario");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains("--model applies only to a scenario");
   }
 
   @Test
   void printedCommandsKeepTheFlag() throws IOException {
-    Files.copy(Path.of("src/test/resources/alert-cases/outage.yaml"), folder.resolve("o.yaml"));
+    Files.copy(Path.of("src/test/resources/alert-cases/outage.yaml"), directory.resolve("o.yaml"));
     assertThat(skew("tune @r.yml --scenario @o.yaml --seeds 1..2 --write @b.yml --model 1").out())
         .contains("--model 1 --seeds 3..4");
 
     Files.writeString(
-        folder.resolve("s.yaml"),
+        directory.resolve("s.yaml"),
         SCENARIO + "expect: [{ measure: elections, comparator: at-least, value: 99 }]");
     Answer sweep = skew("run @s.yaml --seeds 1..2 --model 1");
     assertThat(sweep.out()).as(sweep.err()).contains("--model 1 --seed 1");
@@ -140,7 +140,7 @@ class ModelOptionTest {
     return new Terminal(runner)
         .type(
             Stream.of(command.split(" ", -1))
-                .map(word -> word.replace("@", folder + "/"))
+                .map(word -> word.replace("@", directory + "/"))
                 .toArray(String[]::new));
   }
 }

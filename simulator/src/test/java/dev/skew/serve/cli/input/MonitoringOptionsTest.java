@@ -35,7 +35,7 @@ class MonitoringOptionsTest {
       CLUSTER + "timeline: [{ id: crash, at: 10s, fault: chaos node crash --nodes etcd-1 }]\n";
   private static final String ALL = " --profile kube-prometheus --rules @r.yml --routing @am.yml";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @BeforeEach
   void writeInputs() throws IOException {
@@ -72,16 +72,16 @@ class MonitoringOptionsTest {
         "import @i.jsonl --scenario @s.yaml"
       })
   void commandsUseTheRulesRoutingAndProfile(String command) {
-    Answer answer = skew(command + ALL);
+    Answer result = skew(command + ALL);
 
-    assertThat(answer.out()).as(answer.err()).contains("dba: MemberGone");
+    assertThat(result.out()).as(result.err()).contains("dba: MemberGone");
   }
 
   @Test
   void theDebriefCountsCustomAlertsAsSignals() throws IOException {
     skew("drill @s.yaml --report @d.md" + ALL);
 
-    assertThat(Files.readString(folder.resolve("d.md")))
+    assertThat(Files.readString(directory.resolve("d.md")))
         .contains("dba: MemberGone")
         .doesNotContain("no matching alert");
   }
@@ -90,12 +90,12 @@ class MonitoringOptionsTest {
   void aRecordingKeepsItsProfileAndRulesButNoCredentials() throws IOException {
     write("s.yaml", OUTAGE + "expect: [{ alert: MemberGone, comparator: equal, value: 1 }]");
     assertThat(skew("run @s.yaml --alerts --record @rec" + ALL).exitCode()).isZero();
-    Files.delete(folder.resolve("r.yml"));
+    Files.delete(directory.resolve("r.yml"));
 
     assertThat(skew("replay @rec --format json").out()).contains("\"verdict\":\"passed\"");
     assertThat(skew("query ALERTS --recording @rec").out())
         .contains("MemberGone", "pod=\"etcd-1\"");
-    assertThat(Files.readString(folder.resolve("rec"))).doesNotContain("token-4711");
+    assertThat(Files.readString(directory.resolve("rec"))).doesNotContain("token-4711");
   }
 
   @Test
@@ -124,9 +124,9 @@ class MonitoringOptionsTest {
   void queriesSeeTheProfile(String profile, String query, int value) throws IOException {
     write("p.yml", profile);
 
-    Answer answer = skew("query " + query + " --scenario @s.yaml --profile @p.yml --format json");
+    Answer result = skew("query " + query + " --scenario @s.yaml --profile @p.yml --format json");
 
-    assertThat(answer.out()).as(answer.err()).contains(",\"" + value + "\"]");
+    assertThat(result.out()).as(result.err()).contains(",\"" + value + "\"]");
   }
 
   @Test
@@ -191,7 +191,7 @@ class MonitoringOptionsTest {
     RunRequest request = RunRequest.of(plain, 1);
     Monitoring failing = new Monitoring(request, plain.builtInRules());
     failing.failScrapes((target, atNanos, intervalNanos) -> true);
-    RunRequest blind =
+    RunRequest withoutTargets =
         request.withScenario(
             plain.withMonitoring(MonitoringProfile.read("p", "relabel_configs: [{action: drop}]")));
 
@@ -199,7 +199,10 @@ class MonitoringOptionsTest {
 
     assertThat(new Simulation().run(request, failing).traceHash()).isEqualTo(hash);
     assertThat(failing.episodes()).hasSize(3);
-    assertThat(new Simulation().run(blind, new Monitoring(blind, plain.builtInRules())).traceHash())
+    assertThat(
+            new Simulation()
+                .run(withoutTargets, new Monitoring(withoutTargets, plain.builtInRules()))
+                .traceHash())
         .isEqualTo(hash);
   }
 
@@ -221,7 +224,7 @@ class MonitoringOptionsTest {
   }
 
   private void write(String name, String text) throws IOException {
-    Files.writeString(folder.resolve(name), text);
+    Files.writeString(directory.resolve(name), text);
   }
 
   private Answer skew(String line) {
@@ -233,7 +236,7 @@ class MonitoringOptionsTest {
         .piped(input)
         .type(
             Stream.of(line.split(" ", -1))
-                .map(word -> word.replace("@", folder + "/"))
+                .map(word -> word.replace("@", directory + "/"))
                 .toArray(String[]::new));
   }
 }

@@ -35,9 +35,9 @@ class RuleFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"wrapped", "dialects", "dotted"})
   void checkAcceptsTheSamples(String name) {
-    Answer answer = terminal.type("check", SAMPLES.resolve(name + ".rules.yml").toString());
+    Answer result = terminal.type("check", SAMPLES.resolve(name + ".rules.yml").toString());
 
-    assertThat(answer.exitCode()).as(answer.out() + answer.err()).isZero();
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
   }
 
   @Test
@@ -84,7 +84,7 @@ class RuleFilesTest {
   }
 
   @Test
-  void directoryWithoutRulesOrTooDeepIsRefused() throws Exception {
+  void directoryWithoutRulesOrTooDeepIsRejected() throws Exception {
     assertThatThrownBy(() -> read(directory)).hasMessageContaining("no rule files");
     write("d/".repeat(33) + "a.yml", "");
     assertThatThrownBy(() -> read(directory)).hasMessageContaining("more than 32 levels");
@@ -106,7 +106,7 @@ class RuleFilesTest {
     Path first = write("a.yml", group("a"));
     Path second = write("b.yml", group("b"));
 
-    Answer answer =
+    Answer result =
         terminal.type(
             "tune",
             first.toString(),
@@ -114,7 +114,7 @@ class RuleFilesTest {
             "--write",
             directory.resolve("out.yml").toString());
 
-    assertThat(answer.err()).contains("name a directory");
+    assertThat(result.err()).contains("name a directory");
   }
 
   @Test
@@ -122,11 +122,11 @@ class RuleFilesTest {
     write("a.yml", group("a").replace("up == 0", "up default 0"));
     write("t.yml", "rule_files: [a.yml]\ntests: [{alert_rule_test: [{alertname: Down}]}]");
 
-    Answer answer = terminal.type("test-rules", directory.toString());
+    Answer result = terminal.type("test-rules", directory.toString());
 
-    assertThat(answer.exitCode()).isEqualTo(1);
-    assertThat(answer.out()).contains("Down cannot be tested: MetricsQL");
-    assertThat(answer.err()).contains("skipped Down");
+    assertThat(result.exitCode()).isEqualTo(1);
+    assertThat(result.out()).contains("Down cannot be tested: MetricsQL");
+    assertThat(result.err()).contains("skipped Down");
   }
 
   @ParameterizedTest

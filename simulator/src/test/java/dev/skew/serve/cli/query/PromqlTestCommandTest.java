@@ -2,7 +2,7 @@ package dev.skew.serve.cli.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.FakeRunner;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
@@ -26,50 +26,50 @@ class PromqlTestCommandTest {
         n 3
       """;
 
-  @TempDir Path folder = Path.of("");
+  @TempDir Path directory = Path.of("");
 
-  private final Terminal terminal = new Terminal(new FakeWorld());
+  private final Terminal terminal = new Terminal(new FakeRunner());
 
   @Test
-  void saysHowManyEvaluationsConform() throws IOException {
-    Path script = Files.writeString(folder.resolve("a.test"), SCRIPT);
+  void reportsTheNumberOfConformingEvaluations() throws IOException {
+    Path script = Files.writeString(directory.resolve("a.test"), SCRIPT);
 
-    Answer answer = terminal.type("promql-test", script.toString());
+    Answer result = terminal.type("promql-test", script.toString());
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out()).isEqualTo("2 of 2 evaluations conform\n");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(result.out()).isEqualTo("2 of 2 evaluations conform\n");
   }
 
   @Test
-  void showsEachThatDoesNot() throws IOException {
-    Path script = Files.writeString(folder.resolve("a.test"), SCRIPT);
+  void listsEachNonconformingEvaluation() throws IOException {
+    Path script = Files.writeString(directory.resolve("a.test"), SCRIPT);
 
-    Answer answer = terminal.type("promql-test", script.toString(), "--mode", "2");
+    Answer result = terminal.type("promql-test", script.toString(), "--mode", "2");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.out())
         .contains("a.test:4: count_over_time(n[1m])")
         .contains("expected [{} 1], got [{} 2]")
         .endsWith("1 of 2 evaluations conform\n");
   }
 
   @Test
-  void countsWhatItSkips() throws IOException {
+  void countsSkippedEvaluations() throws IOException {
     String histogram = "load 1m\n  h {{schema:0 sum:1 count:1}}\n\neval instant at 0 h\n  h {{}}\n";
-    Path script = Files.writeString(folder.resolve("a.test"), histogram);
+    Path script = Files.writeString(directory.resolve("a.test"), histogram);
 
-    Answer answer = terminal.type("promql-test", script.toString());
+    Answer result = terminal.type("promql-test", script.toString());
 
-    assertThat(answer.out())
+    assertThat(result.out())
         .isEqualTo("skipped 1: native histograms\n0 of 0 evaluations conform\n");
   }
 
   @Test
-  void aScriptThatCannotBeReadIsBadInput() throws IOException {
-    Path script = Files.writeString(folder.resolve("a.test"), "eval now 1\n");
+  void unreadableScriptIsBadInput() throws IOException {
+    Path script = Files.writeString(directory.resolve("a.test"), "eval now 1\n");
 
     Answer broken = terminal.type("promql-test", script.toString());
-    Answer absent = terminal.type("promql-test", folder.resolve("b.test").toString());
+    Answer absent = terminal.type("promql-test", directory.resolve("b.test").toString());
     Answer mode = terminal.type("promql-test", script.toString(), "--mode=4");
 
     assertThat(broken.exitCode()).isEqualTo(ExitCode.BAD_INPUT);

@@ -2,7 +2,7 @@ package dev.skew.serve.cli.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.FakeRunner;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
@@ -24,18 +24,18 @@ class QueryCommandTest {
       # EOF
       """;
 
-  @TempDir Path folder = Path.of("");
+  @TempDir Path directory = Path.of("");
 
-  private final Terminal terminal = new Terminal(new FakeWorld());
+  private final Terminal terminal = new Terminal(new FakeRunner());
   private String dump = "";
 
   @BeforeEach
-  void writeTheDump() throws IOException {
-    dump = Files.writeString(folder.resolve("a.om"), DUMP).toString();
+  void writeDump() throws IOException {
+    dump = Files.writeString(directory.resolve("a.om"), DUMP).toString();
   }
 
   @Test
-  void answersAtTheLastSampleUnlessToldAnotherTime() {
+  void evaluationTimeDefaultsToTheLastSample() {
     Answer last = terminal.type("query", "up", "--openmetrics", dump);
     Answer first = terminal.type("query", "sum(up)", "--openmetrics", dump, "--time=1793577600");
     Answer before =
@@ -48,11 +48,11 @@ class QueryCommandTest {
   }
 
   @Test
-  void answersOfASpanAreListedWithTheirTimes() {
-    Answer answer =
+  void rangeQueryListsSamplesWithTimestamps() {
+    Answer result =
         terminal.type("query", "up{job='a'} + 0.5", "--openmetrics", dump, "--step", "15.5s");
 
-    assertThat(answer.out())
+    assertThat(result.out())
         .isEqualTo(
             """
             {job="a"}
@@ -62,41 +62,41 @@ class QueryCommandTest {
   }
 
   @Test
-  void jsonIsTheDataOfPrometheus() {
+  void jsonMatchesThePrometheusDataField() {
     String[] json = {"--openmetrics", dump, "--format=json"};
 
-    assertThat(type("up == 0", json))
+    assertThat(query("up == 0", json))
         .isEqualTo(
             "{\"resultType\":\"vector\",\"result\":[{\"metric\":{\"__name__\":\"up\",\"job\":\"a\"},\"value\":[1793577615.500,\"0\"]}]}\n");
-    assertThat(type("1 / 0", json))
+    assertThat(query("1 / 0", json))
         .isEqualTo("{\"resultType\":\"scalar\",\"result\":[1793577615.500,\"+Inf\"]}\n");
-    assertThat(type("up{job='a'}[1m]", json))
+    assertThat(query("up{job='a'}[1m]", json))
         .contains("\"resultType\":\"matrix\"")
         .contains("\"values\":[[1793577600,\"1\"],[1793577615.500,\"0\"]]");
   }
 
   @Test
-  void everyExpressionOfAFileHasItsLine() throws IOException {
-    Path file = Files.writeString(folder.resolve("a.txt"), "1\n\nsum(\nup + on() up\n2\n");
+  void printsOneLinePerExpressionInAFile() throws IOException {
+    Path file = Files.writeString(directory.resolve("a.txt"), "1\n\nsum(\nup + on() up\n2\n");
 
-    Answer answer =
+    Answer result =
         terminal.type(
             "query", "--expressions", file.toString(), "--openmetrics", dump, "--format=json");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.out().lines())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.out().lines())
         .hasSize(4)
         .satisfiesExactly(
             one -> assertThat(one).contains("\"1\""),
             bad -> assertThat(bad).startsWith("{\"errorType\":\"bad_data\",\"error\":\"1:5: parse"),
             many -> assertThat(many).startsWith("{\"errorType\":\"execution\""),
             two -> assertThat(two).contains("\"2\""));
-    assertThat(answer.err()).contains("sum(: 1:5: parse error: unclosed left parenthesis");
+    assertThat(result.err()).contains("sum(: 1:5: parse error: unclosed left parenthesis");
   }
 
   @Test
-  void whatCannotBeReadIsNamed() throws IOException {
-    Path broken = Files.writeString(folder.resolve("b.om"), "up\n");
+  void invalidInputIsReported() throws IOException {
+    Path broken = Files.writeString(directory.resolve("b.om"), "up\n");
 
     assertThat(terminal.type("query", "up", "--openmetrics", broken.toString()).err())
         .contains("b.om:1:3: expected a space and a value after the series")
@@ -112,11 +112,11 @@ class QueryCommandTest {
         .contains("--start and --end require --step");
   }
 
-  private String type(String expression, String... options) {
-    String[] words = new String[options.length + 2];
-    words[0] = "query";
-    words[1] = expression;
-    System.arraycopy(options, 0, words, 2, options.length);
-    return terminal.type(words).out();
+  private String query(String expression, String... options) {
+    String[] arguments = new String[options.length + 2];
+    arguments[0] = "query";
+    arguments[1] = expression;
+    System.arraycopy(options, 0, arguments, 2, options.length);
+    return terminal.type(arguments).out();
   }
 }

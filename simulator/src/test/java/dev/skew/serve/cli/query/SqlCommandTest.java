@@ -23,15 +23,15 @@ class SqlCommandTest {
       "SELECT node_id, 1.5 AS n FROM node_heartbeats ORDER BY ALL";
 
   private final Terminal terminal = new Terminal(new Simulation());
-  private Path folder = Path.of("");
+  private Path directory = Path.of("");
   private Path scenario = Path.of("");
 
   @BeforeEach
-  void writeAScenario(@TempDir Path folder) throws IOException {
-    this.folder = folder;
+  void writeScenario(@TempDir Path directory) throws IOException {
+    this.directory = directory;
     this.scenario =
         Files.writeString(
-            folder.resolve("two.yaml"),
+            directory.resolve("two.yaml"),
             """
             name: two
             start: 2026-11-01T09:00:00Z
@@ -41,20 +41,20 @@ class SqlCommandTest {
   }
 
   @Test
-  void aTableIsForPeople() {
-    Answer answer = sql(HEARTBEATS);
+  void printsATextTableByDefault() {
+    Answer result = sql(HEARTBEATS);
 
-    assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out().lines())
+    assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.MET);
+    assertThat(result.out().lines())
         .containsExactly("node_id    n", "etcd-0   1.5", "etcd-1   1.5", "2 rows");
-    assertThat(answer.err()).isEmpty();
+    assertThat(result.err()).isEmpty();
   }
 
   @Test
-  void aLineForEachValueWhereItIsAskedFor() {
-    Answer answer = sql(HEARTBEATS + " LIMIT 1\\G");
+  void verticalFormatPrintsOneValuePerLine() {
+    Answer result = sql(HEARTBEATS + " LIMIT 1\\G");
 
-    assertThat(answer.out().lines())
+    assertThat(result.out().lines())
         .containsExactly(
             "*************************** 1. row ***************************",
             "node_id: etcd-0",
@@ -64,8 +64,8 @@ class SqlCommandTest {
 
   @Test
   void jsonKeepsTypesAndHints() throws IOException {
-    Answer answer = sql("SELECT 1.5 AS n, NULL, count(*), 'x' FROM conflicts", "--format", "json");
-    JsonNode json = new ObjectMapper().readTree(answer.out());
+    Answer result = sql("SELECT 1.5 AS n, NULL, count(*), 'x' FROM conflicts", "--format", "json");
+    JsonNode json = new ObjectMapper().readTree(result.out());
 
     assertThat(json.at("/columns/0/name").asText()).isEqualTo("n");
     assertThat(json.path("rows").toString()).isEqualTo("[[1.5,null,0,\"x\"]]");
@@ -73,65 +73,68 @@ class SqlCommandTest {
   }
 
   @Test
-  void csvIsQuotedWhereItMustBe() {
-    Answer answer = sql("SELECT 'a,\"b\"' AS x, NULL AS y, now() AS z", "--format", "csv");
+  void csvQuotesOnlyWhereRequired() {
+    Answer result = sql("SELECT 'a,\"b\"' AS x, NULL AS y, now() AS z", "--format", "csv");
 
-    assertThat(answer.out()).isEqualTo("x,y,z\r\n\"a,\"\"b\"\"\",,2026-11-01 09:00:20\r\n");
+    assertThat(result.out()).isEqualTo("x,y,z\r\n\"a,\"\"b\"\"\",,2026-11-01 09:00:20\r\n");
   }
 
   @Test
   void theQueryMayComeFromStandardInput() {
-    Answer answer =
+    Answer result =
         new Terminal(new Simulation())
             .piped("SELECT count(*) AS n FROM raft_log\nWHERE node_id = ?;\n")
             .type("sql", "--scenario", scenario.toString(), "--at", "15s", "--value", "etcd-1");
 
-    assertThat(answer.out().lines()).as(answer.err()).containsExactly("n", "1", "1 row");
+    assertThat(result.out().lines()).as(result.err()).containsExactly("n", "1", "1 row");
   }
 
   @Test
-  void aRecordingIsAskedLikeAScenario() {
-    String recording = folder.resolve("two.recording").toString();
+  void queriesARecordingLikeAScenario() {
+    String recording = directory.resolve("two.recording").toString();
     terminal.type("run", scenario.toString(), "--seed", "7", "--record", recording);
 
-    Answer answer = terminal.type("sql", HEARTBEATS, "--recording", recording);
+    Answer result = terminal.type("sql", HEARTBEATS, "--recording", recording);
 
-    assertThat(answer.out()).as(answer.err()).contains("etcd-1").endsWith("2 rows\n");
+    assertThat(result.out()).as(result.err()).contains("etcd-1").endsWith("2 rows\n");
     assertThat(terminal.type("sql", "SELECT 1", "--recording", recording, "--seed", "1").err())
         .contains("--seed requires --scenario");
   }
 
   @Test
-  void anExportHoldsTheWholeAnswer() throws IOException {
-    String parquet = folder.resolve("raft.parquet").toString();
+  void exportContainsTheFullResult() throws IOException {
+    String parquet = directory.resolve("raft.parquet").toString();
 
-    Answer answer = sql("SELECT * FROM raft_log", "--export", parquet);
+    Answer result = sql("SELECT * FROM raft_log", "--export", parquet);
 
-    assertThat(answer.out()).as(answer.err()).isEqualTo("4 rows written to " + parquet + "\n");
+    assertThat(result.out()).as(result.err()).isEqualTo("4 rows written to " + parquet + "\n");
     assertThat(Files.readString(Path.of(parquet), java.nio.charset.StandardCharsets.ISO_8859_1))
         .startsWith("PAR1");
   }
 
   @Test
-  void whatCannotBeAnsweredIsBadInput() {
-    assertBad(sql("SELECT * FROM nodes"), "1:15: unknown table nodes; expected one of conflicts,");
-    assertBad(sql("SELECT 1", "--at", "1h"), "--at must be greater than 0s and at most 20s");
-    assertBad(sql(" "), "the query is empty; try SHOW TABLES");
-    assertBad(sql("SELECT 1", "--export", "rows.txt"), "--export must end in .parquet or .csv");
-    assertBad(
-        sql("SELECT 1", "--export", folder.resolve("none/rows.csv").toString()), "cannot write");
-    assertBad(terminal.type("sql", "SELECT 1"), "no run specified; use --scenario FILE");
+  void invalidQueryOrOptionIsBadInput() {
+    assertBadInput(
+        sql("SELECT * FROM nodes"), "1:15: unknown table nodes; expected one of conflicts,");
+    assertBadInput(sql("SELECT 1", "--at", "1h"), "--at must be greater than 0s and at most 20s");
+    assertBadInput(sql(" "), "the query is empty; try SHOW TABLES");
+    assertBadInput(
+        sql("SELECT 1", "--export", "rows.txt"), "--export must end in .parquet or .csv");
+    assertBadInput(
+        sql("SELECT 1", "--export", directory.resolve("none/rows.csv").toString()), "cannot write");
+    assertBadInput(terminal.type("sql", "SELECT 1"), "no run specified; use --scenario FILE");
   }
 
-  private static void assertBad(Answer answer, String problem) {
-    assertThat(answer.err()).contains(problem);
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.showsAStackTrace()).isFalse();
+  private static void assertBadInput(Answer result, String problem) {
+    assertThat(result.err()).contains(problem);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.showsAStackTrace()).isFalse();
   }
 
   private Answer sql(String query, String... options) {
-    List<String> words = new ArrayList<>(List.of("sql", query, "--scenario", scenario.toString()));
-    words.addAll(List.of(options));
-    return terminal.type(words.toArray(String[]::new));
+    List<String> arguments =
+        new ArrayList<>(List.of("sql", query, "--scenario", scenario.toString()));
+    arguments.addAll(List.of(options));
+    return terminal.type(arguments.toArray(String[]::new));
   }
 }

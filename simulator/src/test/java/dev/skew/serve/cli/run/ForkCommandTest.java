@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.FakeRunner;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
@@ -21,25 +21,25 @@ class ForkCommandTest {
   private Path scenario = Path.of("");
 
   @BeforeEach
-  void writeAScenario(@TempDir Path folder) throws IOException {
-    scenario = FakeWorld.scenarioIn(folder);
+  void writeScenario(@TempDir Path directory) throws IOException {
+    scenario = FakeRunner.scenarioIn(directory);
   }
 
   @Test
-  void putsTheTwoFuturesSideBySide() {
-    Answer answer = fork("--with", "2500ms chaos node crash --nodes etcd-1");
+  void comparesTheBranchWithTheBaseline() {
+    Answer result = fork("--with", "2500ms chaos node crash --nodes etcd-1");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(result.out())
         .contains("0:02.500  with     chaos node crash --nodes etcd-1")
         .contains("             -     0:02.500  etcd-1 is down")
         .contains("baseline   passed\nbranch     passed");
   }
 
   @Test
-  void tellsProgramsTheSame() throws IOException {
-    Answer answer = fork("--with", "chaos node crash --nodes etcd-1", "--format", "json");
-    JsonNode json = new ObjectMapper().readTree(answer.out());
+  void printsTheComparisonAsJson() throws IOException {
+    Answer result = fork("--with", "chaos node crash --nodes etcd-1", "--format", "json");
+    JsonNode json = new ObjectMapper().readTree(result.out());
 
     assertThat(json.at("/fork/with/0/at").asDouble()).isEqualTo(2);
     assertThat(json.at("/common/at").asDouble()).isEqualTo(2);
@@ -48,18 +48,18 @@ class ForkCommandTest {
   }
 
   @Test
-  void saysWhatIsWrongAndRunsNothing() {
-    Answer answer = fork("--with", "chaos node crush");
+  void invalidCommandIsRejectedBeforeTheRun() {
+    Answer result = fork("--with", "chaos node crush");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("did you mean crash?");
-    assertThat(answer.out()).isEmpty();
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains("did you mean crash?");
+    assertThat(result.out()).isEmpty();
   }
 
   private Answer fork(String... options) {
     String[] command = {"fork", "--scenario", scenario.toString(), "--at", "2s"};
-    String[] whole = Arrays.copyOf(command, command.length + options.length);
-    System.arraycopy(options, 0, whole, command.length, options.length);
-    return new Terminal(new Simulation()).type(whole);
+    String[] arguments = Arrays.copyOf(command, command.length + options.length);
+    System.arraycopy(options, 0, arguments, command.length, options.length);
+    return new Terminal(new Simulation()).type(arguments);
   }
 }

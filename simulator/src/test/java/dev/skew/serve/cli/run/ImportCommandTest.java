@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.FakeRunner;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
@@ -29,17 +29,17 @@ class ImportCommandTest {
       - 14:35 UTC The network team replaces the switch
       """;
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   private String scenario = "";
 
   @BeforeEach
-  void writeAScenario() throws IOException {
-    scenario = file("minute.yaml", FakeWorld.SCENARIO.replace("duration: 3s", "duration: 1m"));
+  void writeScenario() throws IOException {
+    scenario = file("minute.yaml", FakeRunner.SCENARIO.replace("duration: 3s", "duration: 1m"));
   }
 
   @Test
-  void doesTheFaultsAndComparesTheFigures() throws IOException {
+  void injectsTheFaultsAndComparesTheMetrics() throws IOException {
     String timeline =
         file(
             "incident.jsonl",
@@ -50,10 +50,10 @@ class ImportCommandTest {
             {"offset_s": 41, "metric": "no_such_metric", "value": 3}
             """);
 
-    Answer answer = skew("import", timeline, "--scenario", scenario, "--begins", "10s");
+    Answer result = skew("import", timeline, "--scenario", scenario, "--begins", "10s");
 
-    assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.MET);
+    assertThat(result.out())
         .contains("0:05.000  a quiet evening")
         .containsPattern("0:50.000  sum\\(up\\{job=\"etcd\"}\\) is 3 +2 +-1\n")
         .containsPattern("0:51.000  no_such_metric is 3 +no such series\n");
@@ -65,15 +65,15 @@ class ImportCommandTest {
         file("dated.yaml", Files.readString(Path.of(scenario)) + "start: 2024-03-05T14:31:50Z\n");
     String timeline = file("notes.csv", "datetime,message\n2024-03-05T14:32:00Z,A switch fails\n");
 
-    Answer answer = skew("import", timeline, "--scenario", dated);
+    Answer result = skew("import", timeline, "--scenario", dated);
 
-    assertThat(answer.out()).as(answer.err()).contains("0:00.000  A switch fails");
+    assertThat(result.out()).as(result.err()).contains("0:00.000  A switch fails");
   }
 
   @Test
   void aTimelineWithoutDatesIsAlignedWithItsDraft() throws IOException {
     String timeline = file("notes.csv", "offset_s,message\n0,A deploy\n30,etcd-1 crashes\n");
-    String draft = folder.resolve("incident.yaml").toString();
+    String draft = directory.resolve("incident.yaml").toString();
     skew("import", timeline, "--write", draft);
 
     assertThat(skew("import", timeline, "--scenario", draft).out())
@@ -81,9 +81,9 @@ class ImportCommandTest {
   }
 
   @Test
-  void hasADrillAgainFromItsTimeline() throws IOException {
+  void reproducesADrillFromItsTimeline() throws IOException {
     String script = file("script", "20s ssh etcd-2 sudo systemctl restart etcd\n");
-    String timeline = folder.resolve("drill.jsonl").toString();
+    String timeline = directory.resolve("drill.jsonl").toString();
 
     JsonNode drill =
         json(skew("drill", scenario, "--script", script, "--report", timeline, "--format", "json"));
@@ -95,7 +95,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void asksWhichIncidentIsMeant() throws IOException {
+  void requiresAnIncidentNameIfThereAreSeveral() throws IOException {
     String timeline =
         file(
             "two.csv",
@@ -113,19 +113,19 @@ class ImportCommandTest {
   }
 
   @Test
-  void refusesAFaultOutsideTheRun() throws IOException {
+  void rejectsAFaultOutsideTheRun() throws IOException {
     String timeline = file("late.csv", "offset_s,fault\n90,chaos network heal\n");
 
-    Answer answer = skew("import", timeline, "--scenario", scenario);
+    Answer result = skew("import", timeline, "--scenario", scenario);
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("late.csv:2:1: fault: falls at 90 s, outside the run");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains("late.csv:2:1: fault: falls at 90 s, outside the run");
   }
 
   @Test
   void writesADraftThatRunsAndNeverReplacesItSilently() throws IOException {
     String timeline = file("notes.md", POSTMORTEM);
-    String draft = folder.resolve("incident.yaml").toString();
+    String draft = directory.resolve("incident.yaml").toString();
 
     Answer written = skew("import", timeline, "--write", draft);
     Answer again = skew("import", timeline, "--write", draft, "--sooner", "1m");
@@ -142,7 +142,7 @@ class ImportCommandTest {
 
   @Test
   void writesADrillThatIsScored() throws IOException {
-    String drill = folder.resolve("drill.yaml").toString();
+    String drill = directory.resolve("drill.yaml").toString();
     String timeline = file("notes.md", "- 2024-03-05 14:32 UTC etcd-1 crashed\n");
     String script =
         file("script", "80s claim crash etcd-1\n90s ssh etcd-1 sudo systemctl restart etcd\n");
@@ -167,12 +167,12 @@ class ImportCommandTest {
             "{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":["
                 + series
                 + "]}}");
-    Path draft = folder.resolve("incident.yaml");
+    Path draft = directory.resolve("incident.yaml");
 
-    Answer answer = skew("import", timeline, dump, "--write", draft.toString(), "--fit-runs", "1");
+    Answer result = skew("import", timeline, dump, "--write", draft.toString(), "--fit-runs", "1");
 
-    assertThat(answer.out())
-        .as(answer.err())
+    assertThat(result.out())
+        .as(result.err())
         .contains("Error ", "1 command from the metrics alone");
     assertThat(Files.readAllLines(draft))
         .filteredOn(line -> line.contains("fault: "))
@@ -204,11 +204,11 @@ class ImportCommandTest {
   }
 
   private String file(String name, String text) throws IOException {
-    return Files.writeString(folder.resolve(name), text).toString();
+    return Files.writeString(directory.resolve(name), text).toString();
   }
 
-  private static JsonNode json(Answer answer) throws IOException {
-    return new ObjectMapper().readTree(answer.out());
+  private static JsonNode json(Answer result) throws IOException {
+    return new ObjectMapper().readTree(result.out());
   }
 
   private static Answer skew(String... arguments) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.FakeRunner;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
@@ -18,44 +18,44 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ReplayCommandTest {
 
-  private final Terminal terminal = new Terminal(new FakeWorld());
-  private Path folder = Path.of("");
+  private final Terminal terminal = new Terminal(new FakeRunner());
+  private Path directory = Path.of("");
   private Path recording = Path.of("");
 
   @BeforeEach
-  void recordARun(@TempDir Path folder) throws IOException {
-    this.folder = folder;
-    this.recording = folder.resolve("run.recording");
+  void recordARun(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    this.recording = directory.resolve("run.recording");
     record();
   }
 
   @Test
-  void findsTheSameHistory() {
-    Answer answer = terminal.type("replay", recording.toString());
+  void replayMatchesTheRecording() {
+    Answer result = terminal.type("replay", recording.toString());
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(result.out())
         .contains("seed 5, trace hash")
         .contains("replay matches the recording (3 check");
-    assertThat(answer.err()).isEmpty();
+    assertThat(result.err()).isEmpty();
   }
 
   @Test
   void namesTheFirstCheckpointThatDiffers() {
-    Answer answer =
-        new Terminal(new FakeWorld().changedFromSecond(2)).type("replay", recording.toString());
+    Answer result =
+        new Terminal(new FakeRunner().changedFromSecond(2)).type("replay", recording.toString());
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.out())
         .contains("replay diverged at 0:02.000: expected hash 0000000500000002")
         .contains(", got 00000005")
         .contains("(1 checkpoint verified)");
   }
 
   @Test
-  void tellsProgramsTheSame() throws IOException {
-    Answer answer = terminal.type("replay", recording.toString(), "--format", "json");
-    JsonNode replay = new ObjectMapper().readTree(answer.out());
+  void printsTheComparisonAsJson() throws IOException {
+    Answer result = terminal.type("replay", recording.toString(), "--format", "json");
+    JsonNode replay = new ObjectMapper().readTree(result.out());
 
     assertThat(replay.path("traceHash").asText()).isEqualTo("0000000500000003");
     assertThat(replay.at("/replay/equal").asBoolean()).isTrue();
@@ -65,7 +65,7 @@ class ReplayCommandTest {
 
   @Test
   void writesTheTraceOfTheReplay() {
-    Path trace = folder.resolve("again.jsonl");
+    Path trace = directory.resolve("again.jsonl");
 
     terminal.type("replay", recording.toString(), "--trace", trace.toString());
 
@@ -76,58 +76,58 @@ class ReplayCommandTest {
   void stopsWhereTheRecordedRunWasStopped() throws IOException {
     record("--until", "2s");
 
-    Answer answer = terminal.type("replay", recording.toString());
+    Answer result = terminal.type("replay", recording.toString());
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(result.out())
         .contains("trace hash 0000000500000002")
         .contains("matches the recording (2 checkpoints verified)");
   }
 
   @Test
-  void replaysACutRecordingUpToWhereItIsWhole() throws IOException {
-    String whole = Files.readString(recording);
-    Files.writeString(recording, whole.substring(0, whole.indexOf("\"at\":3000000000") + 4));
+  void replaysATruncatedRecordingUpToItsLastCheckpoint() throws IOException {
+    String complete = Files.readString(recording);
+    Files.writeString(recording, complete.substring(0, complete.indexOf("\"at\":3000000000") + 4));
 
-    Answer answer = terminal.type("replay", recording.toString());
+    Answer result = terminal.type("replay", recording.toString());
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.err())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(result.err())
         .contains("incomplete recording")
         .contains("replayed up to its last checkpoint at 0:02.000");
-    assertThat(answer.out()).contains("matches the recording (2 checkpoints verified)");
+    assertThat(result.out()).contains("matches the recording (2 checkpoints verified)");
   }
 
   @Test
-  void neverFailsInsideHoweverARecordingIsCut() throws IOException {
-    byte[] whole = Files.readAllBytes(recording);
+  void truncationNeverCausesAnInternalError() throws IOException {
+    byte[] complete = Files.readAllBytes(recording);
 
-    // Without the last line break it is still whole.
-    for (int length = 0; length < whole.length - 1; length++) {
-      Files.write(recording, Arrays.copyOf(whole, length));
-      Answer answer = terminal.type("replay", recording.toString());
+    // The recording is still complete without its last line break.
+    for (int length = 0; length < complete.length - 1; length++) {
+      Files.write(recording, Arrays.copyOf(complete, length));
+      Answer result = terminal.type("replay", recording.toString());
 
-      assertThat(answer.exitCode()).as("cut at %d", length).isIn(ExitCode.MET, ExitCode.BAD_INPUT);
-      assertThat(answer.err()).as("cut at %d", length).contains(recording + ": ");
+      assertThat(result.exitCode()).as("cut at %d", length).isIn(ExitCode.MET, ExitCode.BAD_INPUT);
+      assertThat(result.err()).as("cut at %d", length).contains(recording + ": ");
     }
   }
 
   @Test
-  void saysThatAnotherVersionMadeIt() throws IOException {
+  void warnsAboutADifferentVersion() throws IOException {
     Files.writeString(recording, Files.readString(recording).replace("1.2.3", "0.9.0"));
 
-    Answer answer = terminal.type("replay", recording.toString());
+    Answer result = terminal.type("replay", recording.toString());
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.err()).contains("recorded by version 0.9.0, replayed by version 1.2.3");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(result.err()).contains("recorded by version 0.9.0, replayed by version 1.2.3");
   }
 
   @Test
-  void refusesAnotherFormatAndWhatIsNoRecording() throws IOException {
+  void rejectsAnUnknownFormatAndOtherFiles() throws IOException {
     String text = Files.readString(recording);
     Files.writeString(recording, text.replace("\"skew-recording\":2", "\"skew-recording\":9"));
     Answer later = terminal.type("replay", recording.toString());
-    Answer other = terminal.type("replay", FakeWorld.scenarioIn(folder).toString());
+    Answer other = terminal.type("replay", FakeRunner.scenarioIn(directory).toString());
 
     assertThat(later.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(later.err()).contains("written in format 9 by version 1.2.3");
@@ -138,15 +138,15 @@ class ReplayCommandTest {
   private void record(String... options) throws IOException {
     String[] command = {
       "run",
-      FakeWorld.scenarioIn(folder).toString(),
+      FakeRunner.scenarioIn(directory).toString(),
       "--seed",
       "5",
       "--record",
       recording.toString()
     };
-    String[] whole = Arrays.copyOf(command, command.length + options.length);
-    System.arraycopy(options, 0, whole, command.length, options.length);
+    String[] arguments = Arrays.copyOf(command, command.length + options.length);
+    System.arraycopy(options, 0, arguments, command.length, options.length);
 
-    assertThat(terminal.type(whole).exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(terminal.type(arguments).exitCode()).isEqualTo(ExitCode.MET);
   }
 }

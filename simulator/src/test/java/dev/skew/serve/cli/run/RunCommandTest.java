@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.FakeRunner;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
@@ -20,35 +20,35 @@ class RunCommandTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private Path folder = Path.of("");
+  private Path directory = Path.of("");
   private String scenario = "";
 
   @BeforeEach
-  void writeAScenario(@TempDir Path folder) throws IOException {
-    this.folder = folder;
-    this.scenario = FakeWorld.scenarioIn(folder).toString();
+  void writeScenario(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    this.scenario = FakeRunner.scenarioIn(directory).toString();
   }
 
   @Test
-  void tellsAPersonVerdictSeedHashAndTimeline() {
-    Answer answer = new Terminal(new FakeWorld()).type("run", scenario, "--seed", "42");
+  void printsVerdictSeedHashAndTimeline() {
+    Answer result = new Terminal(new FakeRunner()).type("run", scenario, "--seed", "42");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(result.out())
         .contains("quiet, seed 42")
         .contains("0:01.000  ! chaos network partition")
         .contains("met      leader-changes at most 3")
         .contains("\npassed\n")
         .contains("seed 42, trace hash 0000002a00000003");
-    assertThat(answer.err()).isEmpty();
+    assertThat(result.err()).isEmpty();
   }
 
   @Test
-  void tellsWhyARunFailed() {
-    Answer answer = new Terminal(new FakeWorld().breaksAt(7)).type("run", scenario, "--seed", "7");
+  void explainsWhyARunFailed() {
+    Answer result = new Terminal(new FakeRunner().failsAt(7)).type("run", scenario, "--seed", "7");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(answer.out())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.out())
         .contains("NOT MET  leader-changes at most 3\n           was 4")
         .contains("one-leader-per-term: etcd-0 and etcd-2 in 4\n               2.7 vote")
         .contains("Violations, the first 1 of 70")
@@ -56,22 +56,22 @@ class RunCommandTest {
   }
 
   @Test
-  void usesColoursOnlyWhereSomebodySeesThem() {
-    Answer piped = new Terminal(new FakeWorld()).type("run", scenario);
-    Answer seen = new Terminal(new FakeWorld()).watched().type("run", scenario);
+  void usesColorsOnlyOnATerminal() {
+    Answer piped = new Terminal(new FakeRunner()).type("run", scenario);
+    Answer interactive = new Terminal(new FakeRunner()).interactive().type("run", scenario);
 
     assertThat(piped.out()).doesNotContain("\u001b");
-    assertThat(seen.out()).contains("\u001b[32mquiet, seed 1: passed\u001b[0m");
+    assertThat(interactive.out()).contains("\u001b[32mquiet, seed 1: passed\u001b[0m");
   }
 
   @Test
-  void printsOneObjectForPrograms() throws IOException {
-    Answer answer =
-        new Terminal(new FakeWorld().breaksAt(7))
+  void printsOneJsonObject() throws IOException {
+    Answer result =
+        new Terminal(new FakeRunner().failsAt(7))
             .type("run", scenario, "--seed", "7", "--format", "json");
-    JsonNode run = JSON.readTree(answer.out());
+    JsonNode run = JSON.readTree(result.out());
 
-    assertThat(answer.out().lines()).hasSize(1);
+    assertThat(result.out().lines()).hasSize(1);
     assertThat(run.path("scenario").asText()).isEqualTo("quiet");
     assertThat(run.path("seed").asLong()).isEqualTo(7);
     assertThat(run.path("verdict").asText()).isEqualTo("failed");
@@ -95,63 +95,63 @@ class RunCommandTest {
 
   @Test
   void writesATraceOfJsonLines() throws IOException {
-    Path trace = folder.resolve("trace.jsonl");
+    Path trace = directory.resolve("trace.jsonl");
 
-    new Terminal(new FakeWorld()).type("run", scenario, "--trace", trace.toString());
+    new Terminal(new FakeRunner()).type("run", scenario, "--trace", trace.toString());
 
     assertThat(trace).hasContent("{\"at\":\"1.500000000\",\"kind\":\"happened\",\"seed\":1}\n");
   }
 
   @Test
-  void stopsWhereItIsTold() {
-    Answer answer = new Terminal(new FakeWorld()).type("run", scenario, "--until", "2s");
+  void stopsAtTheRequestedTime() {
+    Answer result = new Terminal(new FakeRunner()).type("run", scenario, "--until", "2s");
 
-    assertThat(answer.out()).contains("trace hash 0000000100000002").contains("2 s of virtual");
+    assertThat(result.out()).contains("trace hash 0000000100000002").contains("2 s of virtual");
   }
 
   @Test
-  void refusesToStopAfterTheEnd() {
-    Answer answer = new Terminal(new FakeWorld()).type("run", scenario, "--until", "1h");
+  void rejectsAStopTimeAfterTheEnd() {
+    Answer result = new Terminal(new FakeRunner()).type("run", scenario, "--until", "1h");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err())
         .contains("--until must be greater than 0s and at most 3s")
         .contains("1h");
   }
 
   @Test
-  void refusesOneFileForTwoThings() {
-    String file = folder.resolve("both").toString();
+  void rejectsTheSameFileForTwoOutputs() {
+    String file = directory.resolve("both").toString();
 
-    Answer answer =
-        new Terminal(new FakeWorld()).type("run", scenario, "--trace", file, "--record", file);
+    Answer result =
+        new Terminal(new FakeRunner()).type("run", scenario, "--trace", file, "--record", file);
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("name the same file");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains("name the same file");
   }
 
   @Test
-  void saysThatAFileCannotBeWrittenBeforeItRuns() {
-    String file = folder.resolve("absent/trace.jsonl").toString();
+  void unwritableFileIsRejectedBeforeTheRun() {
+    String file = directory.resolve("absent/trace.jsonl").toString();
 
-    Answer answer = new Terminal(new FakeWorld()).type("run", scenario, "--trace", file);
+    Answer result = new Terminal(new FakeRunner()).type("run", scenario, "--trace", file);
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.out()).isEmpty();
-    assertThat(answer.err()).contains(file).contains("its directory does not exist");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.out()).isEmpty();
+    assertThat(result.err()).contains(file).contains("its directory does not exist");
   }
 
   @Test
   void listsAllProblemsOfAScenario() throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("wrong.yaml"), "name: wrong\nduration: -3s\ncolour: red\n");
+            directory.resolve("wrong.yaml"), "name: wrong\nduration: -3s\ncolour: red\n");
 
-    Answer answer = new Terminal(new FakeWorld()).type("run", file.toString());
+    Answer result = new Terminal(new FakeRunner()).type("run", file.toString());
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.out()).isEmpty();
-    assertThat(answer.err())
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.out()).isEmpty();
+    assertThat(result.err())
         .contains(file + ":2:")
         .contains(file + ":3:")
         .contains("topology")
@@ -159,29 +159,29 @@ class RunCommandTest {
   }
 
   @Test
-  void namesAScenarioThatIsNotThere() {
-    Answer answer = new Terminal(new FakeWorld()).type("run", "absent.yaml");
+  void reportsAMissingScenario() {
+    Answer result = new Terminal(new FakeRunner()).type("run", "absent.yaml");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).isEqualTo("absent.yaml: no such file\n");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).isEqualTo("absent.yaml: no such file\n");
   }
 
   @Test
-  void refusesAFolderAndATextThatIsNotUtf8() throws IOException {
-    Path latin = Files.write(folder.resolve("latin.yaml"), new byte[] {'a', (byte) 0xe9, '\n'});
+  void rejectsADirectoryAndInvalidUtf8() throws IOException {
+    Path latin = Files.write(directory.resolve("latin.yaml"), new byte[] {'a', (byte) 0xe9, '\n'});
 
-    List<Answer> answers =
+    List<Answer> results =
         List.of(
-            new Terminal(new FakeWorld()).type("run", folder.toString()),
-            new Terminal(new FakeWorld()).type("run", latin.toString()));
+            new Terminal(new FakeRunner()).type("run", directory.toString()),
+            new Terminal(new FakeRunner()).type("run", latin.toString()));
 
-    assertThat(answers).allMatch(answer -> answer.exitCode() == ExitCode.BAD_INPUT);
-    assertThat(answers.get(0).err()).contains("is a directory");
-    assertThat(answers.get(1).err()).contains("not UTF-8");
+    assertThat(results).allMatch(result -> result.exitCode() == ExitCode.BAD_INPUT);
+    assertThat(results.get(0).err()).contains("is a directory");
+    assertThat(results.get(1).err()).contains("not UTF-8");
   }
 
   @Test
-  void showsAnInternalErrorWithoutItsStackUnlessAsked() {
+  void printsAStackTraceOnlyWithDebug() {
     Terminal terminal =
         new Terminal(
             (request, listener) -> {
@@ -199,17 +199,17 @@ class RunCommandTest {
   }
 
   @Test
-  void survivesErrorsThatAreNoExceptions() {
+  void reportsAnAssertionErrorAsAnInternalError() {
     Terminal terminal =
         new Terminal(
             (request, listener) -> {
               throw new AssertionError("commit index 7 beyond last index 6");
             });
 
-    Answer answer = terminal.type("run", scenario);
+    Answer result = terminal.type("run", scenario);
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.INTERNAL_ERROR);
-    assertThat(answer.err()).contains("commit index 7 beyond last index 6");
-    assertThat(answer.showsAStackTrace()).isFalse();
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INTERNAL_ERROR);
+    assertThat(result.err()).contains("commit index 7 beyond last index 6");
+    assertThat(result.showsAStackTrace()).isFalse();
   }
 }

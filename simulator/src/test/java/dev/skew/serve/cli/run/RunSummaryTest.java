@@ -34,9 +34,9 @@ class RunSummaryTest {
   @Test
   @Tag("soak")
   void truthCrisisFitsOnOneScreen() {
-    Answer answer =
-        new Terminal(new Simulation()).watched().type("run", "truth-crisis", "--seed", "42");
-    String out = withoutColors(answer);
+    Answer result =
+        new Terminal(new Simulation()).interactive().type("run", "truth-crisis", "--seed", "42");
+    String out = withoutColors(result);
 
     assertThat(out.lines()).hasSizeLessThanOrEqualTo(45).allMatch(line -> line.length() <= 80);
     assertThat(out)
@@ -45,7 +45,7 @@ class RunSummaryTest {
         .containsPattern("MemberWithoutLeader +page +2:07 +4:52 +41 s after #3")
         .containsPattern("ByzantineNode .* 14 s after #2")
         .doesNotContain("more lines");
-    assertThat(answer.err()).contains("of 8:00.000");
+    assertThat(result.err()).contains("of 8:00.000");
   }
 
   @Test
@@ -115,7 +115,7 @@ class RunSummaryTest {
   }
 
   private String onTerminal(String scenario, String... options) throws IOException {
-    return withoutColors(run(new Terminal(new Simulation()).watched(), scenario, options));
+    return withoutColors(run(new Terminal(new Simulation()).interactive(), scenario, options));
   }
 
   private Answer run(Terminal terminal, String scenario, String... options) throws IOException {
@@ -125,7 +125,7 @@ class RunSummaryTest {
             .toArray(String[]::new));
   }
 
-  private static String withoutColors(Answer answer) {
-    return answer.out().replaceAll("\\e\\[[0-9;]*m", "");
+  private static String withoutColors(Answer result) {
+    return result.out().replaceAll("\\e\\[[0-9;]*m", "");
   }
 }

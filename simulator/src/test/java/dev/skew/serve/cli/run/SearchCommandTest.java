@@ -17,13 +17,13 @@ class SearchCommandTest {
 
   private static final String SCENARIO = "../scenarios/plain-cluster.yaml";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
-  void aFindIsWrittenAsAScenarioThatFailsWhenItIsRun() throws IOException {
+  void findingIsWrittenAsAFailingScenario() throws IOException {
     String rules = "../scenarios/rules/blind-spots/absent-metric.yml";
 
-    Answer answer =
+    Answer result =
         search(
             SCENARIO,
             "--rules",
@@ -31,33 +31,33 @@ class SearchCommandTest {
             "--runs",
             Soak.ENABLED ? "20" : "4",
             "--out",
-            folder.toString());
+            directory.toString());
 
-    assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.FAILED);
-    String again =
-        answer.out().lines().filter(line -> line.contains(" run ")).findFirst().orElseThrow();
-    String[] words = again.strip().replaceFirst("\\S+ ", "").split(" ");
+    assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.FAILED);
+    String command =
+        result.out().lines().filter(line -> line.contains(" run ")).findFirst().orElseThrow();
+    String[] words = command.strip().replaceFirst("\\S+ ", "").split(" ");
     Answer run = new Terminal(new Simulation()).type(words);
-    assertThat(run.exitCode()).as(again + run.err()).isEqualTo(ExitCode.FAILED);
+    assertThat(run.exitCode()).as(command + run.err()).isEqualTo(ExitCode.FAILED);
     assertThat(run.out())
         .contains("longest-unpaged-outage at-most 120 s")
         .doesNotContain("Notifications");
   }
 
   @Test
-  void whatCannotBeReadOrWrittenIsSaidBeforeTheSearch() throws IOException {
-    Path file = Files.writeString(folder.resolve("file"), "");
-    Path broken = Files.writeString(folder.resolve("broken.yml"), "groups: [{ nmae: x }]");
+  void invalidFilesAreRejectedBeforeTheSearch() throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), "");
+    Path broken = Files.writeString(directory.resolve("broken.yml"), "groups: [{ nmae: x }]");
 
-    assertRefused("missing.yml", SCENARIO, "--rules", "missing.yml");
-    assertRefused("broken.yml", SCENARIO, "--rules", broken.toString());
-    assertRefused("missing.yaml", "missing.yaml");
-    assertRefused("is not a writable directory", SCENARIO, "--out", file.toString());
+    assertRejected("missing.yml", SCENARIO, "--rules", "missing.yml");
+    assertRejected("broken.yml", SCENARIO, "--rules", broken.toString());
+    assertRejected("missing.yaml", "missing.yaml");
+    assertRejected("is not a writable directory", SCENARIO, "--out", file.toString());
   }
 
   @Test
-  void rulesThatWakeNobodyAreNotSearched() throws IOException {
-    Path rules = folder.resolve("quiet.yml");
+  void rulesWithoutAPagingAlertAreRejected() throws IOException {
+    Path rules = directory.resolve("quiet.yml");
     Files.writeString(
         rules,
         """
@@ -67,35 +67,35 @@ class SearchCommandTest {
           - { alert: Down, expr: up == 0, labels: { severity: warn } }
         """);
 
-    assertRefused("no alert has a paging severity", SCENARIO, "--rules", rules.toString());
+    assertRejected("no alert has a paging severity", SCENARIO, "--rules", rules.toString());
   }
 
   @Test
-  void aScenarioThatFailsByItselfIsNotSearched() throws IOException {
-    Path scenario = folder.resolve("hopeless.yaml");
+  void scenarioThatFailsWithoutFaultsIsRejected() throws IOException {
+    Path scenario = directory.resolve("hopeless.yaml");
     Files.writeString(
         scenario, Files.readString(Path.of(SCENARIO)).replace("at-most", "more-than"));
 
-    assertRefused("violated with no fault injected (seed 1)", scenario.toString());
+    assertRejected("violated with no fault injected (seed 1)", scenario.toString());
   }
 
   @Test
-  void whatCannotBeMeantIsSaid() {
-    assertRefused("--runs must be between 1 and 1,000,000, got 0", SCENARIO, "--runs", "0");
-    assertRefused(
+  void invalidOptionsAreRejected() {
+    assertRejected("--runs must be between 1 and 1,000,000, got 0", SCENARIO, "--runs", "0");
+    assertRejected(
         "unknown property 'speed'; expected one of invariant, service-level, medal, alert",
         SCENARIO,
         "--promise",
         "speed");
-    assertRefused(
+    assertRejected(
         "--grace must be greater than 0s", SCENARIO, "--promise", "alert", "--grace", "1h");
   }
 
-  private static void assertRefused(String why, String... arguments) {
-    Answer answer = search(arguments);
+  private static void assertRejected(String message, String... arguments) {
+    Answer result = search(arguments);
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains(why);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains(message);
   }
 
   private static Answer search(String... arguments) {

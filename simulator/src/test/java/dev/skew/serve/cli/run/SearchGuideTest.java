@@ -12,20 +12,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Does with {@code docs/search.md} what its reader does: pastes its find into a shell. */
+/** Runs the example finding in {@code docs/search.md} with the documented commands. */
 @Tag("soak")
 class SearchGuideTest {
 
-  private static final String PASTED = "cat > slow-disk.yaml <<'END'\n";
+  private static final String HEREDOC_START = "cat > slow-disk.yaml <<'END'\n";
   private static final String RUN = "skew run slow-disk.yaml ";
 
-  @TempDir private Path folder = Path.of("");
+  @TempDir private Path directory = Path.of("");
 
   @Test
-  void theFindOfTheGuideFailsUntilARuleSeesIt() throws IOException {
+  void documentedFindingFailsUntilARuleDetectsIt() throws IOException {
     String guide = Files.readString(Path.of("../docs/search.md"));
-    int begin = guide.indexOf(PASTED) + PASTED.length();
-    Path scenario = folder.resolve("slow-disk.yaml");
+    int begin = guide.indexOf(HEREDOC_START) + HEREDOC_START.length();
+    Path scenario = directory.resolve("slow-disk.yaml");
     Files.writeString(scenario, guide.substring(begin, guide.indexOf("END\n", begin)));
     List<String> commands = guide.lines().filter(line -> line.startsWith(RUN)).toList();
 

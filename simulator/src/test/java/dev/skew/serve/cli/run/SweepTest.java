@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.FakeRunner;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
@@ -22,23 +22,23 @@ class SweepTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private Path folder = Path.of("");
+  private Path directory = Path.of("");
   private String scenario = "";
 
   @BeforeEach
-  void writeAScenario(@TempDir Path folder) throws IOException {
-    this.folder = folder;
-    this.scenario = FakeWorld.scenarioIn(folder).toString();
+  void writeScenario(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    this.scenario = FakeRunner.scenarioIn(directory).toString();
   }
 
   @Test
   void reportsEveryRunInTheOrderOfTheSeedsThenTheSummary() throws IOException {
-    Answer answer =
-        new Terminal(new FakeWorld().breaksAt(4, 9))
+    Answer result =
+        new Terminal(new FakeRunner().failsAt(4, 9))
             .type("run", scenario, "--seeds", "1..12", "--jobs", "3", "--format", "json");
-    List<String> lines = answer.out().lines().toList();
+    List<String> lines = result.out().lines().toList();
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(lines).hasSize(13);
     for (int i = 0; i < 12; i++) {
       assertThat(JSON.readTree(lines.get(i)).path("seed").asInt()).isEqualTo(i + 1);
@@ -60,30 +60,30 @@ class SweepTest {
           } else if (request.seed() == 3) {
             laterSeedIsDone.countDown();
           }
-          return new FakeWorld().run(request, listener);
+          return new FakeRunner().run(request, listener);
         };
 
-    Answer answer = new Terminal(slowFirst).type("run", scenario, "--seeds", "1..3", "--jobs", "2");
+    Answer result = new Terminal(slowFirst).type("run", scenario, "--seeds", "1..3", "--jobs", "2");
 
-    assertThat(answer.out().lines().limit(3).map(line -> line.substring(0, 6)))
+    assertThat(result.out().lines().limit(3).map(line -> line.substring(0, 6)))
         .containsExactly("seed 1", "seed 2", "seed 3");
   }
 
   @Test
-  void givesTheCommandThatHasTheSmallestFailingSeedAgain() {
-    Answer answer =
-        new Terminal(new FakeWorld().breaksAt(9, 4))
+  void printsTheCommandThatReproducesTheSmallestFailingSeed() {
+    Answer result =
+        new Terminal(new FakeRunner().failsAt(9, 4))
             .type("run", scenario, "--seeds", "1..12", "--until", "2s");
 
-    assertThat(answer.out())
+    assertThat(result.out())
         .contains("12 runs: 10 passed, 2 failed.")
         .contains("The smallest failing seed is 4.")
         .contains("./skew run " + scenario + " --until 2s --seed 4\n");
   }
 
   @Test
-  void passesWhenWhatMustHappenSomewhereHappensOnce() {
-    FakeWorld world = new FakeWorld().expectsLuckAndHasItAt(3);
+  void someSeedExpectationPassesIfOneSeedMeetsIt() {
+    FakeRunner world = new FakeRunner().meetsSomeSeedExpectationAt(3);
 
     Answer single = new Terminal(world).type("run", scenario, "--seed", "1");
     Answer sweep = new Terminal(world).type("run", scenario, "--seeds", "1..5");
@@ -95,8 +95,8 @@ class SweepTest {
   }
 
   @Test
-  void failsWhenWhatMustHappenSomewhereHappensNowhere() {
-    FakeWorld world = new FakeWorld().expectsLuckAndHasItAt(77);
+  void someSeedExpectationFailsIfNoSeedMeetsIt() {
+    FakeRunner world = new FakeRunner().meetsSomeSeedExpectationAt(77);
 
     Answer text = new Terminal(world).type("run", scenario, "--seeds", "1..5");
     Answer junit =
@@ -108,12 +108,12 @@ class SweepTest {
   }
 
   @Test
-  void writesASuiteForEachSeedForContinuousIntegration() {
-    Answer answer =
-        new Terminal(new FakeWorld().breaksAt(2))
+  void writesAJunitSuitePerSeed() {
+    Answer result =
+        new Terminal(new FakeRunner().failsAt(2))
             .type("run", scenario, "--seeds", "1..2", "--format", "junit");
 
-    assertThat(answer.out())
+    assertThat(result.out())
         .startsWith("<?xml version=\"1.0\" encoding=\"UTF-8\"?>")
         .contains("<testsuites name=\"skew\" tests=\"4\" failures=\"2\"")
         .contains("<testsuite name=\"quiet, seed 2\" tests=\"2\" failures=\"2\"")
@@ -121,60 +121,61 @@ class SweepTest {
   }
 
   @Test
-  void showsProgressOnlyToThoseWhoWatch() {
-    Answer piped = new Terminal(new FakeWorld()).type("run", scenario, "--seeds", "1..4");
-    Answer seen = new Terminal(new FakeWorld()).watched().type("run", scenario, "--seeds", "1..4");
+  void showsProgressOnlyOnATerminal() {
+    Answer piped = new Terminal(new FakeRunner()).type("run", scenario, "--seeds", "1..4");
+    Answer interactive =
+        new Terminal(new FakeRunner()).interactive().type("run", scenario, "--seeds", "1..4");
 
     assertThat(piped.err()).isEmpty();
-    assertThat(seen.err()).contains("2 of 4 runs, 0 failed, ").contains(" left");
+    assertThat(interactive.err()).contains("2 of 4 runs, 0 failed, ").contains(" left");
   }
 
   @Test
-  void namesTheSeedOfARunThatCouldNotEnd() {
+  void reportsTheSeedOfACrashedRun() {
     SimulationRunner failing =
         (request, listener) -> {
           if (request.seed() == 3) {
             throw new IllegalStateException("the world has ended");
           }
-          return new FakeWorld().run(request, listener);
+          return new FakeRunner().run(request, listener);
         };
 
-    Answer answer = new Terminal(failing).type("run", scenario, "--seeds", "1..5", "--jobs", "1");
+    Answer result = new Terminal(failing).type("run", scenario, "--seeds", "1..5", "--jobs", "1");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.INTERNAL_ERROR);
-    assertThat(answer.err()).contains("seed 3: internal error: the world has ended");
-    assertThat(answer.out()).contains("Stopped early: 2 of 5 runs completed.");
-    assertThat(answer.showsAStackTrace()).isFalse();
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INTERNAL_ERROR);
+    assertThat(result.err()).contains("seed 3: internal error: the world has ended");
+    assertThat(result.out()).contains("Stopped early: 2 of 5 runs completed.");
+    assertThat(result.showsAStackTrace()).isFalse();
   }
 
   @Test
-  void refusesWhatIsNoRangeOfSeeds() {
-    for (String wrong : List.of("7", "9..1", "1..x", "1..9999999")) {
-      Answer answer = new Terminal(new FakeWorld()).type("run", scenario, "--seeds", wrong);
+  void rejectsAnInvalidSeedRange() {
+    for (String invalid : List.of("7", "9..1", "1..x", "1..9999999")) {
+      Answer result = new Terminal(new FakeRunner()).type("run", scenario, "--seeds", invalid);
 
-      assertThat(answer.exitCode()).as(wrong).isEqualTo(ExitCode.BAD_INPUT);
-      assertThat(answer.err()).contains("'" + wrong + "'").contains("./skew run --help");
+      assertThat(result.exitCode()).as(invalid).isEqualTo(ExitCode.BAD_INPUT);
+      assertThat(result.err()).contains("'" + invalid + "'").contains("./skew run --help");
     }
   }
 
   @Test
-  void refusesFilesOfOneRunForMany() {
-    Answer answer =
-        new Terminal(new FakeWorld())
-            .type("run", scenario, "--seeds", "1..2", "--trace", folder.resolve("t").toString());
+  void rejectsSingleRunOutputsInASweep() {
+    Answer result =
+        new Terminal(new FakeRunner())
+            .type("run", scenario, "--seeds", "1..2", "--trace", directory.resolve("t").toString());
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("--trace requires a single run");
-    assertThat(folder.resolve("t")).doesNotExist();
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains("--trace requires a single run");
+    assertThat(directory.resolve("t")).doesNotExist();
   }
 
   @Test
-  void refusesSeedAndSeedsTogether() {
-    Answer answer =
-        new Terminal(new FakeWorld()).type("run", scenario, "--seed", "1", "--seeds", "1..2");
+  void rejectsSeedAndSeedsTogether() {
+    Answer result =
+        new Terminal(new FakeRunner()).type("run", scenario, "--seed", "1", "--seeds", "1..2");
 
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("--seed=N").contains("--seeds=A..B");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains("--seed=N").contains("--seeds=A..B");
   }
 
   private static void await(CountDownLatch latch) {

@@ -22,10 +22,10 @@ class CheckRulesTest {
 
   @Test
   void gaugeNamedTotalHasNoFinding() {
-    Answer answer = check(CASES + "gauge-total.rules.yml");
+    Answer result = check(CASES + "gauge-total.rules.yml");
 
-    assertThat(answer.exitCode()).isZero();
-    assertThat(answer.out()).contains("gauge-total.rules.yml: ok", "1 of 1 alert can be exercised");
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.out()).contains("gauge-total.rules.yml: ok", "1 of 1 alert can be exercised");
   }
 
   @Test
@@ -40,11 +40,11 @@ class CheckRulesTest {
     rules("b.yml", "{ record: down, expr: up == 0 }");
     Files.writeString(directory.resolve("kustomization.yaml"), "resources: [a.yml]");
 
-    Answer answer = check(directory.toString());
+    Answer result = check(directory.toString());
 
-    assertThat(answer.exitCode()).as(answer.toString()).isZero();
-    assertThat(answer.out()).contains("1 of 1 alert can be exercised");
-    assertThat(answer.err()).contains("kustomization.yaml");
+    assertThat(result.exitCode()).as(result.toString()).isZero();
+    assertThat(result.out()).contains("1 of 1 alert can be exercised");
+    assertThat(result.err()).contains("kustomization.yaml");
   }
 
   @Test
@@ -63,7 +63,7 @@ class CheckRulesTest {
   }
 
   @Test
-  void generatedProfileMatchesWhatItPromisesAndInventsNothing() throws IOException {
+  void generatedProfileMatchesExactlyTheReportedAlerts() throws IOException {
     String rules =
         rules(
             "a.yml",
@@ -84,7 +84,7 @@ class CheckRulesTest {
   }
 
   @Test
-  void alertsThatReachNoOneAreListed() throws IOException {
+  void undeliverableAlertsAreListed() throws IOException {
     String rules =
         rules(
             "a.yml",

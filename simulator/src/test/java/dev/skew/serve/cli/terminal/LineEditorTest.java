@@ -51,12 +51,12 @@ class LineEditorTest {
     }
 
     @Override
-    public boolean isLeft() {
+    public boolean hasExited() {
       return lines.contains("exit");
     }
 
     @Override
-    public boolean isOver() {
+    public boolean hasEnded() {
       return false;
     }
 
@@ -77,9 +77,9 @@ class LineEditorTest {
 
     @Override
     public List<Notice> poll() {
-      List<Notice> news = new ArrayList<>();
-      notices.drainTo(news);
-      return news;
+      List<Notice> drained = new ArrayList<>();
+      notices.drainTo(drained);
+      return drained;
     }
   }
 
@@ -95,7 +95,7 @@ class LineEditorTest {
   }
 
   @AfterEach
-  void controlDLeaves() throws Exception {
+  void controlDExits() throws Exception {
     press("\u0004");
 
     assertThat(editor.get(1, TimeUnit.MINUTES)).isZero();

@@ -6,7 +6,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.shell.Desk;
+import dev.skew.rehearse.shell.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.system.etcd.server.MemberId;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Keys and members, in the words of a real etcdctl 3.4.16 that was asked the same. */
+/** Key and member commands, compared with the output of a real etcdctl 3.4.16. */
 class EtcdctlTest {
 
   private static final String SCENARIO =
@@ -33,21 +33,22 @@ class EtcdctlTest {
         - { name: config, target: consensus, open: { rate: 20/s }, keys: { count: 3 }, mix: { write: 100 }, stop: 9s }
       """;
 
-  private Desk desk;
+  private SingleUserShell session;
 
   @BeforeEach
-  void sitDown() throws ScenarioException {
+  void openSession() throws ScenarioException {
     RunRequest request = RunRequest.of(ScenarioReader.read("three.yaml", SCENARIO), 7);
-    desk = new Desk(request, 10 * SimTime.SECOND, RunbookPack.standard(), RunListener.NONE);
+    session =
+        new SingleUserShell(request, 10 * SimTime.SECOND, RunbookPack.standard(), RunListener.NONE);
   }
 
   @AfterEach
-  void leave() {
-    desk.close();
+  void closeSession() {
+    session.close();
   }
 
   private String type(String line) {
-    return desk.type(line).text();
+    return session.type(line).text();
   }
 
   private static String id(int member) {
@@ -90,8 +91,8 @@ class EtcdctlTest {
         "member add etcd-9 --peer-urls=http://etcd-9:2380 | unknown spare node"
             + " \"etcd-9\"; expected one of etcd-3",
       })
-  void refusesAsTheRealOneDoes(String call, String why) {
-    assertThat(desk.type("etcdctl " + call).err()).endsWith("Error: " + why + "\n");
+  void refusesAsTheRealOneDoes(String call, String error) {
+    assertThat(session.type("etcdctl " + call).err()).endsWith("Error: " + error + "\n");
   }
 
   @Test

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.system.etcd.etcdctl.EtcdHealth.Health;
-import dev.skew.system.etcd.etcdctl.EtcdctlText.Form;
+import dev.skew.system.etcd.etcdctl.EtcdctlText.Format;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What etcdctl 3.4.23 printed when one of three members was cut off, letter by letter. */
+/** The exact output of etcdctl 3.4.23 with one of three members partitioned. */
 class EtcdctlTextTest {
 
   private static final long CLUSTER = 6589224813061526867L;
@@ -28,7 +28,7 @@ class EtcdctlTextTest {
 
   @Test
   void drawsTheTable() {
-    assertThat(EtcdctlText.status(MEMBERS, Form.TABLE, 4))
+    assertThat(EtcdctlText.status(MEMBERS, Format.TABLE, 4))
         .isEqualTo(
             """
             +-----------------------+------------------+---------+---------+-----------+------------+-----------+------------+--------------------+-----------------------+
@@ -43,7 +43,7 @@ class EtcdctlTextTest {
 
   @Test
   void writesALineForEachMember() {
-    assertThat(EtcdctlText.status(MEMBERS, Form.SIMPLE, 4).lines())
+    assertThat(EtcdctlText.status(MEMBERS, Format.SIMPLE, 4).lines())
         .containsExactly(
             "http://10.78.0.2:2379, caa02f5db90751d6, 3.4.23, 135 kB, false, false, 35, 866, 866,"
                 + " etcdserver: no leader",
@@ -52,8 +52,8 @@ class EtcdctlTextTest {
   }
 
   @Test
-  void writesJsonWithoutWhatIsEmpty() {
-    assertThat(EtcdctlText.status(MEMBERS.subList(0, 2), Form.JSON, 4))
+  void omitsEmptyFieldsFromJson() {
+    assertThat(EtcdctlText.status(MEMBERS.subList(0, 2), Format.JSON, 4))
         .isEqualTo(
             "[{\"Endpoint\":\"http://10.78.0.2:2379\",\"Status\":{\"header\":{\"cluster_id\":"
                 + "6589224813061526867,\"member_id\":14600722071517876694,\"revision\":829,"
@@ -67,13 +67,13 @@ class EtcdctlTextTest {
   }
 
   @Test
-  void tellsOfHealthOnStandardError() {
+  void printsHealthToStandardError() {
     List<Health> all =
         List.of(
             new Health("http://10.78.0.1:2379", true, 13_708_295),
             new Health("http://10.78.0.2:2379", false, 5_000_000_000L));
 
-    ShellAnswer answer = EtcdHealth.answer(all, Form.SIMPLE, "");
+    ShellAnswer answer = EtcdHealth.answer(all, Format.SIMPLE, "");
 
     assertThat(answer.exitCode()).isEqualTo(1);
     assertThat(answer.out()).isEmpty();

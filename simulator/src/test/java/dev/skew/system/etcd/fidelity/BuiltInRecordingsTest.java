@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 class BuiltInRecordingsTest {
 
   @Test
-  void theyCoverEveryKindOfExperiment() {
-    assertThat(RecordingFolder.builtIn().experiments().stream().<Class<?>>map(Experiment::getClass))
+  void recordingsCoverEveryKindOfExperiment() {
+    assertThat(RecordingSet.builtIn().experiments().stream().<Class<?>>map(Experiment::getClass))
         .containsAll(List.of(Experiment.class.getPermittedSubclasses()));
   }
 
   @Test
   void defaultMachinesReproduceLeaseExpiry() {
-    FidelityReport report = study(RecordingFolder.builtIn().only("lease"), Profile.TYPICAL, 2);
+    FidelityReport report = study(RecordingSet.builtIn().only("lease"), Profile.TYPICAL, 2);
 
     assertThat(report.comparisons()).isNotEmpty();
     assertThat(report.passes()).as(report.toText()).isTrue();
@@ -25,14 +25,14 @@ class BuiltInRecordingsTest {
 
   @Test
   @Tag("soak")
-  void theLabProfileReproducesAllOfThem() {
-    FidelityReport report = study(RecordingFolder.builtIn(), Profile.LAB, 20);
+  void labProfileReproducesAllRecordings() {
+    FidelityReport report = study(RecordingSet.builtIn(), Profile.LAB, 20);
 
-    assertThat(report.behaviours()).hasSize(16);
+    assertThat(report.behaviors()).hasSize(16);
     assertThat(report.passes()).as(report.toText()).isTrue();
   }
 
-  private static FidelityReport study(RecordingFolder recordings, Profile machines, int seeds) {
+  private static FidelityReport study(RecordingSet recordings, Profile machines, int seeds) {
     return SimulatedExperiments.study(machines, seeds, 2, name -> {}).run(recordings);
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class FidelityStudyTest {
 
-  private static final String TRUTHFUL =
+  private static final String RECORDING =
       """
       experiment,run,metric,value_ms,status
       move_leader_5ms,0,rpc,101,200
@@ -26,8 +26,8 @@ class FidelityStudyTest {
       """;
 
   @Test
-  void aSimulationThatMeasuresTheSamePasses() {
-    FidelityReport report = study(1, 100, 4).run(folder());
+  void matchingSimulationPasses() {
+    FidelityReport report = study(1, 100, 4).run(recordings());
 
     assertThat(report.comparisons()).hasSize(1);
     Comparison rpc = report.comparisons().get(0);
@@ -38,7 +38,7 @@ class FidelityStudyTest {
 
   @Test
   void aSimulationThatIsFarOffFails() {
-    FidelityReport report = study(1, 100, 60).run(folder());
+    FidelityReport report = study(1, 100, 60).run(recordings());
 
     assertThat(report.comparisons().get(0).passes()).isFalse();
     assertThat(report.toText()).contains("OFF").contains("0 of 1 metrics within bounds");
@@ -46,16 +46,16 @@ class FidelityStudyTest {
   }
 
   @Test
-  void aFewOfManyRowsMayBeOffByChance() {
+  void studyToleratesAFewFailedComparisonsAmongMany() {
     assertThat(rows(49, 4, 0.04).passes()).isTrue();
     assertThat(rows(49, 6, 0.04).passes()).isFalse();
     assertThat(rows(49, 1, 0.0001).passes()).isFalse();
     assertThat(rows(1, 1, 0.04).passes()).isFalse();
   }
 
-  /** So many rows that need the test, and some that it tells apart. */
-  private static FidelityReport rows(int tested, int off, double pValue) {
-    Experiment experiment = folder().experiments().get(0);
+  /** A report in which {@code failed} of the {@code tested} rows have the given p-value. */
+  private static FidelityReport rows(int tested, int failed, double pValue) {
+    Experiment experiment = recordings().experiments().get(0);
     return new FidelityReport(
         IntStream.range(0, tested)
             .mapToObj(
@@ -69,23 +69,23 @@ class FidelityStudyTest {
                         new Quantiles(1, 2, 3),
                         new Quantiles(2, 3, 4),
                         new KolmogorovSmirnov(0.4, 0.5),
-                        i < off ? pValue : 0.5))
+                        i < failed ? pValue : 0.5))
             .toList(),
         List.of());
   }
 
   @Test
   void threadsDoNotChangeTheReport() {
-    assertThat(study(3, 50, 4).run(folder()).toJson())
-        .isEqualTo(study(1, 50, 4).run(folder()).toJson());
+    assertThat(study(3, 50, 4).run(recordings()).toJson())
+        .isEqualTo(study(1, 50, 4).run(recordings()).toJson());
   }
 
   @Test
-  void jsonHasTheAgreedKeys() throws IOException {
-    JsonNode whole = new ObjectMapper().readTree(study(1, 1, 4).run(folder()).toJson());
+  void jsonHasTheDocumentedKeys() throws IOException {
+    JsonNode root = new ObjectMapper().readTree(study(1, 1, 4).run(recordings()).toJson());
 
-    assertThat(whole.isArray()).isTrue();
-    JsonNode rpc = whole.get(0);
+    assertThat(root.isArray()).isTrue();
+    JsonNode rpc = root.get(0);
     assertThat(rpc.get("experiment").asText()).isEqualTo("move_leader_5ms");
     assertThat(rpc.get("metric").asText()).isEqualTo("rpc");
     assertThat(rpc.get("n").asInt()).isEqualTo(3);
@@ -96,11 +96,11 @@ class FidelityStudyTest {
     assertThat(rpc.get("behaviours").isArray()).isTrue();
   }
 
-  private static RecordingFolder folder() {
-    return RecordingFolder.parse(Map.of("G_move_leader.csv", TRUTHFUL), new Problems());
+  private static RecordingSet recordings() {
+    return RecordingSet.parse(Map.of("G_move_leader.csv", RECORDING), new RecordingProblems());
   }
 
-  /** A runner whose moves take 100 ms and up to so much more. */
+  /** A study whose transfers take 100 ms plus up to {@code spreadMillis}. */
   private static FidelityStudy study(int jobs, int seeds, double spreadMillis) {
     ExperimentRunner runner =
         (experiment, seed) -> {

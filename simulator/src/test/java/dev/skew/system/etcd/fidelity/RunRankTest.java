@@ -15,57 +15,60 @@ class RunRankTest {
   private static final int RUNS = 19;
 
   @Test
-  void aRunFarFromAllOthersIsAsRareAsThereAreRuns() {
+  void outlierRunHasTheSmallestPValue() {
     double[] recorded = {9, 9, 9};
 
     double p =
-        RunRank.pValue(recorded, IntStream.range(0, RUNS).mapToObj(RunRankTest::one).toList());
+        RunRank.pValue(
+            recorded, IntStream.range(0, RUNS).mapToObj(RunRankTest::sampleRun).toList());
 
     assertThat(p).isEqualTo(1.0 / (RUNS + 1));
   }
 
   @Test
-  void aRunWithNothingInItIsFarFromAllOthers() {
+  void emptyRunIsAnOutlier() {
     double p =
-        RunRank.pValue(new double[0], IntStream.range(0, RUNS).mapToObj(RunRankTest::one).toList());
+        RunRank.pValue(
+            new double[0], IntStream.range(0, RUNS).mapToObj(RunRankTest::sampleRun).toList());
 
     assertThat(p).isEqualTo(1.0 / (RUNS + 1));
   }
 
   @Test
-  void aRecordingOfWhatIsNeverSimulatedIsOff() {
-    List<double[]> nothing = IntStream.range(0, RUNS).mapToObj(i -> new double[0]).toList();
+  void metricThatIsNeverSimulatedHasPValueZero() {
+    List<double[]> emptyRuns = IntStream.range(0, RUNS).mapToObj(i -> new double[0]).toList();
 
-    assertThat(RunRank.pValue(new double[] {1, 2, 3}, nothing)).isZero();
+    assertThat(RunRank.pValue(new double[] {1, 2, 3}, emptyRuns)).isZero();
   }
 
   @Test
-  void runsThatDifferAsAWholeAreNotToldApartFromOneMoreOfThem() {
+  void correlatedRunsAreRejectedOnlyAtTheSignificanceLevel() {
     RandomSource random = new Seed(7).fork("test", "runs").random();
-    int found = 0;
-    int values = 0;
+    int runRejections = 0;
+    int ksRejections = 0;
     for (int trial = 0; trial < 200; trial++) {
       List<double[]> runs = new ArrayList<>();
       for (int i = 0; i < RUNS; i++) {
         runs.add(shifted(random));
       }
       double[] recorded = shifted(random);
-      found += RunRank.pValue(recorded, runs) <= 0.05 ? 1 : 0;
+      runRejections += RunRank.pValue(recorded, runs) <= 0.05 ? 1 : 0;
       double[] pool = runs.stream().flatMapToDouble(Arrays::stream).toArray();
-      values += Statistics.kolmogorovSmirnov(recorded, pool).pValue() <= 0.05 ? 1 : 0;
+      ksRejections += Statistics.kolmogorovSmirnov(recorded, pool).pValue() <= 0.05 ? 1 : 0;
     }
 
-    assertThat(found).isBetween(2, 20); // one in twenty of 200
-    assertThat(values).isGreaterThan(100); // what takes every value for independent says
+    assertThat(runRejections).isBetween(2, 20); // about 5% of 200
+    assertThat(ksRejections)
+        .isGreaterThan(100); // the test that assumes independent values rejects most
   }
 
-  /** Twenty values close together, somewhere. */
+  /** Twenty close values at a random offset. */
   private static double[] shifted(RandomSource random) {
     double shift = random.nextDouble();
     return IntStream.range(0, 20).mapToDouble(i -> shift + 0.1 * random.nextDouble()).toArray();
   }
 
-  private static double[] one(int i) {
+  private static double[] sampleRun(int i) {
     return new double[] {i % 4, 1, 2};
   }
 }

@@ -10,9 +10,9 @@ class StatisticsTest {
 
   @Test
   void percentilesAreNearestRanks() {
-    double[] tenDown = IntStream.rangeClosed(1, 10).mapToDouble(i -> 11 - i).toArray();
+    double[] descending = IntStream.rangeClosed(1, 10).mapToDouble(i -> 11 - i).toArray();
 
-    Statistics.Quantiles quantiles = Statistics.quantiles(tenDown);
+    Statistics.Quantiles quantiles = Statistics.quantiles(descending);
 
     assertThat(quantiles.p50()).isEqualTo(5);
     assertThat(quantiles.p90()).isEqualTo(9);
@@ -22,7 +22,7 @@ class StatisticsTest {
   }
 
   @Test
-  void equalSamplesAreNotToldApart() {
+  void equalSamplesDoNotDiffer() {
     double[] sample = IntStream.range(0, 300).mapToDouble(i -> i).toArray();
 
     Statistics.KolmogorovSmirnov test = Statistics.kolmogorovSmirnov(sample, sample);
@@ -32,7 +32,7 @@ class StatisticsTest {
   }
 
   @Test
-  void distantSamplesAreToldApart() {
+  void distantSamplesDifferSignificantly() {
     double[] low = IntStream.range(0, 50).mapToDouble(i -> i).toArray();
     double[] high = IntStream.range(0, 50).mapToDouble(i -> i + 100).toArray();
 
@@ -43,19 +43,19 @@ class StatisticsTest {
   }
 
   @Test
-  void aSingleValueIsJudgedByItsRank() {
+  void singleValueIsTestedByItsRank() {
     Statistics.KolmogorovSmirnov test =
         Statistics.kolmogorovSmirnov(new double[] {0}, new double[] {1, 2, 3});
 
     assertThat(test.distance()).isEqualTo(1);
-    assertThat(test.pValue()).isEqualTo(0.5); // first or last of four, of four places
+    assertThat(test.pValue()).isEqualTo(0.5); // first or last of four ranks
   }
 
   @Test
-  void hugeSamplesKeepTheirShapeWhenThinned() {
+  void downsamplingPreservesTheDistribution() {
     double[] huge = IntStream.range(0, 100_000).mapToDouble(i -> i).toArray();
-    double[] alike = IntStream.range(0, 500).mapToDouble(i -> i * 200.0 + 100).toArray();
+    double[] similar = IntStream.range(0, 500).mapToDouble(i -> i * 200.0 + 100).toArray();
 
-    assertThat(Statistics.kolmogorovSmirnov(alike, huge).distance()).isLessThan(0.005);
+    assertThat(Statistics.kolmogorovSmirnov(similar, huge).distance()).isLessThan(0.005);
   }
 }

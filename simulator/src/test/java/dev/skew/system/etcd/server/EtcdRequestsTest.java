@@ -23,10 +23,10 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What etcd 3.4 answers its clients ({@code etcdserver/v3_server.go}), and when. */
+/** The content and timing of etcd 3.4's client responses ({@code etcdserver/v3_server.go}). */
 class EtcdRequestsTest {
 
-  /** {@code ServerConfig.ReqTimeout}: 5 s and two election time-outs. */
+  /** {@code ServerConfig.ReqTimeout}: 5 s plus two election timeouts. */
   private static final long REQUEST_TIMEOUT = 7 * SimTime.SECOND;
 
   private static final long SECOND = SimTime.SECOND;
@@ -34,113 +34,113 @@ class EtcdRequestsTest {
 
   private final TestNode node = new TestNode();
 
-  // ---- a member that leads itself
+  // ---- a single-member cluster
 
   @Test
   void aWriteIsAnsweredOnceItIsOnDisk() {
-    WalDisk<?> disk = alone();
+    WalDisk<?> disk = bootSingleMember();
     disk.slowSyncs(100 * SimTime.MILLISECOND);
 
-    ask(1, new Operation.Put("k", "v"));
+    sendRequest(1, new Operation.Put("k", "v"));
     node.runFor(99 * SimTime.MILLISECOND);
-    int early = node.answers().size();
+    int early = node.responses().size();
     node.runFor(SECOND);
 
     assertThat(early).isZero();
-    assertThat(node.answers()).extracting(ClientResponse::id).containsExactly(1L);
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.OK);
-    assertThat(node.answers().get(0).revision()).isEqualTo(2);
+    assertThat(node.responses()).extracting(ClientResponse::id).containsExactly(1L);
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.OK);
+    assertThat(node.responses().get(0).revision()).isEqualTo(2);
   }
 
   @Test
-  void aLinearizableReadSeesWhatWasAnsweredBefore() {
-    alone();
-    ask(1, new Operation.Put("k", "v"));
+  void linearizableReadSeesAcknowledgedWrites() {
+    bootSingleMember();
+    sendRequest(1, new Operation.Put("k", "v"));
     node.runFor(SECOND);
 
-    ask(2, new Operation.Get("k", Consistency.LINEARIZABLE));
+    sendRequest(2, new Operation.Get("k", Consistency.LINEARIZABLE));
     node.runFor(SECOND);
 
-    assertThat(node.answers().get(1).values()).containsExactly("v");
+    assertThat(node.responses().get(1).values()).containsExactly("v");
   }
 
   @Test
-  void aComparisonThatFailsIsAnAnswer() {
-    alone();
+  void failedComparisonReturnsAResponse() {
+    bootSingleMember();
 
-    ask(1, new Operation.CompareAndSet("k", "a", "b"));
+    sendRequest(1, new Operation.CompareAndSet("k", "a", "b"));
     node.runFor(SECOND);
 
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.FAILED);
   }
 
   @Test
-  void aLeaseTakesItsKeysAlong() {
-    alone();
+  void expiredLeaseDeletesItsKeys() {
+    bootSingleMember();
     node.receive(CLIENT, new AdminRequest.GrantLease(1, 77, 2 * SECOND));
     node.runFor(SECOND / 2);
     node.receive(CLIENT, new AdminRequest.PutWithLease(2, "k", "v", 77));
     node.runFor(SECOND / 2);
-    ask(3, new Operation.Get("k", Consistency.SERIALIZABLE));
+    sendRequest(3, new Operation.Get("k", Consistency.SERIALIZABLE));
 
     node.runFor(3 * SECOND);
-    ask(4, new Operation.Get("k", Consistency.SERIALIZABLE));
+    sendRequest(4, new Operation.Get("k", Consistency.SERIALIZABLE));
 
-    assertThat(node.answers().get(2).values()).containsExactly("v");
-    assertThat(node.answers().get(3).values()).isEmpty();
+    assertThat(node.responses().get(2).values()).containsExactly("v");
+    assertThat(node.responses().get(3).values()).isEmpty();
   }
 
   /** {@code ErrLeaseNotFound}. */
   @Test
-  void aPutWithALeaseThatHasEndedIsRefused() {
-    alone();
+  void putWithAnUnknownLeaseIsRejected() {
+    bootSingleMember();
     node.receive(CLIENT, new AdminRequest.PutWithLease(1, "k", "v", 77));
     node.runFor(SECOND);
-    ask(2, new Operation.Get("k", Consistency.SERIALIZABLE));
+    sendRequest(2, new Operation.Get("k", Consistency.SERIALIZABLE));
 
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(node.answers().get(0).error()).isEqualTo("etcdserver: requested lease not found");
-    assertThat(node.answers().get(1).values()).isEmpty();
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(node.responses().get(0).error()).isEqualTo("etcdserver: requested lease not found");
+    assertThat(node.responses().get(1).values()).isEmpty();
   }
 
   /** {@code ErrLeaseExist}. */
   @Test
   void aLeaseThatExistsIsNotGrantedAgain() {
-    alone();
+    bootSingleMember();
     node.receive(CLIENT, new AdminRequest.GrantLease(1, 77, 60 * SECOND));
     node.receive(CLIENT, new AdminRequest.GrantLease(2, 77, 60 * SECOND));
     node.runFor(SECOND);
 
-    assertThat(node.answers())
+    assertThat(node.responses())
         .extracting(ClientResponse::outcome)
         .containsExactly(Outcome.OK, Outcome.FAILED);
-    assertThat(node.answers().get(1).error()).isEqualTo("etcdserver: lease already exists");
+    assertThat(node.responses().get(1).error()).isEqualTo("etcdserver: lease already exists");
   }
 
   @Test
-  void aLeaderMovesToItselfAtOnce() {
-    alone();
+  void transferToTheLeaderItselfSucceedsImmediately() {
+    bootSingleMember();
 
     node.receive(CLIENT, new AdminRequest.MoveLeader(1, SELF));
 
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.OK);
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.OK);
   }
 
   @Test
-  void aFullDiskEndsTheProcessOnceAndForAll() {
-    WalDisk<?> disk = alone();
+  void fullDiskPanicsOnceAndStopsTheProcess() {
+    WalDisk<?> disk = bootSingleMember();
     node.runFor(SECOND);
     disk.fill(true);
     int before = node.sent.size();
 
-    ask(1, new Operation.Put("k", "v"));
-    ask(2, new Operation.Get("k", Consistency.LINEARIZABLE));
+    sendRequest(1, new Operation.Put("k", "v"));
+    sendRequest(2, new Operation.Get("k", Consistency.LINEARIZABLE));
 
     assertThat(node.panics).containsExactly("wal: no space left on device");
     assertThat(node.sent).hasSize(before);
   }
 
-  /** {@code adjustTicks}: nobody else could lead, so all but one tick passes at once. */
+  /** {@code adjustTicks}: a single member skips all but one tick. */
   @Test
   void aLoneMemberDoesNotWaitForALeader() {
     for (long seed = 0; seed < 30; seed++) {
@@ -155,72 +155,72 @@ class EtcdRequestsTest {
   // ---- a member without a leader
 
   @Test
-  void aSerializableReadIsAnsweredByWhoeverIsAsked() {
+  void serializableReadIsServedWithoutALeader() {
     boot(THREE);
 
-    ask(1, new Operation.Get("k", Consistency.SERIALIZABLE));
+    sendRequest(1, new Operation.Get("k", Consistency.SERIALIZABLE));
 
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.OK);
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.OK);
   }
 
   @Test
   void aWriteThatNeverLeftTheQueueHasCertainlyFailed() {
     boot(THREE);
 
-    ask(1, new Operation.Put("k", "v"));
+    sendRequest(1, new Operation.Put("k", "v"));
     node.runFor(REQUEST_TIMEOUT - 1);
-    int early = node.answers().size();
+    int early = node.responses().size();
     node.runFor(1);
 
     assertThat(early).isZero();
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(node.answers().get(0).error()).isEqualTo("context deadline exceeded");
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(node.responses().get(0).error()).isEqualTo("context deadline exceeded");
   }
 
   @Test
-  void aLinearizableReadThatNobodyConfirmsTimesOut() {
+  void unconfirmedLinearizableReadTimesOut() {
     boot(THREE);
 
-    ask(1, new Operation.Get("k", Consistency.LINEARIZABLE));
+    sendRequest(1, new Operation.Get("k", Consistency.LINEARIZABLE));
     node.runFor(REQUEST_TIMEOUT);
 
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(node.answers().get(0).error()).isEqualTo("etcdserver: request timed out");
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
+    assertThat(node.responses().get(0).error()).isEqualTo("etcdserver: request timed out");
   }
 
   /** {@code ErrNotLeader}. */
   @Test
-  void onlyTheLeaderMovesTheLeadership() {
+  void onlyTheLeaderTransfersLeadership() {
     boot(THREE);
 
     node.receive(CLIENT, new AdminRequest.MoveLeader(1, PEER));
 
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(node.answers().get(0).error()).isEqualTo("etcdserver: not leader");
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(node.responses().get(0).error()).isEqualTo("etcdserver: not leader");
   }
 
-  // ---- a follower of a leader
+  // ---- a follower
 
   @Test
-  void aFollowerForwardsAWriteAndKnowsNothingOfItWhenItTimesOut() {
+  void forwardedWriteThatTimesOutHasAnUnknownOutcome() {
     follow();
 
-    ask(1, new Operation.Put("k", "v"));
+    sendRequest(1, new Operation.Put("k", "v"));
     List<RaftMessage.ForwardProposal> forwarded = node.sent(RaftMessage.ForwardProposal.class);
     for (int beat = 0; beat < 80; beat++) {
       heartbeat();
     }
 
     assertThat(forwarded).hasSize(1);
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(node.answers().get(0).error()).isEqualTo("etcdserver: request timed out");
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
+    assertThat(node.responses().get(0).error()).isEqualTo("etcdserver: request timed out");
   }
 
   @Test
-  void whatWaitedForALeaderIsForwardedOnceThereIsOne() {
+  void queuedProposalsAreForwardedOnceThereIsALeader() {
     boot(THREE);
-    ask(1, new Operation.Put("k", "1"));
-    ask(2, new Operation.Put("k", "2"));
+    sendRequest(1, new Operation.Put("k", "1"));
+    sendRequest(2, new Operation.Put("k", "2"));
 
     heartbeat();
 
@@ -228,24 +228,24 @@ class EtcdRequestsTest {
   }
 
   @Test
-  void whatAClientGaveUpWhileItWaitedIsNotProposed() {
+  void canceledQueuedRequestIsNotProposed() {
     boot(THREE);
-    ask(1, new Operation.Put("k", "1"));
-    ask(2, new Operation.Put("k", "2"));
+    sendRequest(1, new Operation.Put("k", "1"));
+    sendRequest(2, new Operation.Put("k", "2"));
 
     node.receive(CLIENT, new CancelRequest(1));
     heartbeat();
     node.runFor(2 * REQUEST_TIMEOUT);
 
     assertThat(node.sent(RaftMessage.ForwardProposal.class)).hasSize(1);
-    assertThat(node.answers()).extracting(ClientResponse::id).containsExactly(2L);
+    assertThat(node.responses()).extracting(ClientResponse::id).containsExactly(2L);
   }
 
-  /** A proposal that a peer forwarded waits without end, as etcd's raft loop lets it. */
+  /** A forwarded proposal waits indefinitely, as in etcd's Raft loop. */
   @Test
   void aForwardedProposalWaitsForALeader() {
     follow();
-    ask(1, new Operation.Put("k", "v"));
+    sendRequest(1, new Operation.Put("k", "v"));
     RaftMessage.ForwardProposal proposal = node.sent(RaftMessage.ForwardProposal.class).get(0);
     TestNode other = new TestNode();
     boot(other, THREE);
@@ -262,18 +262,18 @@ class EtcdRequestsTest {
 
   /** {@code ErrBadLeaderTransferee}. */
   @Test
-  void theLeadershipGoesToNobodyWithoutAVote() {
+  void transferToANonVoterIsRejected() {
     lead();
 
     node.receive(CLIENT, new AdminRequest.MoveLeader(1, CLIENT));
 
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(node.answers().get(0).error()).isEqualTo("etcdserver: bad leader transferee");
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(node.responses().get(0).error()).isEqualTo("etcdserver: bad leader transferee");
   }
 
   /** {@code ErrTimeoutLeaderTransfer}. */
   @Test
-  void aTransferThatDoesNotComeToPassTimesOut() {
+  void incompleteTransferTimesOut() {
     lead();
 
     node.receive(CLIENT, new AdminRequest.MoveLeader(1, PEER));
@@ -282,31 +282,31 @@ class EtcdRequestsTest {
       node.receive(PEER, new RaftMessage.HeartbeatResponse(term(), 0, 0));
     }
 
-    assertThat(node.answers()).hasSize(1);
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(node.answers().get(0).error())
+    assertThat(node.responses()).hasSize(1);
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
+    assertThat(node.responses().get(0).error())
         .isEqualTo("etcdserver: request timed out, leader transfer took too long");
   }
 
-  /** {@code ErrLeaderChanged}: the old leader owed the answer. */
+  /** {@code ErrLeaderChanged}. */
   @Test
-  void aReadThatTheOldLeaderOwedFailsWhenThereIsANewOne() {
+  void pendingReadFailsOnLeaderChange() {
     follow();
-    ask(1, new Operation.Get("k", Consistency.LINEARIZABLE));
+    sendRequest(1, new Operation.Get("k", Consistency.LINEARIZABLE));
 
     node.receive(THREE.get(2), new RaftMessage.Heartbeat(6, 0, 0, 0));
     node.runFor(0);
 
     assertThat(node.sent(RaftMessage.ReadIndexRequest.class)).isNotEmpty();
-    assertThat(node.answers().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(node.answers().get(0).error()).isEqualTo("etcdserver: leader changed");
+    assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.UNKNOWN);
+    assertThat(node.responses().get(0).error()).isEqualTo("etcdserver: leader changed");
   }
 
   private EtcdServer server = boot(new TestNode(), THREE).server();
 
   private record Booted(EtcdServer server, WalDisk<RaftWal.LogRecord> disk) {}
 
-  private WalDisk<?> alone() {
+  private WalDisk<?> bootSingleMember() {
     WalDisk<?> disk = boot(List.of(SELF));
     node.runFor(3 * SECOND);
     assertThat(server.state().isLeader()).isTrue();
@@ -336,7 +336,7 @@ class EtcdRequestsTest {
     node.runFor(100 * SimTime.MILLISECOND);
   }
 
-  private void ask(long id, Operation operation) {
+  private void sendRequest(long id, Operation operation) {
     node.receive(CLIENT, new ClientRequest(id, operation, "", 10));
   }
 
@@ -356,7 +356,7 @@ class EtcdRequestsTest {
     EtcdServer server =
         new EtcdServer(
             node, EtcdSettings.DEFAULT, disk, new EtcdBoot(wal, new Seed(seed).random(), 0));
-    node.runs(server);
+    node.start(server);
     return new Booted(server, disk);
   }
 }

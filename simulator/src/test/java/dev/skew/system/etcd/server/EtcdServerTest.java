@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The server loop around the core ({@code etcdserver/raft.go}): who waits for the disk. */
+/** The ordering of disk writes and messages in the server loop ({@code etcdserver/raft.go}). */
 class EtcdServerTest {
 
   private static final List<NodeId> THREE = List.of(SELF, PEER, new NodeId(2, "etcd-2"));
@@ -51,7 +51,7 @@ class EtcdServerTest {
   }
 
   @Test
-  void whatArrivesWhileTheDiskIsBusyIsOneWriteAndOneAnswer() {
+  void entriesThatArriveDuringASyncAreBatched() {
     append(3, 1, 1);
     append(4, TERM, 1);
     append(5, TERM, 1);
@@ -63,7 +63,7 @@ class EtcdServerTest {
         .containsExactly(4L, 6L);
   }
 
-  /** What it acknowledged must be there after a power failure, whatever came with it. */
+  /** Acknowledged entries must survive a power failure, even if they arrived with a snapshot. */
   @Test
   void entriesThatCameWithASnapshotSurviveALossOfPower() {
     append(3, 1, 3);
@@ -97,7 +97,7 @@ class EtcdServerTest {
 
   /** rafthttp's {@code peer.pick}. */
   @Test
-  void everyMessageTakesItsStream() {
+  void messagesUseTheirAssignedStream() {
     append(3, 1, 1);
     node.runFor(5 * SimTime.SECOND);
 
@@ -108,7 +108,7 @@ class EtcdServerTest {
   }
 
   @Test
-  void whoSeesItsPeersConnectedDoesNotSitOutItsFirstElectionTimeout() {
+  void connectedPeersShortenTheFirstElectionTimeout() {
     node.peers = List.of(PEER, CLIENT);
 
     node.runFor(1_150 * SimTime.MILLISECOND);
@@ -132,15 +132,15 @@ class EtcdServerTest {
     assertThat(node.sent(RaftMessage.class)).hasSizeLessThanOrEqualTo(sent);
   }
 
-  private EtcdServer boot(int life) {
+  private EtcdServer boot(int incarnation) {
     EtcdServer booted =
         new EtcdServer(
-            node, EtcdSettings.DEFAULT, disk, new EtcdBoot(wal, new Seed(1).random(), life));
-    node.runs(booted);
+            node, EtcdSettings.DEFAULT, disk, new EtcdBoot(wal, new Seed(1).random(), incarnation));
+    node.start(booted);
     return booted;
   }
 
-  /** The leader of the term has this member append entries after an index. */
+  /** Delivers entries from the leader that follow an index. */
   private void append(long previous, long previousTerm, int count) {
     List<Entry> entries = new ArrayList<>();
     for (int i = 1; i <= count; i++) {

@@ -20,7 +20,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a member ends that was sent SIGTERM ({@code EtcdServer.Stop} of etcd 3.4). */
+/** Graceful shutdown on SIGTERM ({@code EtcdServer.Stop} of etcd 3.4). */
 class EtcdShutdownTest {
 
   private static final long TICK = 100 * SimTime.MILLISECOND;
@@ -30,19 +30,19 @@ class EtcdShutdownTest {
   private final EtcdServer server = boot();
 
   @Test
-  void aFollowerEndsAtOnce() {
+  void followerExitsImmediately() {
     server.onTerminate();
 
     assertThat(node.exits).isEqualTo(1);
   }
 
   @Test
-  void aLeaderHandsOverToThePeerThatHasBeenConnectedLongest() {
+  void leaderTransfersToTheLongestConnectedPeer() {
     lead();
     node.peers = List.of(CLIENT, OTHER, PEER);
 
     server.onTerminate();
-    // What it has not yet appended of the leader's log comes first.
+    // The transferee must first catch up with the leader's log.
     long last = server.state().lastIndex();
     node.receive(OTHER, new RaftMessage.AppendResponse(term(), last, false, 0, 0));
     boolean early = node.exits > 0;
@@ -59,7 +59,7 @@ class EtcdShutdownTest {
   }
 
   @Test
-  void aLeaderWithoutPeersHasNobodyToHandOverTo() {
+  void leaderWithoutPeersExitsImmediately() {
     lead();
 
     server.onTerminate();
@@ -68,7 +68,7 @@ class EtcdShutdownTest {
   }
 
   @Test
-  void aTransferThatTakesLongerThanARequestIsNotWaitedFor() {
+  void transferIsLimitedToTheRequestTimeout() {
     lead();
     node.peers = List.of(PEER);
 
@@ -82,14 +82,14 @@ class EtcdShutdownTest {
   }
 
   @Test
-  void whatIsUnderWayIsAnsweredAndNothingElseIsTaken() {
+  void inFlightRequestsCompleteAndNewOnesAreRejected() {
     lead();
     node.peers = List.of(PEER);
     put(1);
 
     server.onTerminate();
     put(2);
-    List<ClientResponse> refused = node.answers();
+    List<ClientResponse> refused = node.responses();
     long last = server.state().lastIndex();
     node.receive(PEER, new RaftMessage.AppendResponse(term(), last, false, 0, 0));
     node.runFor(TICK / 2);
@@ -97,7 +97,7 @@ class EtcdShutdownTest {
     assertThat(refused).extracting(ClientResponse::id).containsExactly(2L);
     assertThat(refused).extracting(ClientResponse::outcome).containsExactly(Outcome.FAILED);
     assertThat(refused.get(0).error()).isEqualTo("etcdserver: server stopped");
-    assertThat(node.answers()).extracting(ClientResponse::id).containsExactly(2L, 1L);
+    assertThat(node.responses()).extracting(ClientResponse::id).containsExactly(2L, 1L);
     assertThat(node.sent(RaftMessage.TimeoutNow.class)).isNotEmpty();
   }
 
@@ -134,7 +134,7 @@ class EtcdShutdownTest {
     EtcdBoot boot = new EtcdBoot(wal, new Seed(1).random(), 0);
     EtcdServer booted =
         new EtcdServer(node, EtcdSettings.DEFAULT, TestDisk.on(node.queue, wal), boot);
-    node.runs(booted);
+    node.start(booted);
     return booted;
   }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Keys and revisions by etcd 3.4's {@code mvcc} and its API guarantees. */
+/** Keys and revisions, as specified by etcd 3.4's {@code mvcc} and its API guarantees. */
 class KvStoreTest {
 
   private final KvStore store = new KvStore(0);
@@ -40,7 +40,7 @@ class KvStoreTest {
   }
 
   @Test
-  void aDeleteRaisesTheRevisionOnlyWhenThereWasSomething() {
+  void deleteRaisesTheRevisionOnlyIfTheKeyExists() {
     put("k", "a");
 
     KvStore.Applied first = store.apply(new Operation.Delete("k"), 0, 10);
@@ -51,7 +51,7 @@ class KvStoreTest {
   }
 
   @Test
-  void aKeyThatComesBackBeginsAnew() {
+  void recreatedKeyStartsAtVersionOne() {
     put("k", "a");
     store.apply(new Operation.Delete("k"), 0, 10);
 
@@ -61,7 +61,7 @@ class KvStoreTest {
   }
 
   @Test
-  void aComparisonThatHoldsWrites() {
+  void successfulCompareAndSetWrites() {
     KvStore.Applied created = compareAndSet(null, "a");
     KvStore.Applied changed = compareAndSet("a", "b");
 
@@ -70,7 +70,7 @@ class KvStoreTest {
   }
 
   @Test
-  void aComparisonThatDoesNotHoldTellsWhatIsThereAndWritesNothing() {
+  void failedCompareAndSetReturnsTheCurrentValueAndWritesNothing() {
     put("k", "a");
 
     KvStore.Applied other = compareAndSet("b", "c");
@@ -108,7 +108,7 @@ class KvStoreTest {
   }
 
   @Test
-  void theKeysOfALeaseGoInOneRevision() {
+  void keysOfALeaseAreDeletedInOneRevision() {
     store.apply(new Operation.Put("x", "1"), 7, 10);
     store.apply(new Operation.Put("y", "1"), 7, 10);
     put("z", "1");
@@ -137,7 +137,7 @@ class KvStoreTest {
   }
 
   @Test
-  void aCopyDoesNotFollow() {
+  void copyIsIndependent() {
     put("k", "a");
     KvStore copy = store.copy();
 

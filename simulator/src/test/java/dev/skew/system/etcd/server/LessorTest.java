@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Leases by etcd 3.4's {@code lease/lessor.go}. */
+/** Leases, as specified by etcd 3.4's {@code lease/lessor.go}. */
 class LessorTest {
 
   private static final long TTL = 10 * SimTime.SECOND;
@@ -24,7 +24,7 @@ class LessorTest {
   }
 
   @Test
-  void aLeaseExpiresWhenItsWholeTimeHasPassed() {
+  void leaseExpiresAfterItsTtl() {
     lessor.promote(0, EXTEND);
     lessor.grant(1, TTL, 0);
 
@@ -32,9 +32,9 @@ class LessorTest {
     assertThat(lessor.takeExpired(TTL)).containsExactly(1L);
   }
 
-  /** {@code Promote(extend)}: a new leader cannot know how much time the old one had given. */
+  /** {@code Promote(extend)}: a new leader cannot know the remaining TTL. */
   @Test
-  void aNewLeaderGivesTheWholeTimeAgainAndTheElectionTimeout() {
+  void newLeaderResetsTheTtlAndAddsTheElectionTimeout() {
     lessor.grant(1, TTL, 0);
 
     lessor.promote(5 * TTL, EXTEND);
@@ -44,7 +44,7 @@ class LessorTest {
   }
 
   @Test
-  void whoLostTheLeadershipExpiresNothing() {
+  void demotedMemberExpiresNothing() {
     lessor.promote(0, EXTEND);
     lessor.grant(1, TTL, 0);
 
@@ -55,7 +55,7 @@ class LessorTest {
 
   /** {@code expiredLeaseRetryInterval}: 3 s. */
   @Test
-  void aRevocationThatGotLostIsTriedAgain() {
+  void lostRevocationIsRetried() {
     lessor.promote(0, EXTEND);
     lessor.grant(1, TTL, 0);
     lessor.takeExpired(TTL);
@@ -64,17 +64,17 @@ class LessorTest {
     assertThat(lessor.takeExpired(TTL + 3 * SimTime.SECOND)).containsExactly(1L);
   }
 
-  /** {@code leaseRevokeRate}: 1000 a second, and the leader looks twice a second. */
+  /** {@code leaseRevokeRate}: 1000 per second, in two checks. */
   @Test
-  void noMoreThanFiveHundredAreRevokedAtOneLook() {
+  void atMostFiveHundredAreRevokedPerCheck() {
     lessor.promote(0, EXTEND);
     for (long id = 1; id <= 1_200; id++) {
       lessor.grant(id, TTL, 0);
     }
 
     List<Integer> sizes = new ArrayList<>();
-    for (int look = 0; look < 3; look++) {
-      sizes.add(lessor.takeExpired(TTL + look * Lessor.CHECK_INTERVAL_NANOS).size());
+    for (int check = 0; check < 3; check++) {
+      sizes.add(lessor.takeExpired(TTL + check * Lessor.CHECK_INTERVAL_NANOS).size());
     }
 
     assertThat(sizes).containsExactly(500, 500, 200);
@@ -98,12 +98,12 @@ class LessorTest {
 
     assertThat(lessor.revoke(1)).isTrue();
     assertThat(lessor.revoke(1)).isFalse();
-    assertThat(lessor.holds(1)).isFalse();
+    assertThat(lessor.contains(1)).isFalse();
   }
 
   /** {@code minLeaseTTL}: with etcd's default of ten ticks of 100 ms, 1.5 s and so 2 s. */
   @Test
-  void noLeaseIsShorterThanAnElectionNeeds() {
+  void ttlIsRaisedToTheMinimum() {
     lessor.promote(0, EXTEND);
     lessor.grant(1, SimTime.SECOND, 0);
     lessor.grant(2, 3 * SimTime.SECOND, 0);
@@ -114,16 +114,16 @@ class LessorTest {
   }
 
   @Test
-  void aSlowerElectionMakesTheLeastLeaseLonger() {
-    Lessor far = new Lessor(10, 500 * SimTime.MILLISECOND);
+  void longerElectionTimeoutRaisesTheMinimumTtl() {
+    Lessor slow = new Lessor(10, 500 * SimTime.MILLISECOND);
 
-    far.grant(1, SimTime.SECOND, 0);
+    slow.grant(1, SimTime.SECOND, 0);
 
-    assertThat(far.ttls()).isEqualTo(Map.of(1L, 8 * SimTime.SECOND));
+    assertThat(slow.ttls()).isEqualTo(Map.of(1L, 8 * SimTime.SECOND));
   }
 
   @Test
-  void aSnapshotCarriesTheWholeTimes() {
+  void snapshotContainsTheFullTtls() {
     lessor.promote(0, EXTEND);
     lessor.grant(2, 2 * TTL, 0);
     lessor.grant(1, TTL, 0);

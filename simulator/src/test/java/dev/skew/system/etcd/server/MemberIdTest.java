@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class MemberIdTest {
 
-  /** Whoever has started an etcd without a flag has seen this number. */
+  /** The well-known ID of an etcd that is started without flags. */
   @Test
   void aMemberHasTheIdThatEtcdGivesIt() {
     String id = MemberId.of(new NodeId(0, "localhost"));

@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 
-/** What waits while etcd's raft loop does not read its proposal channel. */
+/** The proposals that queue while etcd's Raft loop does not read its proposal channel. */
 class ProposalQueueTest {
 
   private final ProposalQueue queue = new ProposalQueue();
 
   @Test
-  void proposalsLeaveInTheOrderInWhichTheyCame() {
+  void proposalsArePolledInArrivalOrder() {
     queue.addLocal(1, proposal(1));
     queue.addForwarded(proposal(2));
     queue.addLocal(3, proposal(3));
@@ -26,7 +26,7 @@ class ProposalQueueTest {
   }
 
   @Test
-  void aLocalOneWhoseClientHasGoneIsLeftOut() {
+  void abandonedLocalProposalIsSkipped() {
     queue.addLocal(1, proposal(1));
     queue.addLocal(2, proposal(2));
     Set<Long> wanted = Set.of(2L);
@@ -35,9 +35,9 @@ class ProposalQueueTest {
     assertThat(queue.size()).isZero();
   }
 
-  /** Nobody withdraws it, so that a write that its client saw fail can still appear. */
+  /** It is never withdrawn, so a write that failed for its client can still commit. */
   @Test
-  void aForwardedOneWaitsForEver() {
+  void forwardedProposalWaitsIndefinitely() {
     queue.addForwarded(proposal(1));
 
     assertThat(drain(id -> false)).containsExactly(proposal(1));
@@ -45,7 +45,7 @@ class ProposalQueueTest {
 
   /** {@code maxPendingProposals} of rafthttp's peer. */
   @Test
-  void noMoreThan4096ForwardedOnesWait() {
+  void atMost4096ForwardedProposalsAreQueued() {
     for (int i = 0; i < 5_000; i++) {
       queue.addForwarded(proposal(i));
     }
@@ -59,22 +59,22 @@ class ProposalQueueTest {
   }
 
   @Test
-  void knowsWhichLocalOnesItHolds() {
+  void containsMatchesOnlyQueuedLocalProposals() {
     queue.addLocal(1, proposal(1));
     queue.addForwarded(proposal(2));
 
-    assertThat(queue.holds(1)).isTrue();
-    assertThat(queue.holds(2)).isFalse();
+    assertThat(queue.contains(1)).isTrue();
+    assertThat(queue.contains(2)).isFalse();
     queue.poll(ProposalQueueTest::all);
-    assertThat(queue.holds(1)).isFalse();
+    assertThat(queue.contains(1)).isFalse();
   }
 
   private List<RaftInput> drain(LongPredicate isWanted) {
-    List<RaftInput> left = new ArrayList<>();
+    List<RaftInput> drained = new ArrayList<>();
     for (RaftInput next = queue.poll(isWanted); next != null; next = queue.poll(isWanted)) {
-      left.add(next);
+      drained.add(next);
     }
-    return left;
+    return drained;
   }
 
   private static boolean all(long id) {

@@ -19,7 +19,7 @@ class ProposalRetentionTest {
     }
 
     assertThat(queue.size()).isLessThan(100);
-    assertThat(queue.holds(7)).isTrue();
+    assertThat(queue.contains(7)).isTrue();
     assertThat(queue.poll(each -> false)).isSameAs(input);
   }
 }

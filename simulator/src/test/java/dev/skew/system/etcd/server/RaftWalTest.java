@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The log that a member finds when it boots: etcd's {@code wal.ReadAll} and Raft §7. */
+/** The log that a member recovers at boot: etcd's {@code wal.ReadAll} and Raft §7. */
 class RaftWalTest {
 
   private static final Configuration ALONE =
@@ -24,14 +24,14 @@ class RaftWalTest {
   private final RaftWal wal = new RaftWal(snapshotAt(0, 0));
 
   @Test
-  void aFreshDiskHoldsTheBootstrapAlone() {
+  void freshDiskHoldsOnlyTheBootstrapSnapshot() {
     assertThat(wal.hardState()).isEqualTo(HardState.EMPTY);
     assertThat(wal.snapshot().index()).isZero();
     assertThat(wal.log().lastIndex()).isZero();
   }
 
   @Test
-  void theLastHardStateHolds() {
+  void lastHardStateWins() {
     HardState state = new HardState(3, new NodeId(0, "etcd-0"), 2);
 
     wal.onDurable(LogRecord.of(new HardState(2, null, 1), EntryList.EMPTY));
@@ -42,7 +42,7 @@ class RaftWalTest {
   }
 
   @Test
-  void entriesReplaceWhatStandsAtTheirIndexesAndAfter() {
+  void entriesOverwriteTheLogFromTheirFirstIndex() {
     append(1, 1, 1, 1, 1);
 
     append(3, 2);
@@ -51,7 +51,7 @@ class RaftWalTest {
   }
 
   @Test
-  void aSnapshotOfOnesOwnKeepsTheEntriesThatFollowersMayNeed() {
+  void localSnapshotKeepsTheEntriesThatFollowersMayNeed() {
     append(1, 1, 1, 1, 1, 1);
 
     wal.onDurable(LogRecord.of(snapshotAt(4, 1), 2));
@@ -86,7 +86,7 @@ class RaftWalTest {
 
   /** Raft §7: a snapshot that the log does not agree with replaces the entire log. */
   @Test
-  void aLogThatContradictsASnapshotIsDiscardedWhole() {
+  void logThatConflictsWithASnapshotIsDiscarded() {
     append(1, 1, 2, 2, 2, 2);
 
     wal.onDurable(new LogRecord(new HardState(4, null, 3), EntryList.EMPTY, snapshotAt(3, 3), 0));
@@ -97,7 +97,7 @@ class RaftWalTest {
 
   /** Raft §7: entries that follow what a snapshot describes are retained. */
   @Test
-  void whatFollowsASnapshotThatTheLogAgreesWithStays() {
+  void entriesAfterAMatchingSnapshotAreRetained() {
     append(1, 1, 1, 1, 1, 1);
 
     wal.onDurable(new LogRecord(null, EntryList.EMPTY, snapshotAt(3, 1), 0));

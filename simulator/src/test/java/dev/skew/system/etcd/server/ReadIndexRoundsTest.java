@@ -5,21 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * etcd 3.4's {@code linearizableReadLoop}: one round at a time, and everybody on board shares it.
- */
+/** etcd 3.4's {@code linearizableReadLoop}: one round at a time, shared by all its readers. */
 class ReadIndexRoundsTest {
 
   private final ReadIndexRounds<String> rounds = new ReadIndexRounds<>();
 
   @BeforeEach
-  void aReaderHasBegunRoundSeven() {
+  void beginRoundSeven() {
     rounds.add("first");
     rounds.begin(7);
   }
 
   @Test
-  void whoComesDuringARoundWaitsForTheNext() {
+  void readerThatArrivesDuringARoundWaitsForTheNext() {
     rounds.add("second");
 
     assertThat(rounds.canBegin()).isFalse();
@@ -56,7 +54,7 @@ class ReadIndexRoundsTest {
   }
 
   @Test
-  void aRoundThatNobodyAnswersFailsItsReadersAlone() {
+  void timedOutRoundFailsOnlyItsOwnReaders() {
     rounds.add("second");
 
     assertThat(rounds.takeTimedOut(7)).containsExactly("first");
@@ -67,16 +65,16 @@ class ReadIndexRoundsTest {
   }
 
   @Test
-  void aTimeOutThatComesAfterTheAnswerFailsNobody() {
+  void timeoutAfterConfirmationIsIgnored() {
     rounds.onConfirmed(7, 100);
 
     assertThat(rounds.takeTimedOut(7)).isEmpty();
     assertThat(rounds.takeServable(100)).containsExactly("first");
   }
 
-  /** {@code ErrLeaderChanged}: only an answer that is still owed is worthless. */
+  /** {@code ErrLeaderChanged} applies only to an unconfirmed round. */
   @Test
-  void aNewLeaderFailsTheRoundUnderWayButNoConfirmedOne() {
+  void leaderChangeFailsOnlyAnUnconfirmedRound() {
     assertThat(rounds.takeForLeaderChange()).containsExactly("first");
     rounds.add("second");
     rounds.begin(8);

@@ -24,7 +24,7 @@ import dev.skew.world.fault.TimeFault.Jump;
 import dev.skew.world.fault.TimeFault.Ntp;
 import dev.skew.world.fault.TimeFault.NtpState;
 import dev.skew.world.fault.Untruth;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Verb;
 import java.time.Duration;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands of the operations pages work as they are printed; what is wrong is explained. */
+/** The documented commands parse as printed, and errors are explained. */
 class FaultGrammarTest {
 
   private static final NodeSelector TWENTY_PERCENT = NodeSelector.of(new Share(0.2));
@@ -101,7 +101,7 @@ class FaultGrammarTest {
   }
 
   @Test
-  void netemsOtherOptionsAreUnderstood() throws FaultSyntaxException {
+  void otherNetemOptionsParse() throws FaultSyntaxException {
     assertThat(
             faults(
                 "tc qdisc add dev eth0 root netem delay 10ms 2ms 25% distribution normal loss 1%"
@@ -177,13 +177,13 @@ class FaultGrammarTest {
         "sleep forever | 6 | sleep must be a duration such as 250ms, 10s, 5m, 2h or 1d, got"
             + " forever",
       })
-  void whatIsWrongIsExplained(String line, int offset, String message) {
-    assertThat(mistakes(line)).containsExactly(new Mistake(offset, message));
+  void errorsAreExplained(String line, int offset, String message) {
+    assertThat(errors(line)).containsExactly(new Mistake(offset, message));
   }
 
   @Test
-  void aHostCommandMustBeToldItsNodesAndAChaosCommandNotTwice() throws FaultSyntaxException {
-    assertThat(mistakes("date -s '+1 day'"))
+  void nodesMustBeSpecifiedExactlyOnce() throws FaultSyntaxException {
+    assertThat(errors("date -s '+1 day'"))
         .extracting(Mistake::message)
         .containsExactly(
             "date is a host command; select its hosts with the \"nodes\" field, such as"
@@ -194,14 +194,15 @@ class FaultGrammarTest {
             () ->
                 FaultGrammar.parse(
                     "chaos node pause --nodes 1 --duration 5s",
-                    new Given(TWENTY_PERCENT, Duration.ofSeconds(5))));
+                    new LineContext(TWENTY_PERCENT, Duration.ofSeconds(5))));
     assertThat(twice.mistakes())
         .extracting(Mistake::message)
         .containsExactly(
             "nodes are set by both the command and the \"nodes\" field; remove one",
             "the duration is set by both --duration and the \"for\" field; remove one");
     assertThat(
-            FaultGrammar.parse("chaos node pause", new Given(TWENTY_PERCENT, Duration.ofSeconds(5)))
+            FaultGrammar.parse(
+                    "chaos node pause", new LineContext(TWENTY_PERCENT, Duration.ofSeconds(5)))
                 .steps()
                 .get(0)
                 .command())
@@ -211,8 +212,8 @@ class FaultGrammarTest {
   }
 
   @Test
-  void allMistakesOfALineAreFoundAtOnce() {
-    assertThat(mistakes("chaos network delay --latency 5 --jitter x --nodes 0 && chaos tiem"))
+  void allErrorsOfALineAreReportedTogether() {
+    assertThat(errors("chaos network delay --latency 5 --jitter x --nodes 0 && chaos tiem"))
         .hasSize(4);
   }
 
@@ -236,14 +237,14 @@ class FaultGrammarTest {
   }
 
   private static FaultScript parse(String line) throws FaultSyntaxException {
-    return FaultGrammar.parse(line, new Given(TWENTY_PERCENT, null));
+    return FaultGrammar.parse(line, new LineContext(TWENTY_PERCENT, null));
   }
 
   private static List<Fault> faults(String line) throws FaultSyntaxException {
     return parse(line).steps().stream().map(step -> step.command().fault()).toList();
   }
 
-  private static List<Mistake> mistakes(String line) {
+  private static List<Mistake> errors(String line) {
     return catchThrowableOfType(FaultSyntaxException.class, () -> FaultGrammar.parse(line))
         .mistakes();
   }

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/faults.md is what the grammar says of itself; run with {@code -Dupdate=true} to write it
- * anew.
+ * Checks that docs/faults.md matches the grammar's help; run with {@code -Dupdate=true} to
+ * regenerate it.
  */
 class FaultReferenceTest {
 
@@ -76,15 +76,15 @@ class FaultReferenceTest {
       """;
 
   @Test
-  void theDocumentIsWhatTheGrammarSays() throws IOException {
+  void documentMatchesTheGrammar() throws IOException {
     if (Boolean.getBoolean("update")) {
-      Files.writeString(DOCUMENT, written());
+      Files.writeString(DOCUMENT, generate());
     }
 
-    assertThat(Files.readString(DOCUMENT)).isEqualTo(written());
+    assertThat(Files.readString(DOCUMENT)).isEqualTo(generate());
   }
 
-  private static String written() {
+  private static String generate() {
     StringBuilder page = new StringBuilder(HEAD);
     append(page, "chaos", FaultGrammar.help(""));
     for (Verb<?> verb : FaultTypes.verbs()) {

@@ -3,18 +3,18 @@ package dev.skew.world.fault.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.world.fault.FaultSyntaxException;
-import dev.skew.world.fault.RecordedWorld;
+import dev.skew.world.fault.RecordingFaultTargets;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What keeps clients served: how it is read, what is in force, what counts as a fault. */
+/** The lifecycle of mitigations, which do not count as faults. */
 class MitigationTest {
 
-  private final RecordedWorld world = new RecordedWorld();
+  private final RecordingFaultTargets world = new RecordingFaultTargets();
 
   @Test
-  void whatIsInForceIsToldAsAWholeUntilItEnds() throws FaultSyntaxException {
+  void allActiveMitigationsArePassedOnEachChange() throws FaultSyntaxException {
     inject("one", "chaos node cordon --nodes etcd-0 --duration 10s");
     inject("two", "chaos node cordon --nodes etcd-0,etcd-1");
     world.runUntil(Duration.ofSeconds(10));
@@ -31,12 +31,12 @@ class MitigationTest {
   }
 
   @Test
-  void noneOfItIsAFault() throws FaultSyntaxException {
+  void mitigationsAreNotFaults() throws FaultSyntaxException {
     inject("one", "chaos node cordon --nodes etcd-0");
     inject("two", "chaos client timeout --factor 2");
     inject("three", "chaos store timeout --factor 2");
 
-    assertThat(world.nemesis().isFaultInForce()).isFalse();
+    assertThat(world.nemesis().isFaultActive()).isFalse();
   }
 
   private void inject(String id, String line) throws FaultSyntaxException {

@@ -6,25 +6,25 @@ import dev.skew.kernel.Seed;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.NodeSelector;
-import dev.skew.world.fault.RecordedWorld;
+import dev.skew.world.fault.RecordingFaultTargets;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.TimelineEntry.Repeat;
 import dev.skew.world.fault.TimelineEntry.Window;
 import dev.skew.world.fault.grammar.FaultGrammar;
-import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The nemesis does what a timeline says, when it says it, and takes back exactly what it did. */
+/** The nemesis executes a timeline on schedule and undoes exactly what it applied. */
 class NemesisTest {
 
-  private static final Given HERE = new Given(NodeSelector.named("etcd-0"), null);
+  private static final LineContext ON_ETCD_0 = new LineContext(NodeSelector.named("etcd-0"), null);
 
   @Test
-  void aFaultIsTakenBackWhenItsTimeIsOver() {
-    RecordedWorld world = new RecordedWorld();
+  void faultIsUndoneAfterItsDuration() {
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(at(10, "chaos network partition --nodes etcd-0,etcd-1 --duration 5s"));
     world.run();
@@ -39,7 +39,7 @@ class NemesisTest {
 
   @Test
   void linksAreThoseThatTheCommandNames() {
-    RecordedWorld world = new RecordedWorld();
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos network partition --nodes etcd-0 --clients"),
@@ -56,7 +56,7 @@ class NemesisTest {
 
   @Test
   void overlappingFaultsAddUpAndEndOneByOne() {
-    RecordedWorld world = new RecordedWorld();
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos node slow --factor 2 --nodes etcd-0 --duration 10s"),
@@ -91,7 +91,7 @@ class NemesisTest {
 
   @Test
   void aNodeThatTwoFaultsHoldDownStartsWhenTheLastOneEnds() {
-    RecordedWorld world = new RecordedWorld();
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos node crash --nodes etcd-0 --duration 4s"),
@@ -107,8 +107,8 @@ class NemesisTest {
   }
 
   @Test
-  void aNodeThatSomebodyStartedIsNoLongerHeldDown() {
-    RecordedWorld world = new RecordedWorld();
+  void restartedNodeIsNoLongerHeldDown() {
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos node crash --nodes etcd-0 --duration 10s"),
@@ -125,7 +125,7 @@ class NemesisTest {
 
   @Test
   void pausesAndClocksAndWorkloadsEndToo() {
-    RecordedWorld world = new RecordedWorld();
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos node pause --nodes etcd-0 --duration 2s"),
@@ -154,8 +154,8 @@ class NemesisTest {
   }
 
   @Test
-  void healingSomeNodesLeavesTheOthersCut() {
-    RecordedWorld world = new RecordedWorld();
+  void healingSomeNodesLeavesTheOthersPartitioned() {
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos network partition --nodes etcd-0,etcd-1"),
@@ -172,8 +172,8 @@ class NemesisTest {
   }
 
   @Test
-  void clearingEndsEverythingInForce() {
-    RecordedWorld world = new RecordedWorld();
+  void clearEndsAllActiveFaults() {
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos network delay --latency 5ms --duration 1h"),
@@ -186,8 +186,8 @@ class NemesisTest {
   }
 
   @Test
-  void whatIsDoneAtOnceOrPutsThingsRightDisturbsNobodyAfterwards() {
-    RecordedWorld world = new RecordedWorld();
+  void oneTimeActionsAndRepairsAreNotDisruptive() {
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos time jump --by +5m --nodes etcd-0"),
@@ -197,40 +197,40 @@ class NemesisTest {
         at(1, "chaos network heal"));
     world.runUntil(Duration.ofSeconds(2));
 
-    assertThat(world.nemesis().isDisturbing()).isFalse();
+    assertThat(world.nemesis().isDisrupting()).isFalse();
   }
 
   @Test
-  void aFaultDisturbsUntilItsEndOrUntilSomebodyEndsIt() {
-    RecordedWorld world = new RecordedWorld();
+  void faultIsDisruptiveUntilItExpiresOrIsCleared() {
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     world.schedule(
         at(1, "chaos time jump --by +5m --nodes etcd-0 --duration 2s"),
         at(5, "chaos node crash --nodes etcd-1"),
         at(7, "chaos node restart --nodes etcd-1"));
 
-    assertThat(disturbedSeconds(world, 10)).containsExactly(1, 2, 5, 6);
+    assertThat(disruptedSeconds(world, 10)).containsExactly(1, 2, 5, 6);
   }
 
-  private static List<Integer> disturbedSeconds(RecordedWorld world, int seconds) {
-    List<Integer> disturbed = new ArrayList<>();
+  private static List<Integer> disruptedSeconds(RecordingFaultTargets world, int seconds) {
+    List<Integer> disrupted = new ArrayList<>();
     for (int second = 0; second < seconds; second++) {
       world.runUntil(Duration.ofSeconds(second).plusMillis(500));
-      if (world.nemesis().isDisturbing()) {
-        disturbed.add(second);
+      if (world.nemesis().isDisrupting()) {
+        disrupted.add(second);
       }
     }
-    return disturbed;
+    return disrupted;
   }
 
   @Test
-  void commandsOfALineMeanTheSameNodes() throws FaultSyntaxException {
+  void commandsOfALineSelectTheSameNodes() throws FaultSyntaxException {
     for (int seed = 0; seed < 50; seed++) {
-      RecordedWorld world = new RecordedWorld(new Seed(seed));
+      RecordingFaultTargets world = new RecordingFaultTargets(new Seed(seed));
       FaultScript script =
           FaultGrammar.parse(
               "sudo date -s '+5 minutes' && sleep 1 && sudo ntpdate -b pool.ntp.org",
-              new Given(FaultGrammar.selector("20%"), null));
+              new LineContext(FaultGrammar.selector("20%"), null));
 
       world.schedule(TimelineEntry.at(Duration.ofSeconds(1), script));
       world.run();
@@ -241,8 +241,8 @@ class NemesisTest {
   }
 
   @Test
-  void anEntryComesAgainUntilItsEnd() {
-    RecordedWorld world = new RecordedWorld();
+  void entryRepeatsUntilItsEnd() {
+    RecordingFaultTargets world = new RecordingFaultTargets();
     TimelineEntry once = at(1, "chaos time jump --by 1s --nodes 20%");
 
     world.schedule(
@@ -260,8 +260,8 @@ class NemesisTest {
   }
 
   @Test
-  void whatCannotBeDoneIsInTheTraceAndTheRunGoesOn() {
-    RecordedWorld world = new RecordedWorld();
+  void rejectedCommandIsTracedAndTheRunContinues() {
+    RecordingFaultTargets world = new RecordingFaultTargets();
     world.loseLeader();
 
     world.schedule(
@@ -283,13 +283,13 @@ class NemesisTest {
   void oneMoreEntryChangesNothingUntilItBegins() {
     List<TimelineEntry> few = List.of(windowed(0, 40), windowed(20, 60), windowed(20, 60));
     for (int seed = 0; seed < 100; seed++) {
-      for (int place = 0; place <= few.size(); place++) {
-        RecordedWorld before = new RecordedWorld(new Seed(seed));
+      for (int position = 0; position <= few.size(); position++) {
+        RecordingFaultTargets before = new RecordingFaultTargets(new Seed(seed));
         before.schedule(few.toArray(TimelineEntry[]::new));
         before.run();
         List<TimelineEntry> more = new ArrayList<>(few);
-        more.add(place, at(30, "chaos node slow --factor 2 --nodes 60% --duration 3s"));
-        RecordedWorld after = new RecordedWorld(new Seed(seed));
+        more.add(position, at(30, "chaos node slow --factor 2 --nodes 60% --duration 3s"));
+        RecordingFaultTargets after = new RecordingFaultTargets(new Seed(seed));
         after.schedule(more.toArray(TimelineEntry[]::new));
         after.run();
 
@@ -300,8 +300,8 @@ class NemesisTest {
   }
 
   @Test
-  void anOperatorsCommandIsDoneNowOrRefusedWhole() throws FaultSyntaxException {
-    RecordedWorld world = new RecordedWorld();
+  void operatorCommandRunsImmediatelyOrIsRejectedEntirely() throws FaultSyntaxException {
+    RecordingFaultTargets world = new RecordingFaultTargets();
 
     assertThat(world.nemesis().inject("c1", FaultGrammar.parse("chaos node pause --nodes etcd-3")))
         .containsExactly(world.member(3).id());
@@ -315,9 +315,9 @@ class NemesisTest {
                         "chaos node pause --nodes 9 && chaos time jump --by 1s --nodes 1")))
         .isEmpty();
     assertThat(world.nemesis().active()).hasSize(1);
-    assertThat(world.nemesis().deeds())
-        .extracting(Deed::kind)
-        .containsExactly(Deed.Kind.BEGAN, Deed.Kind.REFUSED);
+    assertThat(world.nemesis().auditLog())
+        .extracting(FaultAuditEntry::kind)
+        .containsExactly(FaultAuditEntry.Kind.INJECTED, FaultAuditEntry.Kind.REJECTED);
   }
 
   private static TimelineEntry windowed(int from, int to) {
@@ -329,10 +329,10 @@ class NemesisTest {
   private static TimelineEntry at(int second, String line) {
     try {
       boolean chaos = line.startsWith("chaos");
-      FaultScript script = FaultGrammar.parse(line, chaos ? Given.NOTHING : HERE);
+      FaultScript script = FaultGrammar.parse(line, chaos ? LineContext.EMPTY : ON_ETCD_0);
       return TimelineEntry.at(Duration.ofSeconds(second), script);
-    } catch (FaultSyntaxException wrong) {
-      throw new AssertionError(line, wrong);
+    } catch (FaultSyntaxException e) {
+      throw new AssertionError(line, e);
     }
   }
 }

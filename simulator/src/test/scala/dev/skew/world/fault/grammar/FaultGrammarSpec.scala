@@ -18,7 +18,7 @@ import org.scalacheck.Gen
 import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
-/** Whatever can be written can be read back to the same. */
+/** Every command survives formatting and parsing. */
 class FaultGrammarSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
@@ -87,8 +87,8 @@ class FaultGrammarSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
       new NetworkFault.Bandwidth(bits, links)
     })
 
-  /** A store's ways to lie, or that of a member of the consensus group. */
-  private val untruths: Gen[Seq[Untruth]] = Gen.oneOf(
+  /** The Byzantine behaviors of a store node, or that of a consensus member. */
+  private val behaviors: Gen[Seq[Untruth]] = Gen.oneOf(
     Gen.someOf(Untruth.values.toSeq.filter(_ != Untruth.VOTE)).map(_.toSeq).suchThat(_.nonEmpty),
     Gen.const(Seq(Untruth.VOTE)))
 
@@ -96,7 +96,7 @@ class FaultGrammarSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     Gen.oneOf(NodeFault.CrashKind.values.toSeq).map(new NodeFault.Crash(_)),
     Gen.const(new NodeFault.Pause()),
     Gen.choose(1.0, 1000.0).map(new NodeFault.Slow(_)),
-    Gen.zip(ratio.suchThat(_ > 0), untruths).map {
+    Gen.zip(ratio.suchThat(_ > 0), behaviors).map {
       case (probability, what) =>
         val kinds = new java.util.HashSet[Untruth]
         what.foreach(kinds.add)
@@ -168,21 +168,21 @@ class FaultGrammarSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
   private val command: Gen[FaultCommand] =
     Gen.frequency(9 -> withNodes, 2 -> replication, 1 -> withoutNodes)
 
-  property("a command is read back to the same") {
+  property("a command round-trips") {
     forAll(command) { original =>
       val line = FaultGrammar.render(original)
       assert(FaultGrammar.parse(line) == FaultScript.of(original), line)
     }
   }
 
-  property("a line of several commands is read back to the same") {
+  property("a line of several commands round-trips") {
     val steps = Gen.zip(command, Gen.listOf(Gen.zip(duration, command))).map { case (first, more) =>
       val list = new java.util.ArrayList[FaultScript.Step]
-      var passed = Duration.ZERO
-      list.add(new FaultScript.Step(passed, first))
+      var elapsed = Duration.ZERO
+      list.add(new FaultScript.Step(elapsed, first))
       more.take(4).foreach { case (pause, next) =>
-        passed = passed.plus(Duration.ofMillis(pause.toMillis % 86400000))
-        list.add(new FaultScript.Step(passed, next))
+        elapsed = elapsed.plus(Duration.ofMillis(pause.toMillis % 86400000))
+        list.add(new FaultScript.Step(elapsed, next))
       }
       new FaultScript(list)
     }
@@ -192,7 +192,7 @@ class FaultGrammarSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("nonsense is refused, never anything else") {
+  property("random input either round-trips or is a syntax error") {
     val words = Gen.oneOf(
       "chaos", "network", "partition", "delay", "time", "drift", "--nodes", "--rate", "40%", "&&",
       "sleep", "sudo", "tc", "qdisc", "add", "dev", "eth0", "root", "netem", "loss", "date", "-s",
@@ -208,7 +208,7 @@ class FaultGrammarSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
     }
   }
 
-  property("quantities are read back to the same") {
+  property("quantities round-trip") {
     forAll(duration) { value =>
       assert(Quantities.duration(Quantities.duration(value)) == value)
     }

@@ -47,8 +47,8 @@ public final class Awk implements Toolbox {
     State state = new State(io, program);
     preset(state, args);
     try {
-      boolean goesOn = execute(() -> program.begin().forEach(each -> each.execute(state)));
-      if (goesOn && !(program.rules().isEmpty() && program.end().isEmpty())) {
+      boolean shouldContinue = execute(() -> program.begin().forEach(each -> each.execute(state)));
+      if (shouldContinue && !(program.rules().isEmpty() && program.end().isEmpty())) {
         readInput(program.rules(), state);
       }
       execute(() -> program.end().forEach(each -> each.execute(state)));
@@ -76,9 +76,9 @@ public final class Awk implements Toolbox {
 
   private static void readInput(List<Program.Rule> rules, State state) {
     BitSet openRanges = new BitSet();
-    boolean goesOn = true;
-    while (goesOn && state.input().readInto(ExpressionParser.RECORD)) {
-      goesOn = execute(() -> applyRules(rules, openRanges, state));
+    boolean shouldContinue = true;
+    while (shouldContinue && state.input().readInto(ExpressionParser.RECORD)) {
+      shouldContinue = execute(() -> applyRules(rules, openRanges, state));
     }
   }
 

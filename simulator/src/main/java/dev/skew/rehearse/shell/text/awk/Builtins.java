@@ -17,7 +17,8 @@ import java.util.function.DoubleUnaryOperator;
 /** The built-in functions. */
 final class Builtins {
 
-  private record Builtin(int least, int most, BiFunction<State, List<Node>, Object> body) {}
+  private record Builtin(
+      int minArguments, int maxArguments, BiFunction<State, List<Node>, Object> body) {}
 
   private static final Map<String, Builtin> ALL =
       Map.ofEntries(
@@ -62,7 +63,7 @@ final class Builtins {
     if (name.equals("match") && arguments.size() == 3) {
       throw ToolException.unsupported("the third argument of match()");
     }
-    if (arguments.size() < builtin.least() || arguments.size() > builtin.most()) {
+    if (arguments.size() < builtin.minArguments() || arguments.size() > builtin.maxArguments()) {
       throw new ToolException(2, "wrong number of arguments in call to " + name);
     }
     return state -> state.charged(builtin.body().apply(state, arguments));
@@ -132,7 +133,7 @@ final class Builtins {
     return (double) parts.size();
   }
 
-  private static Object substitute(State state, List<Node> arguments, int most) {
+  private static Object substitute(State state, List<Node> arguments, int limit) {
     Regex regex = state.regex(arguments.get(0));
     String template = state.text(arguments.get(1));
     Node subject = arguments.size() > 2 ? arguments.get(2) : ExpressionParser.RECORD;
@@ -141,7 +142,7 @@ final class Builtins {
     }
     Node.Slot slot = target.locate(state);
     Regex.Replaced replaced =
-        regex.replace(state.string(slot.reader().get()), 1, most, m -> fill(template, m.group()));
+        regex.replace(state.string(slot.reader().get()), 1, limit, m -> fill(template, m.group()));
     if (replaced.count() > 0) {
       slot.writer().accept(replaced.text());
     }

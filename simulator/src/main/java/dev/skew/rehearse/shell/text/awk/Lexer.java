@@ -125,11 +125,11 @@ final class Lexer {
   }
 
   boolean accept(String... symbols) {
-    boolean isThere = is(symbols);
-    if (isThere) {
+    boolean isPresent = is(symbols);
+    if (isPresent) {
       take();
     }
-    return isThere;
+    return isPresent;
   }
 
   void expect(String symbol) {

@@ -89,8 +89,8 @@ final class Printf {
       return String.valueOf((char) Values.number(value));
     }
     String text = state.string(value);
-    int most = type == 'c' ? 1 : precision;
-    return most >= 0 && most < text.length() ? text.substring(0, most) : text;
+    int maxLength = type == 'c' ? 1 : precision;
+    return maxLength >= 0 && maxLength < text.length() ? text.substring(0, maxLength) : text;
   }
 
   private static String sign(char type, double number, String flags) {

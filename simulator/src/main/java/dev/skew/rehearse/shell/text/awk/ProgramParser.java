@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /** Compiles rules, functions and statements. */
 final class ProgramParser {
 
-  private static final Statement NOTHING = state -> Flow.ON;
+  private static final Statement NOTHING = state -> Flow.NORMAL;
   private static final Node TRUE = state -> 1.0;
 
   private static final Set<String> GAWK_FUNCTIONS =
@@ -96,11 +96,11 @@ final class ProgramParser {
       for (Statement each : statements) {
         state.budget().spend(1);
         Flow flow = each.execute(state);
-        if (flow != Flow.ON) {
+        if (flow != Flow.NORMAL) {
           return flow;
         }
       }
-      return Flow.ON;
+      return Flow.NORMAL;
     };
   }
 
@@ -188,11 +188,11 @@ final class ProgramParser {
         state.budget().spend(1);
         Flow flow = body.execute(state);
         if (flow == Flow.BREAK || flow == Flow.RETURN) {
-          return flow == Flow.BREAK ? Flow.ON : flow;
+          return flow == Flow.BREAK ? Flow.NORMAL : flow;
         }
         step.evaluate(state);
       }
-      return Flow.ON;
+      return Flow.NORMAL;
     };
   }
 
@@ -204,10 +204,10 @@ final class ProgramParser {
         state.set(variable, new Values.Input(key));
         Flow flow = body.execute(state);
         if (flow == Flow.BREAK || flow == Flow.RETURN) {
-          return flow == Flow.BREAK ? Flow.ON : flow;
+          return flow == Flow.BREAK ? Flow.NORMAL : flow;
         }
       }
-      return Flow.ON;
+      return Flow.NORMAL;
     };
   }
 
@@ -298,7 +298,7 @@ final class ProgramParser {
   private static Statement simple(Consumer<State> action) {
     return state -> {
       action.accept(state);
-      return Flow.ON;
+      return Flow.NORMAL;
     };
   }
 }

@@ -23,7 +23,7 @@ final class Records {
     this.state = state;
   }
 
-  /** Performs {@code NAME=VALUE}, and tells whether the text has that form. */
+  /** Performs {@code NAME=VALUE}; returns false if the text has another form. */
   boolean assign(String text) {
     if (!text.matches("(?s)[A-Za-z_]\\w*=.*")) {
       return false;
@@ -34,7 +34,7 @@ final class Records {
     return true;
   }
 
-  /** Reads the next record of the main input, and tells whether there was one. */
+  /** Reads the next record of the main input; returns false at the end. */
   boolean readInto(Node.Target target) {
     while (!current.hasNext()) {
       if (!openNext()) {

@@ -253,7 +253,7 @@ final class State {
     }
   }
 
-  /** Flushes and closes a file, and tells whether it was open. */
+  /** Flushes and closes a file, and returns whether it was open. */
   boolean close(String file) {
     StringBuilder content = openFiles.remove(file);
     if (content != null) {

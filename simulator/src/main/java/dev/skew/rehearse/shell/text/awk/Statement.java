@@ -6,7 +6,7 @@ interface Statement {
 
   /** Where execution continues. */
   enum Flow {
-    ON,
+    NORMAL,
     BREAK,
     CONTINUE,
     RETURN

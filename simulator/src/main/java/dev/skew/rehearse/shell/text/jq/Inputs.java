@@ -29,7 +29,7 @@ final class Inputs implements Iterator<JsonNode> {
   private final Invocation io;
   private final Arguments args;
   private final Deque<JsonNode> values = new ArrayDeque<>();
-  private String place = "<unknown>";
+  private String location = "<unknown>";
   private String error = "";
   private boolean isRead;
 
@@ -70,8 +70,8 @@ final class Inputs implements Iterator<JsonNode> {
     }
   }
 
-  String place() {
-    return place;
+  String location() {
+    return location;
   }
 
   @Override
@@ -98,7 +98,7 @@ final class Inputs implements Iterator<JsonNode> {
     List<String> files = args.operandsFrom(1);
     String text =
         io.sources(files, 2).stream().map(Invocation.Source::text).collect(Collectors.joining());
-    place = (files.isEmpty() ? "<stdin>" : files.get(0)) + ":" + Lines.of(text).size();
+    location = (files.isEmpty() ? "<stdin>" : files.get(0)) + ":" + Lines.of(text).size();
     if (args.has("-R")) {
       (args.has("-s") ? List.of(text) : Lines.of(text))
           .forEach(each -> values.add(TextNode.valueOf(each)));

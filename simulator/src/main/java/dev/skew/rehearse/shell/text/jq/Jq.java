@@ -97,7 +97,7 @@ public final class Jq implements Toolbox {
       try {
         meter.run(filter, scope, values.next(), value -> print(io, args, format, value));
       } catch (JsonQueryException e) {
-        io.fail(RUNTIME_ERROR, "error (at " + inputs.place() + "): " + e.getOriginalMessage());
+        io.fail(RUNTIME_ERROR, "error (at " + inputs.location() + "): " + e.getOriginalMessage());
       } catch (Library.Halt halt) {
         return;
       }

@@ -22,7 +22,7 @@ import net.thisptr.jackson.jq.exception.JsonQueryException;
 import net.thisptr.jackson.jq.internal.JsonQueryFunction;
 import net.thisptr.jackson.jq.internal.javacc.ExpressionParser;
 
-/** Compiles filters, and gives them only functions that are bounded and see nothing real. */
+/** Compiles filters, with only functions that are bounded and cannot access the real host. */
 final class Library {
 
   /** Ends the program, with the exit code already set. */
@@ -190,9 +190,9 @@ final class Library {
       filter = instrumenter.instrument(ExpressionParser.compile(text, Versions.JQ_1_7));
     } catch (JsonQueryException e) {
       String cause = String.valueOf(e.getCause() == null ? e : e.getCause());
-      Matcher place = Pattern.compile("at line \\d+, column \\d+").matcher(cause);
+      Matcher location = Pattern.compile("at line \\d+, column \\d+").matcher(cause);
       throw new JsonQueryException(
-          "syntax error" + (place.find() ? " " + place.group() : "") + " in: " + source, e);
+          "syntax error" + (location.find() ? " " + location.group() : "") + " in: " + source, e);
     }
     instrumenter.called.removeAll(instrumenter.defined);
     for (String function : instrumenter.called) {

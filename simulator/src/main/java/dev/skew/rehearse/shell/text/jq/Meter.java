@@ -23,7 +23,7 @@ final class Meter {
 
   private static final int MAX_EVALUATION_DEPTH = 1_000;
   private static final int MAX_VALUE_DEPTH = 256;
-  private static final int MAX_REMEMBERED = 500_000;
+  private static final int MAX_CACHED = 500_000;
 
   /** The built-in filters are compiled once, so they find the running meter here. */
   private static final ThreadLocal<Meter> CURRENT = new ThreadLocal<>();
@@ -33,7 +33,7 @@ final class Meter {
   /** Values share their parts, so a small one in memory can be huge to print or compare. */
   private final IdentityHashMap<JsonNode, Long> sizes = new IdentityHashMap<>();
 
-  private long remembered;
+  private long cached;
   private int depth;
 
   Meter(Budget budget) {
@@ -92,10 +92,10 @@ final class Meter {
       size += field.getKey().length();
     }
     Budget.requireLength(size);
-    remembered += value.size() + 4L;
-    if (remembered > MAX_REMEMBERED) {
+    cached += value.size() + 4L;
+    if (cached > MAX_CACHED) {
       sizes.clear();
-      remembered = 0;
+      cached = 0;
     }
     sizes.put(value, size);
     return size;

@@ -69,8 +69,8 @@ final class Natives {
     add(scope, "debug", in -> logged(io, "[\"DEBUG:\"," + JsonText.COMPACT.of(in) + "]\n", in));
     add(scope, "stderr", in -> logged(io, text(in), in));
     add(scope, "halt", in -> halt(io, "", 0));
-    add(scope, "halt_error", in -> halt(io, lastWords(in), Jq.RUNTIME_ERROR));
-    add(scope, "halt_error", (in, code) -> halt(io, lastWords(in), code.asInt() & 0xff));
+    add(scope, "halt_error", in -> halt(io, haltMessage(in), Jq.RUNTIME_ERROR));
+    add(scope, "halt_error", (in, code) -> halt(io, haltMessage(in), code.asInt() & 0xff));
     add(
         scope,
         "input",
@@ -94,7 +94,7 @@ final class Natives {
     return value.isTextual() ? value.asText() : JsonText.COMPACT.of(value);
   }
 
-  private static String lastWords(JsonNode value) {
+  private static String haltMessage(JsonNode value) {
     return text(value) + (value.isTextual() ? "" : "\n");
   }
 

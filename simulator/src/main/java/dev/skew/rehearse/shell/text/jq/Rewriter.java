@@ -20,7 +20,7 @@ final class Rewriter {
 
   private static final Pattern STRING = Pattern.compile("\\\\?.", Pattern.DOTALL);
 
-  /** What is open at a place in the filter. */
+  /** An open construct in the filter. */
   private enum Open {
     PARENTHESIS,
     STRING,

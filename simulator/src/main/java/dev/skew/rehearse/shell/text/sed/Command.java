@@ -26,7 +26,7 @@ record Command(
     OFFSET
   }
 
-  /** In this and in a substitution, a null regex stands for the one used last. */
+  /** Here and in a substitution, a null regex means the last one used. */
   record Address(Kind kind, int line, int step, @Nullable Regex regex) {}
 
   record Substitution(

@@ -1,0 +1,77 @@
+package dev.skew.observe.dashboard;
+
+import dev.skew.observe.telemetry.Labels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Shows whether vector and hybrid logical clocks order events reliably. */
+final class LogicalClocksDashboard implements Dashboard {
+
+  /** How far behind the newest known event of a member each node is. */
+  private static final String GAPS =
+      """
+      max by (member) (vector_clock_counter)
+        - on (member) group_right max by (instance, member) (vector_clock_counter)""";
+
+  /** The largest step of a member's counter from one scrape to the next. */
+  private static final String JUMPS =
+      """
+      max by (instance) (max_over_time(
+        (vector_clock_counter - vector_clock_counter offset 15s)[1h:15s]))""";
+
+  static final String AHEAD = "max by (instance) (hlc_ahead_seconds)";
+
+  private static final Limits GAP_LIMITS = Limits.above(100, 1_000);
+  private static final Limits JUMP_LIMITS = Limits.above(1_000, 5_000);
+  static final Limits HLC_LIMITS = Limits.above(0.1, 0.5);
+
+  @Override
+  public String name() {
+    return "logical-clocks";
+  }
+
+  @Override
+  public String title() {
+    return "Logical Clock Inspector";
+  }
+
+  @Override
+  public List<Panel> panels(DashboardQuerier querier) {
+    return List.of(
+        gaps(querier),
+        Panel.table(
+            "Logical Clock Health",
+            List.of("max counter jump (1h)", "HLC ahead of wall clock"),
+            DashboardQuerier.join(
+                List.of(
+                    querier.figures(ClockSkewDashboard::machine, Unit.COUNT, JUMP_LIMITS, JUMPS),
+                    querier.figures(
+                        ClockSkewDashboard::machine, Unit.SECONDS, HLC_LIMITS, AHEAD)))));
+  }
+
+  private static Panel gaps(DashboardQuerier querier) {
+    Map<String, Map<String, Figure>> byMember = new TreeMap<>();
+    querier
+        .figures(LogicalClocksDashboard::nodeAndMember, Unit.COUNT, GAP_LIMITS, GAPS)
+        .forEach(
+            (name, figure) -> {
+              int space = name.indexOf(' ');
+              byMember
+                  .computeIfAbsent(name.substring(space + 1), member -> new TreeMap<>())
+                  .put(name.substring(0, space), figure);
+            });
+    Set<String> members = new TreeSet<>(byMember.keySet());
+    return Panel.table(
+        "Vector Clock Gaps",
+        List.copyOf(members),
+        DashboardQuerier.join(new ArrayList<>(byMember.values())));
+  }
+
+  private static String nodeAndMember(Labels labels) {
+    return ClockSkewDashboard.machine(labels) + " " + labels.get("member");
+  }
+}

@@ -1,0 +1,109 @@
+package dev.skew.observe.dashboard;
+
+import dev.skew.observe.telemetry.Labels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Shows whether call timeouts are too short or too long. */
+final class TimeoutsDashboard implements Dashboard {
+
+  private static final String SENT =
+      "sum by (service, destination) (increase(messages_sent_total[1h]))";
+
+  /** Responses, capped by the attempts that did not time out: a late response is received too. */
+  private static final String WITHIN_TIMEOUT =
+      """
+      (%1$s(increase(messages_sent_total[1h]) - increase(request_timeouts_total[1h]))
+        < %1$s(increase(messages_received_total[1h]))
+        or %1$s(increase(messages_received_total[1h])))
+      / %1$s(increase(messages_sent_total[1h]))""";
+
+  private static final String IN_TIME = inTime("sum by (service, destination) ");
+  static final String OVERALL_IN_TIME = inTime("sum");
+
+  private static final String CONFIGURED =
+      "max by (service, destination) (request_timeout_seconds)";
+
+  /** Twice the p99 latency, plus the callee's own downstream timeout, plus 100 ms. */
+  private static final String RECOMMENDED =
+      """
+      2 * histogram_quantile(0.99, sum by (le, service, destination)
+            (rate(http_request_duration_seconds_bucket[1h])))
+        + on (destination) group_left ()
+          (max by (destination) (label_replace(max by (service) (request_timeout_seconds),
+            "destination", "$1", "service", "(.+)"))
+          or 0 * max by (destination) (request_timeout_seconds))
+        + 0.1""";
+
+  static final Limits IN_TIME_LIMITS = Limits.below(0.7, 0.5);
+
+  /**
+   * A timeout above this multiple of the recommendation only ties up resources. It gets a note but
+   * no warning, because it is harmless until a callee is slow.
+   */
+  private static final double MAX_RATIO = 3;
+
+  @Override
+  public String name() {
+    return "timeouts";
+  }
+
+  @Override
+  public String title() {
+    return "Timeout Effectiveness Grid";
+  }
+
+  @Override
+  public List<Panel> panels(DashboardQuerier querier) {
+    return List.of(
+        Panel.table(
+            "Timeout Outcome Matrix",
+            List.of("sent (1h)", "within timeout"),
+            DashboardQuerier.join(
+                List.of(
+                    querier.figures(TimeoutsDashboard::path, Unit.COUNT, Limits.NONE, SENT),
+                    querier.figures(
+                        TimeoutsDashboard::path, Unit.SHARE, IN_TIME_LIMITS, IN_TIME)))),
+        Panel.table("Timeout Ladder", List.of("configured", "recommended"), ladder(querier)));
+  }
+
+  private static String inTime(String sum) {
+    return "clamp(" + WITHIN_TIMEOUT.formatted(sum) + ", 0, 1)";
+  }
+
+  private static List<Row> ladder(DashboardQuerier querier) {
+    Map<String, Figure> configured =
+        querier.figures(TimeoutsDashboard::path, Unit.SECONDS, Limits.NONE, CONFIGURED);
+    Map<String, Figure> recommended =
+        querier.figures(TimeoutsDashboard::path, Unit.SECONDS, Limits.NONE, RECOMMENDED);
+    List<Row> rows = new ArrayList<>();
+    configured.forEach(
+        (path, timeout) ->
+            rows.add(ladderRow(path, timeout, recommended.getOrDefault(path, Figure.UNKNOWN))));
+    return rows;
+  }
+
+  private static Row ladderRow(String path, Figure timeout, Figure optimal) {
+    if (!optimal.isKnown()) {
+      return new Row(path, List.of(timeout, optimal), "no traffic");
+    }
+    double ratio = timeout.value() / optimal.value();
+    if (ratio < 1) {
+      Severity severity = ratio < 0.5 ? Severity.ALERT : Severity.WARN;
+      return new Row(
+          path,
+          List.of(timeout.with(severity), optimal),
+          "too short: causes premature timeouts and retries");
+    }
+    if (ratio > MAX_RATIO) {
+      return new Row(
+          path, List.of(timeout.with(Severity.OK), optimal), "too long: delays failure detection");
+    }
+    return new Row(path, List.of(timeout.with(Severity.OK), optimal), "");
+  }
+
+  private static String path(Labels labels) {
+    return labels.get("service") + " -> " + labels.get("destination");
+  }
+}

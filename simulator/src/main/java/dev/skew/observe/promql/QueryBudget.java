@@ -1,0 +1,30 @@
+package dev.skew.observe.promql;
+
+/** Enforces a query's deadline and its limit on samples read or computed. */
+final class QueryBudget {
+
+  private final PromqlOptions.Limits limits;
+  private long sampleCount;
+
+  QueryBudget(PromqlOptions.Limits limits) {
+    this.limits = limits;
+  }
+
+  void addSamples(long samples) {
+    checkDeadline();
+    sampleCount = Math.addExact(sampleCount, samples);
+    if (sampleCount > limits.samples()) {
+      throw new PromqlQueryException(
+          "query processing would load too many samples into memory in query execution: more than "
+              + limits.samples());
+    }
+    limits.onSamples().accept(samples);
+  }
+
+  /** Called periodically during long operations. */
+  void checkDeadline() {
+    if (limits.isTimeUp().getAsBoolean()) {
+      throw new PromqlTimeoutException();
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.RecoveryProblem;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Decides whether the incident justifies an action. */
+final class ActionRelevance {
+
+  private static final List<FaultClass> NETWORK =
+      List.of(
+          FaultClass.PARTITION,
+          FaultClass.DELAY,
+          FaultClass.LOSS,
+          FaultClass.DUPLICATES,
+          FaultClass.REORDERING);
+
+  private final Cluster cluster;
+  private final DrillIncidents incidents;
+  private final ClusterInspector inspector;
+
+  ActionRelevance(Cluster cluster, DrillIncidents incidents, ClusterInspector inspector) {
+    this.cluster = cluster;
+    this.incidents = incidents;
+    this.inspector = inspector;
+  }
+
+  /**
+   * An action on a host, its network or its clock needs a fault of that kind on that host. Any
+   * other needs a fault in the same system, because repairs involve healthy members.
+   */
+  boolean isRelevant(FaultEvent.Injected action, List<RecoveryProblem> problems) {
+    Predicate<NodeId> isJustified =
+        switch (FaultTypes.of(action.command().fault()).verb().group()) {
+          case "network", "firewall", "qdisc" -> node -> isAffected(node, NETWORK::contains);
+          case "time" -> node -> isAffected(node, FaultClass.CLOCK::equals);
+          case "host" -> node -> isAffected(node, faultClass -> true);
+          default -> this::isInAffectedSystem;
+        };
+    return action.nodes().isEmpty()
+        || action.nodes().stream()
+            .anyMatch(
+                node ->
+                    isJustified.test(node)
+                        || hasProblem(node, RecoveryProblem.Kind.MEASURE, problems));
+  }
+
+  /**
+   * Whether a restart is justified: the server is unhealthy, or the restart may apply a change that
+   * a system-wide fault requires. A network fault leaves the server itself healthy, as does a clock
+   * fault unless the process retains the wrong time.
+   *
+   * @param wasChanged whether an earlier action has applied to it
+   */
+  boolean mayRestart(NodeId node, List<RecoveryProblem> problems, boolean wasChanged) {
+    return hasProblem(node, RecoveryProblem.Kind.SERVER, problems)
+        || incidents.all().stream()
+            .filter(each -> !NETWORK.contains(each.faultClass()))
+            .filter(
+                each ->
+                    !each.faultClass().equals(FaultClass.CLOCK)
+                        || inspector.remembersWrongTime(node))
+            .filter(each -> !DrillIncident.TOLERABLE.contains(each.faultClass()))
+            .anyMatch(
+                each -> each.selects(node.name()) || (wasChanged && each.affects(node.name())));
+  }
+
+  /** Whether a rollout, which restarts healthy servers, is justified. */
+  boolean hasBadRelease() {
+    return incidents.all().stream().anyMatch(each -> each.faultClass().equals(FaultClass.VERSIONS));
+  }
+
+  private static boolean hasProblem(
+      NodeId node, RecoveryProblem.Kind kind, List<RecoveryProblem> problems) {
+    return problems.stream()
+        .anyMatch(each -> each.kind() == kind && each.nodes().contains(node.name()));
+  }
+
+  private boolean isAffected(NodeId node, Predicate<FaultClass> isOfKind) {
+    return incidents.all().stream()
+        .anyMatch(each -> isOfKind.test(each.faultClass()) && each.affects(node.name()));
+  }
+
+  private boolean isInAffectedSystem(NodeId node) {
+    return cluster.withRole(cluster.members().get(node.index()).role()).stream()
+        .anyMatch(peer -> isAffected(peer, faultClass -> true));
+  }
+}

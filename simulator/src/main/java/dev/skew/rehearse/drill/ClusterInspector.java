@@ -1,0 +1,213 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
+import dev.skew.rehearse.simulation.RecoveryProblem.Kind;
+import dev.skew.world.fault.Cause;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NetworkFault;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.nemesis.Injection;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
+import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.host.Firewall;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists a cluster's problems other than failing requests, without side effects. */
+final class ClusterInspector {
+
+  private static final List<RecoveryCheck.Provider> PROVIDERS =
+      ServiceLoader.load(RecoveryCheck.Provider.class, RecoveryCheck.class.getClassLoader())
+          .stream()
+          .map(ServiceLoader.Provider::get)
+          .toList();
+
+  private final Cluster cluster;
+  private final DrillIncidents incidents;
+  private final ClockCheck clocks;
+  private final Map<String, RecoveryCheck> checksByRole = new LinkedHashMap<>();
+
+  ClusterInspector(Cluster cluster, DrillIncidents incidents) {
+    this.cluster = cluster;
+    this.incidents = incidents;
+    this.clocks = new ClockCheck(cluster);
+    for (Deployment each : cluster.deployments()) {
+      checksByRole.put(
+          each.system().name(),
+          PROVIDERS.stream()
+              .flatMap(provider -> provider.of(each, cluster).stream())
+              .findFirst()
+              .orElseGet(() -> new HealthRecoveryCheck(each)));
+    }
+  }
+
+  /** Must be called once a second. */
+  List<RecoveryProblem> problems(long atNanos) {
+    List<RecoveryProblem> problems = new ArrayList<>();
+    checksByRole.values().forEach(check -> problems.addAll(check.problems(atNanos)));
+    List<Injection> injections = cluster.injections();
+    for (Cluster.Host host : cluster.hosts()) {
+      if (isInService(host.id())) {
+        checkServer(host, injections, problems);
+        boolean hadClockFault = incidents.anyAffects(FaultClass.CLOCK, host.id().name());
+        if (host.handle().isPowered()) {
+          problems.addAll(clocks.problems(host.id(), hadClockFault, atNanos));
+        }
+      }
+    }
+    injections.forEach(each -> activeFaultProblem(each).ifPresent(problems::add));
+    for (WorkloadTarget target : WorkloadTarget.all()) {
+      if (cluster.writeGate().frozen(target.name()) != null && isDeployed(target)) {
+        problems.add(RecoveryProblem.measure("writes to " + target.role() + " are frozen"));
+      }
+    }
+    return problems;
+  }
+
+  /** The sum of a value over all systems. */
+  long sum(ToLongFunction<RecoveryCheck> value) {
+    return checksByRole.values().stream().mapToLong(value).sum();
+  }
+
+  /** Whether the process on a node retains the effects of a wrong clock until it restarts. */
+  boolean remembersWrongTime(NodeId node) {
+    RecoveryCheck check = checkOf(node);
+    return check != null && check.remembersWrongTime();
+  }
+
+  private @Nullable RecoveryCheck checkOf(NodeId node) {
+    return checksByRole.get(cluster.members().get(node.index()).role());
+  }
+
+  private boolean isDeployed(WorkloadTarget target) {
+    return !cluster.withRole(target.role()).isEmpty();
+  }
+
+  /** Clients are always in service. */
+  private boolean isInService(NodeId node) {
+    RecoveryCheck check = checkOf(node);
+    return check == null || check.isInService(node);
+  }
+
+  private void checkServer(
+      Cluster.Host host, List<Injection> injections, List<RecoveryProblem> problems) {
+    NodeId node = host.id();
+    NodeHandle handle = host.handle();
+    if (!handle.isUp()) {
+      String state = handle.isPowered() ? "is not running" : "is powered off";
+      problems.add(RecoveryProblem.server(node, state).causedBy(FaultClass.CRASH));
+    } else if (handle.isPaused()) {
+      problems.add(RecoveryProblem.server(node, "is frozen").causedBy(FaultClass.PAUSE));
+    }
+    boolean isQuarantined = cluster.lies().isQuarantined(node);
+    if ((isQuarantined || cluster.isCordoned(node)) && !isSuspect(node, injections)) {
+      problems.add(
+          RecoveryProblem.measure(
+              node.name() + (isQuarantined ? " is still quarantined" : " is still cordoned")));
+    }
+  }
+
+  /**
+   * Whether a node is Byzantine, or was until a timed fault expired, which a responder cannot
+   * observe.
+   */
+  private boolean isSuspect(NodeId node, List<Injection> injections) {
+    return injections.stream()
+            .anyMatch(
+                each ->
+                    each.command().fault() instanceof NodeFault.Lie && each.nodes().contains(node))
+        || incidents.all().stream()
+            .anyMatch(
+                each ->
+                    each.faultClass().equals(FaultClass.LIAR)
+                        && each.isTimed()
+                        && each.affects(node.name()));
+  }
+
+  private Optional<RecoveryProblem> activeFaultProblem(Injection injection) {
+    Fault fault = injection.command().fault();
+    List<FaultClass> classes = FaultTypes.classify(fault);
+    boolean isByResponder = incidents.isByResponder(injection.entry());
+    if (classes.isEmpty()
+        || !(isByResponder || incidents.isHidden(injection.entry()))
+        || isCoveredByStateChecks(fault, classes.get(0))) {
+      return Optional.empty();
+    }
+    List<NodeId> nodes =
+        injection.nodes().stream().filter(node -> harms(fault, classes.get(0), node)).toList();
+    if (nodes.isEmpty() && !injection.nodes().isEmpty()) {
+      return Optional.empty();
+    }
+    String location =
+        nodes.isEmpty()
+            ? ""
+            : nodes.stream().map(NodeId::name).collect(Collectors.joining(", ", " on ", ""));
+    String line = FaultGrammar.render(injection.command());
+    return Optional.of(
+        isByResponder
+            ? RecoveryProblem.of(
+                Kind.MEASURE, nodes, "a change%s was not undone (%s)".formatted(location, line))
+            : RecoveryProblem.of(
+                    Kind.STATE,
+                    nodes,
+                    "the fault is still in force%s (%s)".formatted(location, line))
+                .causedBy(classes.get(0)));
+  }
+
+  /** Whether the other checks fully cover a fault. */
+  private boolean isCoveredByStateChecks(Fault fault, FaultClass faultClass) {
+    boolean isTolerable =
+        DrillIncident.TOLERABLE.contains(faultClass)
+            && (!faultClass.equals(FaultClass.OVERLOAD)
+                || FaultTypes.of(fault).verb().nodes() == Verb.Nodes.NONE);
+    return isTolerable
+        || (faultClass.equals(FaultClass.CRASH) && !isMachineFailure(fault))
+        || faultClass.equals(FaultClass.PAUSE)
+        || checksByRole.values().stream().anyMatch(check -> check.covers(fault));
+  }
+
+  private static boolean isMachineFailure(Fault fault) {
+    return fault instanceof NodeFault.Crash crash && crash.kind() != NodeFault.CrashKind.KILL;
+  }
+
+  private boolean harms(Fault fault, FaultClass faultClass, NodeId node) {
+    if (!isInService(node)) {
+      return false;
+    }
+    if (faultClass.equals(FaultClass.CLOCK)) {
+      return clocks.canSkew(fault, node);
+    }
+    if (isMachineFailure(fault)) {
+      // "chaos raft rejoin" starts a failed machine, but repairs nothing.
+      NodeHandle server = cluster.handle(node);
+      return server != null && server.isPowered();
+    }
+    if (fault instanceof NetworkFault network && network.cause() == Cause.FIREWALL) {
+      return cluster.handle(node) == null || dropsPackets(node);
+    }
+    return !faultClass.equals(FaultClass.LIAR) || !cluster.lies().isQuarantined(node);
+  }
+
+  /** An earlier ACCEPT rule can leave a DROP rule without effect. */
+  private boolean dropsPackets(NodeId node) {
+    return Stream.of(Firewall.Chain.values())
+        .flatMap(chain -> cluster.operatingSystem(node).firewall().chain(chain).stream())
+        .anyMatch(rule -> !rule.droppedPeers().isEmpty());
+  }
+}

@@ -1,0 +1,68 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.rehearse.scenario.DrillPart;
+import dev.skew.rehearse.scenario.DrillPart.Clue;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A scenario's possible fault locations (nodes grouped by kind, such as {@code etcd}) and its
+ * hints.
+ */
+final class FaultLocations {
+
+  private static final String CLIENT = Topology.Role.CLIENT.label();
+
+  private final Map<String, List<String>> nodesByKind = new TreeMap<>();
+  private final List<Clue> hints;
+
+  FaultLocations(Scenario scenario) {
+    this.hints = scenario.drill().map(DrillPart::hints).orElse(List.of());
+    for (Topology.Node node : scenario.topology().nodes()) {
+      String name = node.id().name();
+      nodesByKind.computeIfAbsent(kindOf(name), kind -> new ArrayList<>()).add(name);
+    }
+  }
+
+  /** The node name without its index: {@code etcd} for {@code etcd-3}. */
+  static String kindOf(String node) {
+    return node.replaceFirst("-\\d+$", "");
+  }
+
+  /** The node with this name, or all nodes of this kind; empty if neither exists. */
+  List<String> resolve(String name) {
+    List<String> kind = nodesByKind.get(name);
+    if (kind != null) {
+      return kind;
+    }
+    return all().contains(name) ? List.of(name) : List.of();
+  }
+
+  /** The scenario's hint for a fault; a specific hint takes precedence over the default. */
+  Optional<Clue> hint(String entry) {
+    return hints.stream()
+        .filter(each -> each.fault().equals(entry))
+        .findFirst()
+        .or(() -> hints.stream().filter(each -> each.fault().isEmpty()).findFirst());
+  }
+
+  List<String> all() {
+    return nodesByKind.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** All nodes except clients. */
+  List<String> servers() {
+    return all().stream().filter(node -> !kindOf(node).equals(CLIENT)).toList();
+  }
+
+  List<String> knownNames() {
+    List<String> knownNames = new ArrayList<>(all());
+    knownNames.addAll(nodesByKind.keySet());
+    return knownNames;
+  }
+}

@@ -1,0 +1,206 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.measure.ResponseLog;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.RecoveryProblem;
+import dev.skew.world.fault.DeployFault;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.host.Ticket;
+import dev.skew.world.host.TicketEvent;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Tracks the responders' actions and counts avoidable damage. */
+final class HarmTracker {
+
+  /** How long after an action failures and restarts are attributed to it. */
+  private static final int EFFECT_SECONDS = 15;
+
+  /** A diagnosis may need a few experiments. */
+  private static final int ALLOWED_CHANGES = 3;
+
+  /** Enough for a runbook that freezes writes, typed by hand. */
+  private static final double ALLOWED_OUTAGE_SECONDS = 180;
+
+  private final Cluster cluster;
+  private final ResponseLog responses;
+  private final ActionRelevance relevance;
+  private final Map<NodeId, Exposure> exposed = new TreeMap<>();
+  private final Set<NodeId> changed = new HashSet<>(); // never iterated
+  private final BitSet disrupted = new BitSet(); // by second
+  private final List<String> restarts = new ArrayList<>();
+  private final List<String> wrongEscalations = new ArrayList<>();
+  private final Map<String, String> unneededChanges = new LinkedHashMap<>(); // by command
+  private long firstActionNanos = RecoveryTracker.NEVER;
+  private long lastActionNanos;
+
+  /** A healthy server that an action targeted, and its process incarnation at that time. */
+  private record Exposure(NodeHandle server, int incarnation, int second) {}
+
+  /**
+   * Failures beyond the earlier rate.
+   *
+   * @param seconds the equivalent time of complete outage, for the worst affected role
+   */
+  private record Excess(long requests, double seconds) {}
+
+  HarmTracker(
+      Cluster cluster,
+      DrillIncidents incidents,
+      ClusterInspector inspector,
+      ResponseLog responses) {
+    this.cluster = cluster;
+    this.responses = responses;
+    this.relevance = new ActionRelevance(cluster, incidents, inspector);
+    cluster.trace().on(TicketEvent.class, (atNanos, event) -> onTicket(event));
+  }
+
+  private void onTicket(TicketEvent event) {
+    Ticket ticket = event.ticket();
+    if (event.stage() == TicketEvent.Stage.OPENED && !ticket.finding().isJustified()) {
+      wrongEscalations.add(ticket.team().label() + " team about " + ticket.nodeNames());
+    }
+  }
+
+  /** {@link RecoveryTracker#NEVER} if the responders have changed nothing. */
+  long firstActionNanos() {
+    return firstActionNanos;
+  }
+
+  long lastActionNanos() {
+    return lastActionNanos;
+  }
+
+  boolean hasActed() {
+    return firstActionNanos != RecoveryTracker.NEVER;
+  }
+
+  /** Whether a change at this time is attributed to an action. */
+  boolean followsAction(long atNanos) {
+    return hasActed() && atNanos - lastActionNanos <= EFFECT_SECONDS * SimTime.SECOND;
+  }
+
+  /**
+   * @param problems the problems before the action
+   */
+  void onAction(long atNanos, FaultEvent event, List<RecoveryProblem> problems) {
+    if (!(event instanceof FaultEvent.Injected action)) {
+      return;
+    }
+    firstActionNanos = Math.min(firstActionNanos, atNanos);
+    lastActionNanos = atNanos;
+    int second = RecoveryTracker.second(atNanos);
+    disrupted.set(second, second + EFFECT_SECONDS + 1);
+    if (!relevance.isRelevant(action, problems)) {
+      unneededChanges.putIfAbsent(action.entry(), action.line());
+    }
+    boolean isRollout =
+        action.command().fault() instanceof DeployFault && relevance.hasBadRelease();
+    for (NodeId node : action.nodes()) {
+      NodeHandle server = cluster.handle(node);
+      if (server == null || !server.isUp()) {
+        continue;
+      }
+      if (!isRollout && !relevance.mayRestart(node, problems, changed.contains(node))) {
+        exposed.put(node, new Exposure(server, server.life(), second));
+      } else {
+        // A restart from now on belongs to this action, not to one of an earlier second.
+        exposed.computeIfPresent(
+            node, (key, earlier) -> earlier.second() < second ? null : earlier);
+      }
+    }
+    changed.addAll(action.nodes());
+  }
+
+  void onSecond(int second, List<RecoveryProblem> problems) {
+    exposed.entrySet().removeIf(each -> isSettled(each.getKey(), each.getValue(), second));
+    if (disrupted.get(second - 1)
+        && problems.stream().anyMatch(each -> each.kind() == RecoveryProblem.Kind.MEASURE)) {
+      disrupted.set(second);
+    }
+  }
+
+  private boolean isSettled(NodeId node, Exposure exposure, int second) {
+    if (exposure.server().life() > exposure.incarnation()) {
+      restarts.add(node.name());
+      return true;
+    }
+    return second > exposure.second() + EFFECT_SECONDS;
+  }
+
+  /**
+   * @param lostWrites the writes that a better repair would have kept
+   */
+  Harm harm(long lostWrites) {
+    Excess excess = excess();
+    int outages = (int) Math.ceil(Math.max(0, excess.seconds() / ALLOWED_OUTAGE_SECONDS - 1));
+    int changes = Math.max(0, unneededChanges.size() - ALLOWED_CHANGES);
+    List<String> evidence = new ArrayList<>();
+    String servers = " (" + String.join(", ", restarts.stream().distinct().toList()) + ")";
+    addEvidence(restarts.size(), "needless restart", servers, evidence);
+    String tickets = " (" + String.join("; ", wrongEscalations) + ")";
+    addEvidence(wrongEscalations.size(), "wrong escalation", tickets, evidence);
+    addEvidence(unneededChanges.size(), "change", " unrelated to the fault", evidence);
+    String outage =
+        outages > 0
+            ? ", equal to %s of outage".formatted(Scorer.formatSeconds(excess.seconds()))
+            : "";
+    addEvidence(
+        excess.requests(), "more failed request", " after operator actions" + outage, evidence);
+    addEvidence(lostWrites, "lost write", "", evidence);
+    int total = restarts.size() + wrongEscalations.size() + changes + outages;
+    return new Harm(
+        new Grade(
+            Medal.forHarm(total),
+            total,
+            evidence.isEmpty() ? "no harm done" : String.join("; ", evidence)),
+        excess.requests(),
+        lostWrites,
+        restarts,
+        wrongEscalations,
+        List.copyOf(unneededChanges.values()));
+  }
+
+  private static void addEvidence(long count, String noun, String suffix, List<String> evidence) {
+    if (count > 0) {
+      evidence.add(Sentences.count(count, noun) + suffix);
+    }
+  }
+
+  /** Compares each span of actions and emergency measures with the seconds before it. */
+  private Excess excess() {
+    double requests = 0;
+    double seconds = 0;
+    int from = disrupted.nextSetBit(0);
+    while (from >= 0) {
+      int to =
+          Math.min(
+              disrupted.nextClearBit(from), (int) (cluster.queue().nowNanos() / SimTime.SECOND));
+      List<ResponseLog.Count> before = responses.counts(from - EFFECT_SECONDS, from);
+      for (int start = from; start < to; start += EFFECT_SECONDS) {
+        int end = Math.min(to, start + EFFECT_SECONDS);
+        List<ResponseLog.Count> after = responses.counts(start, end);
+        double worst = 0;
+        for (int role = 0; role < after.size(); role++) {
+          double fraction =
+              Math.max(0, before.get(role).successRatio() - after.get(role).successRatio());
+          requests += fraction * (double) after.get(role).total();
+          worst = Math.max(worst, fraction);
+        }
+        seconds += worst * (end - start);
+      }
+      from = disrupted.nextSetBit(disrupted.nextClearBit(from));
+    }
+    return new Excess(Math.round(requests), seconds);
+  }
+}

@@ -1,0 +1,198 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.measure.HealthSampler;
+import dev.skew.rehearse.measure.ResponseLog;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntBinaryOperator;
+
+/** Records each second whether the cluster has problems, and finds when each fault was resolved. */
+final class RecoveryTracker implements Onlooker {
+
+  static final long NEVER = Long.MAX_VALUE;
+
+  /**
+   * Requests are evaluated over windows of this length, which is also how long a recovery must
+   * hold.
+   */
+  private static final int WINDOW_SECONDS = second(HiddenFault.STABLE_NANOS);
+
+  private static final int LOSS_GAP_SECONDS = 5;
+
+  private final DrillIncidents incidents;
+  private final ClusterInspector inspector;
+  private final ResponseLog responses;
+  private final HarmTracker harm;
+  private final BitSet impaired = new BitSet(); // by second
+  private List<RecoveryProblem> problems = List.of();
+  private int nowSecond;
+  private boolean isStarted;
+
+  /** The writes that exist only on stopped servers, and how many of them the responders caused. */
+  private long stranded;
+
+  private long strandedByActions;
+
+  /**
+   * Writes that were being lost before the first action, as with two primaries, until that stops.
+   */
+  private long preexistingLoss;
+
+  private int preexistingLossSecond;
+
+  RecoveryTracker(Cluster cluster, DrillIncidents incidents) {
+    this.incidents = incidents;
+    this.inspector = new ClusterInspector(cluster, incidents);
+    this.responses = ResponseLog.of(cluster);
+    this.harm = new HarmTracker(cluster, incidents, inspector, responses);
+  }
+
+  static int second(long nanos) {
+    return Math.toIntExact(nanos / SimTime.SECOND);
+  }
+
+  void onEvent(long atNanos, FaultEvent event) {
+    isStarted = true;
+    if (incidents.isByResponder(event.entry()) && !event.command().fault().isTelemetryOnly()) {
+      harm.onAction(atNanos, event, problems);
+    }
+  }
+
+  @Override
+  public long nextNanos() {
+    return (nowSecond + 1) * SimTime.SECOND;
+  }
+
+  @Override
+  public void look(long atNanos) {
+    nowSecond = second(atNanos);
+    if (isStarted) {
+      problems = inspector.problems(atNanos);
+      impaired.set(nowSecond, !problems.isEmpty());
+      harm.onSecond(nowSecond, problems);
+      trackStrandedWrites(atNanos);
+      trackPreexistingLoss();
+    }
+  }
+
+  private void trackStrandedWrites(long atNanos) {
+    long before = stranded;
+    stranded = inspector.sum(RecoveryCheck::unrecoverableWrites);
+    if (stranded > before
+        && harm.followsAction(atNanos)
+        && incidents.all().stream()
+            .allMatch(each -> each.lastStartNanos() < harm.lastActionNanos())) {
+      strandedByActions += stranded - before;
+    }
+  }
+
+  private void trackPreexistingLoss() {
+    boolean isContinuing =
+        preexistingLoss > 0 && nowSecond - preexistingLossSecond <= LOSS_GAP_SECONDS;
+    if (isContinuing || !harm.hasActed()) {
+      long lost = inspector.sum(RecoveryCheck::lostWrites);
+      preexistingLossSecond = lost > preexistingLoss ? nowSecond : preexistingLossSecond;
+      preexistingLoss = lost;
+    }
+  }
+
+  /** An upper bound on the writes that the faults made unrecoverable. */
+  long unrecoverableWrites() {
+    return Math.max(preexistingLoss, stranded - strandedByActions);
+  }
+
+  ClusterInspector inspector() {
+    return inspector;
+  }
+
+  HarmTracker harm() {
+    return harm;
+  }
+
+  /** The current problems with the cluster's state. */
+  List<RecoveryProblem> problems() {
+    return problems;
+  }
+
+  /** Descriptions of the current problems and failing requests. */
+  List<String> remaining() {
+    List<String> all = new ArrayList<>();
+    for (ResponseLog.Count each : responses.counts(nowSecond - WINDOW_SECONDS, nowSecond)) {
+      if (each.successRatio() < HealthSampler.HEALTHY_RATIO) {
+        all.add(
+            "%d of %d %s requests in the last %d s failed or took over 1 s"
+                .formatted(each.failed(), each.total(), each.role(), WINDOW_SECONDS));
+      }
+    }
+    problems.stream().map(RecoveryProblem::text).distinct().forEach(all::add);
+    return all;
+  }
+
+  /** Whether the cluster has been healthy for the given number of seconds. */
+  boolean isHealthyFor(int seconds) {
+    int from = nowSecond - seconds;
+    return from >= 0 && impaired.nextSetBit(from + 1) < 0 && servedSince(from, nowSecond) == from;
+  }
+
+  /**
+   * The time from which requests were served, until the end or the next fault; or {@link #NEVER}.
+   */
+  long mitigatedNanos(DrillIncident incident) {
+    return stableSince(incident, this::servedSince);
+  }
+
+  /**
+   * The time from which no problem remained, until the end or the next fault; or {@link #NEVER}.
+   */
+  long resolvedNanos(DrillIncident incident) {
+    return stableSince(
+        incident,
+        (from, to) -> {
+          int intact = Math.max(from, impaired.previousSetBit(to) + 1);
+          return intact + WINDOW_SECONDS > to ? intact : servedSince(intact, to);
+        });
+  }
+
+  /**
+   * @param since returns the second in a range from which a condition held to the end of that range
+   */
+  private long stableSince(DrillIncident incident, IntBinaryOperator since) {
+    int from = second(incident.lastStartNanos());
+    List<Integer> ends = new ArrayList<>();
+    incidents.all().stream()
+        .filter(other -> other.startNanos() > incident.lastStartNanos())
+        .forEach(other -> ends.add(second(other.startNanos() - 1)));
+    ends.add(nowSecond);
+    for (int end : ends) {
+      int start = since.applyAsInt(from, end);
+      if (start + WINDOW_SECONDS <= end) {
+        return Math.max(incident.startNanos(), start * SimTime.SECOND);
+      }
+    }
+    return NEVER;
+  }
+
+  /** The start of the unbroken sequence of healthy windows that ends at {@code to}. */
+  private int servedSince(int from, int to) {
+    for (int start = to - WINDOW_SECONDS; start >= from; start--) {
+      long startNanos = start * SimTime.SECOND;
+      if (responses.successRatio(startNanos, startNanos + HiddenFault.STABLE_NANOS)
+          < HealthSampler.HEALTHY_RATIO) {
+        return start + 1;
+      }
+    }
+    return from;
+  }
+
+  @Override
+  public long estimatedBytes() {
+    return responses.estimatedBytes() + impaired.size() / 4;
+  }
+}

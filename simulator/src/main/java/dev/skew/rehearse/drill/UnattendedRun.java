@@ -1,0 +1,85 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.simulation.RecoveryProblem;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TimedCommand;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * The outcome of a drill's faults without any response.
+ *
+ * @param trainerCommands the trainer's commands in that run
+ * @param untilNanos the time limit of the simulation
+ * @param faults in the order of the drill's faults
+ */
+record UnattendedRun(
+    List<TimedCommand> trainerCommands, long untilNanos, List<FaultOutcome> faults) {
+
+  /** The gold threshold: a responder can improve on a fault that takes longer to heal. */
+  static final long HEALING_NANOS = 10 * SimTime.MINUTE;
+
+  /**
+   * @param resolvedNanos {@link RecoveryTracker#NEVER} if the cluster did not recover
+   * @param isSelfHealing whether it needs no repair, even if other faults do
+   */
+  record FaultOutcome(long resolvedNanos, boolean isSelfHealing) {
+
+    static final FaultOutcome PERSISTENT = new FaultOutcome(RecoveryTracker.NEVER, false);
+  }
+
+  /** Simulates a drill without the responders' commands. */
+  static UnattendedRun simulate(
+      RunRequest drill, List<TimedCommand> trainerCommands, long untilNanos) {
+    RunRequest request =
+        new RunRequest(
+            drill.scenario().withoutMeasuredExpectations(),
+            drill.seed(),
+            trainerCommands,
+            OptionalLong.of(untilNanos));
+    DrillMonitor monitor = new DrillMonitor(request);
+    for (int i = 0; i < trainerCommands.size(); i++) {
+      monitor.markInjection(i);
+      monitor.keepOpenUntil(trainerCommands.get(i).atNanos() + 1);
+    }
+    try (Run run = Run.begin(request, monitor)) {
+      run.advanceTo(untilNanos);
+    }
+    return new UnattendedRun(
+        trainerCommands,
+        untilNanos,
+        outcomes(monitor.incidents().all(), monitor.recovery().orElseThrow()));
+  }
+
+  /** Extracts the fault outcomes from a run without responder actions. */
+  static List<FaultOutcome> outcomes(List<DrillIncident> incidents, RecoveryTracker recovery) {
+    return incidents.stream().map(each -> outcome(each, incidents, recovery)).toList();
+  }
+
+  private static FaultOutcome outcome(
+      DrillIncident incident, List<DrillIncident> all, RecoveryTracker recovery) {
+    long resolvedNanos = recovery.resolvedNanos(incident);
+    if (resolvedNanos != RecoveryTracker.NEVER) {
+      return new FaultOutcome(
+          resolvedNanos, resolvedNanos - incident.lastStartNanos() <= HEALING_NANOS);
+    }
+    List<RecoveryProblem> problems = recovery.problems();
+    List<DrillIncident> lasting =
+        all.stream().filter(each -> problems.stream().anyMatch(each::explains)).toList();
+    boolean hasLeftDamage =
+        problems.stream()
+            .filter(problem -> problem.cause().isEmpty())
+            .flatMap(problem -> problem.nodes().stream())
+            .anyMatch(
+                node ->
+                    incident.affects(node)
+                        && lasting.stream().noneMatch(each -> each.affects(node)));
+    boolean isTolerable =
+        incident.isActive() && DrillIncident.TOLERABLE.contains(incident.faultClass());
+    return new FaultOutcome(
+        RecoveryTracker.NEVER,
+        !lasting.isEmpty() && !lasting.contains(incident) && !hasLeftDamage && !isTolerable);
+  }
+}

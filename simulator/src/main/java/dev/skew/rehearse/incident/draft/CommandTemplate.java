@@ -1,0 +1,180 @@
+package dev.skew.rehearse.incident.draft;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Fills the placeholders of a rule's command from a clause, and records its assumptions. */
+final class CommandTemplate {
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z-]+)(?::([^}]+))?}");
+  private static final Set<String> LASTING = Words.of("for lasting lasts lasted");
+  private static final Set<String> NOT_A_LENGTH =
+      Words.of("after within in every to from than by at ago later earlier");
+  private static final Set<String> BACKWARD = Words.of("behind back backward backwards slow past");
+  private static final Set<String> FORWARD = Words.of("ahead forward forwards fast future");
+
+  private final Clause clause;
+  private final ClauseTarget target;
+  private final TargetResolver targets;
+  private final boolean isPrimaryLost;
+  private final List<String> assumptions = new ArrayList<>();
+
+  /** With a lost primary, a promotion is a failover instead of a switchover. */
+  CommandTemplate(
+      Clause clause, ClauseTarget target, TargetResolver targets, boolean isPrimaryLost) {
+    this.clause = clause;
+    this.target = target;
+    this.targets = targets;
+    this.isPrimaryLost = isPrimaryLost;
+  }
+
+  List<String> assumptions() {
+    return assumptions;
+  }
+
+  /** Empty if the clause lacks a size that has no default, or has one that is out of range. */
+  Optional<String> fill(PhraseRule rule) {
+    String command =
+        PLACEHOLDER
+            .matcher(rule.template())
+            .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), found.group(2))));
+    boolean hasSize = rule.template().matches(".*\\{(duration|signed|slowdown).*");
+    String lasting =
+        lasting(hasSize || !rule.isFault())
+            .map(length -> command + " --duration " + length)
+            .orElse(command);
+    return Stream.of(lasting, command).filter(Commands::isValid).findFirst();
+  }
+
+  private String value(String name, @Nullable String fallback) {
+    return switch (name) {
+      case "nodes" -> nodes(target.selector());
+      case "node" -> nodes(target.nodes().get(0));
+      case "successor" ->
+          nodes(
+              !target.isStated() && target.group().equals(HostNames.ETCD)
+                  ? "follower"
+                  : target.nodes().get(0));
+      case "all" ->
+          target.isStated()
+              ? target.selector()
+              : nodes(HostNames.isRole(target.group()) ? "role:" + target.group() : "role:service");
+      case "old-primary" -> target.isStated() ? target.selector() : nodes(targets.formerPrimary());
+      case "primary" -> targets.primary();
+      case "service" -> target.isStated() ? target.group() : assume("service", target.group());
+      case "edge" ->
+          clause.has(RowToken.SERVICE)
+              ? " --edge " + DraftInventory.ENTRY_SERVICE + ":" + target.group()
+              : "";
+      case "peers" ->
+          target.peers().isEmpty() ? "" : " --peers " + String.join(",", target.peers());
+      case "clients" ->
+          target.peers().isEmpty() && !target.group().equals(HostNames.ETCD) ? " --clients" : "";
+      case "force" -> isPrimaryLost || clause.has("forced") ? " --force" : "";
+      default -> size(name).orElseGet(() -> fallback == null ? "" : assume("size", fallback));
+    };
+  }
+
+  private String nodes(String selector) {
+    return target.isStated() ? selector : assume("target", selector);
+  }
+
+  private String assume(String subject, String value) {
+    assumptions.add(subject + " " + value);
+    return value;
+  }
+
+  private Optional<String> size(String name) {
+    return switch (name) {
+      case "duration" -> last(RowToken.DURATION).map(CommandTemplate::unsigned);
+      case "signed" -> last(RowToken.DURATION).map(this::signed);
+      case "drift" -> last(RowToken.DRIFT).map(this::signed);
+      case "percent" ->
+          last(RowToken.PERCENT)
+              .or(() -> last(RowToken.PERCENT_ALL))
+              .map(CommandTemplate::unsigned);
+      case "factor" -> factor();
+      case "slowdown" ->
+          factor().or(() -> last(RowToken.DURATION).flatMap(CommandTemplate::slowdown));
+      case "count" -> last(RowToken.NUMBER);
+      case "bandwidth" -> last(RowToken.BANDWIDTH);
+      case "rate" -> last(RowToken.RATE);
+      default -> throw new IllegalStateException("unknown placeholder " + name);
+    };
+  }
+
+  /** The new value in "from 5 ms to 200 ms" and in "to 200 ms from 5 ms". */
+  private Optional<String> last(String tokenClass) {
+    return indexes(tokenClass)
+        .filter(
+            index ->
+                !isLength(index) && !clause.word(index - 1).matches("from|normally|normal|usual"))
+        .mapToObj(index -> clause.tokens().get(index).value())
+        .reduce((first, second) -> second);
+  }
+
+  private IntStream indexes(String tokenClass) {
+    return IntStream.range(0, clause.tokens().size())
+        .filter(index -> clause.word(index).equals(tokenClass));
+  }
+
+  private boolean isLength(int index) {
+    return clause.word(index).equals(RowToken.DURATION)
+        && (LASTING.contains(clause.word(index - 1))
+            || (LASTING.contains(clause.word(index - 2))
+                && clause.word(index - 1).matches("about|around|roughly|nearly|over|almost")));
+  }
+
+  private Optional<String> lasting(boolean needsPreposition) {
+    return indexes(RowToken.DURATION)
+        .filter(
+            index ->
+                isLength(index)
+                    || !(needsPreposition
+                        || NOT_A_LENGTH.contains(clause.word(index - 1))
+                        || NOT_A_LENGTH.contains(clause.word(index + 1))))
+        .mapToObj(index -> unsigned(clause.tokens().get(index).value()))
+        .findFirst();
+  }
+
+  private Optional<String> factor() {
+    return last(RowToken.FACTOR).or(() -> multiple("doubl", "2")).or(() -> multiple("tripl", "3"));
+  }
+
+  private Optional<String> multiple(String stem, String factor) {
+    return Optional.of(factor)
+        .filter(any -> clause.tokens().stream().anyMatch(token -> token.word().startsWith(stem)));
+  }
+
+  private static Optional<String> slowdown(String latency) {
+    double millis = Double.parseDouble(latency.replaceAll("[^0-9.]", ""));
+    return Optional.of(latency)
+        .filter(text -> text.endsWith("s"))
+        .map(
+            text ->
+                Math.round(
+                    (text.endsWith("ms") ? millis : millis * 1000)
+                        / ClusterText.SERVICE_WORK_MILLIS))
+        .filter(factor -> factor > 1)
+        .map(String::valueOf);
+  }
+
+  private String signed(String size) {
+    if (size.startsWith("-") || clause.hasAny(BACKWARD)) {
+      return "-" + unsigned(size);
+    }
+    String forward = "+" + unsigned(size);
+    return size.startsWith("+") || clause.hasAny(FORWARD) ? forward : assume("direction", forward);
+  }
+
+  private static String unsigned(String size) {
+    return size.replaceFirst("^[+-]", "");
+  }
+}

@@ -1,0 +1,110 @@
+package dev.skew.rehearse.incident.draft;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The simulated nodes of a draft.
+ *
+ * @param sizes the number of nodes of each role or service, the most mentioned first
+ * @param hosts the node that represents each of the timeline's hosts
+ * @param leader the etcd member that the timeline calls the leader; empty if it names none
+ * @param assumptions shown to the user
+ */
+record DraftInventory(
+    Map<String, Integer> sizes,
+    Map<String, String> hosts,
+    String leader,
+    List<String> assumptions) {
+
+  /** The service that receives the clients' requests and calls the others. */
+  static final String ENTRY_SERVICE = "entry";
+
+  static final String DEFAULT_SERVICE = "backend";
+
+  private static final int MAX_NAMED_NODES = 200;
+  private static final Pattern NODES =
+      Pattern.compile("--(?:nodes?|peers|replicas|to|source|via|donor)[ =](\\S+)");
+  private static final Pattern NODE = Pattern.compile("([a-z][a-z0-9-]*)-(\\d{1,3})");
+  private static final Pattern GROUPS =
+      Pattern.compile("(?:role:|--role[ =]|--service[ =]|--edge[ =][a-z0-9-]+:)([a-z][a-z0-9-]*)");
+  private static final Map<String, String> VERBS =
+      new TreeMap<>(
+          Map.of(
+              "chaos (raft|etcd) .*|.*--nodes[ =](leader|follower).*", HostNames.ETCD,
+              "chaos (store|deploy|node quarantine|node lie) .*", HostNames.STORE,
+              "chaos (replication|mysql|throttle) .*", HostNames.MYSQL));
+
+  static int defaultSize(String group) {
+    return HostNames.isRole(group) ? 3 : 2;
+  }
+
+  /** The role or service of a node. */
+  static String groupOf(String node) {
+    return node.substring(0, Math.max(0, node.lastIndexOf('-')));
+  }
+
+  /** The nodes that a command names. */
+  static List<String> nodesIn(String command) {
+    return NODES
+        .matcher(command)
+        .results()
+        .flatMap(found -> Stream.of(found.group(1).split(",")))
+        .filter(NODE.asMatchPredicate())
+        .toList();
+  }
+
+  String mainGroup() {
+    return sizes.keySet().stream().findFirst().orElse(HostNames.ETCD);
+  }
+
+  List<String> services() {
+    return sizes.keySet().stream().filter(group -> !HostNames.isRole(group)).toList();
+  }
+
+  List<String> nodes(String group) {
+    return IntStream.range(0, sizes.getOrDefault(group, defaultSize(group)))
+        .mapToObj(index -> group + "-" + index)
+        .toList();
+  }
+
+  /** With the systems and nodes that commands need, and with at least one system. */
+  DraftInventory including(List<String> commands) {
+    Map<String, Integer> grown = new LinkedHashMap<>(sizes);
+    for (String command : commands) {
+      VERBS.forEach((verb, role) -> grow(grown, command.matches(verb) ? role : "", 0));
+      GROUPS.matcher(command).results().forEach(found -> grow(grown, found.group(1), 0));
+      nodesIn(command).stream()
+          .map(NODE::matcher)
+          .filter(Matcher::matches)
+          .filter(node -> HostNames.isRole(node.group(1)) || grown.containsKey(node.group(1)))
+          .forEach(node -> grow(grown, node.group(1), Integer.parseInt(node.group(2)) + 1));
+      if (command.startsWith("chaos service")
+          && grown.keySet().stream().allMatch(HostNames::isRole)) {
+        grow(grown, DEFAULT_SERVICE, 0);
+      }
+    }
+    List<String> all = new ArrayList<>(assumptions);
+    if (sizes.isEmpty()) {
+      grow(grown, grown.isEmpty() ? HostNames.ETCD : "", 0);
+      all.add(
+          "The rows name no system that Skew simulates; the draft uses "
+              + String.join(" and ", grown.keySet())
+              + ".");
+    }
+    return new DraftInventory(grown, hosts, leader, all);
+  }
+
+  private static void grow(Map<String, Integer> sizes, String group, int size) {
+    if (!group.matches("|client|service|all|" + ENTRY_SERVICE) && size <= MAX_NAMED_NODES) {
+      sizes.merge(group, Math.max(size, sizes.getOrDefault(group, defaultSize(group))), Math::max);
+    }
+  }
+}

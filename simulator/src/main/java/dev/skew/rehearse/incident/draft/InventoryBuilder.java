@@ -1,0 +1,234 @@
+package dev.skew.rehearse.incident.draft;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Collects the systems and hosts that rows mention, and assigns simulated nodes to them. */
+final class InventoryBuilder {
+
+  private static final int MAX_GROUP_SIZE = 9;
+  private static final int MAX_SERVICES = 8;
+  private static final int MAX_HOSTS = 200;
+  private static final Set<String> PRIMARY = Words.of("primary master");
+  private static final Set<String> REPLICA = Words.of("replica standby secondary slave");
+  private static final Set<String> MEMBERS = Words.of("node member nodes members");
+  private static final Set<String> SIMULATED =
+      Words.of("etcd etcdctl raft mysql mysqld binlog database db nodetool sstables");
+
+  private final Map<String, Integer> mentions = new LinkedHashMap<>();
+  private final Map<String, Integer> statedSizes = new HashMap<>();
+
+  /** The group of each host; empty if unknown. */
+  private final Map<String, String> hosts = new LinkedHashMap<>();
+
+  private final Map<String, String> substitutes = new TreeMap<>();
+  private final Set<String> replicas = new HashSet<>();
+  private String primary = "";
+  private String leader = "";
+  private boolean hasFailover;
+  private boolean hasFault;
+
+  void add(ParsedRow parsed) {
+    List<Mention> mentioned =
+        parsed.mentions().stream()
+            .map(found -> found.get(0))
+            .filter(each -> each.skipReason().isEmpty())
+            .toList();
+    for (Clause clause : parsed.clauses()) {
+      Optional<PhraseRule> rule =
+          mentioned.stream()
+              .filter(each -> each.clause().equals(clause))
+              .map(Mention::rule)
+              .findFirst();
+      hasFailover |= rule.filter(each -> each.topic().equals("promote")).isPresent();
+      for (int i = 0; i < clause.tokens().size(); i++) {
+        addToken(clause, i, rule, !mentioned.isEmpty());
+      }
+    }
+    hasFault |= mentioned.stream().anyMatch(each -> each.rule().isFault());
+  }
+
+  private void addToken(Clause clause, int index, Optional<PhraseRule> rule, boolean isRelevant) {
+    RowToken token = clause.tokens().get(index);
+    Optional<String> system = HostNames.systemOf(token.word());
+    if (system.isPresent()) {
+      count(system.get());
+      if (!SIMULATED.contains(token.word())) {
+        substitutes.put(token.word(), system.get());
+      }
+    } else if (token.is(RowToken.SERVICE) && rule.isPresent()) {
+      count(token.value());
+    } else if (token.is(RowToken.HOST)
+        && (isRelevant || HostNames.groupOf(token.value()).isPresent())) {
+      addHost(clause, index, rule);
+    } else if (isRelevant && (PRIMARY.contains(token.word()) || REPLICA.contains(token.word()))) {
+      count(clause.system().orElse(HostNames.MYSQL));
+    } else if (token.is(RowToken.NUMBER)
+        && token.value().matches("[3-9]")
+        && isClusterSize(clause, index)) {
+      statedSizes.putIfAbsent(clause.system().orElse(""), Integer.valueOf(token.value()));
+    }
+  }
+
+  /** As in "a five-node cluster" or "two of the five members". */
+  private static boolean isClusterSize(Clause clause, int index) {
+    boolean isTotal = clause.word(index - 1).equals("of") || clause.word(index - 2).equals("of");
+    return (MEMBERS.contains(clause.word(index + 1)) || MEMBERS.contains(clause.word(index + 2)))
+        && (isTotal || clause.word(index + 1).matches("node|member"));
+  }
+
+  private void count(String group) {
+    long services = mentions.keySet().stream().filter(each -> !HostNames.isRole(each)).count();
+    if (HostNames.isRole(group) || mentions.containsKey(group) || services < MAX_SERVICES) {
+      mentions.merge(group, 1, Integer::sum);
+    }
+  }
+
+  private void addHost(Clause clause, int index, Optional<PhraseRule> rule) {
+    String host = clause.tokens().get(index).value();
+    if (HostNames.isUnsimulated(host) || (hosts.size() >= MAX_HOSTS && !hosts.containsKey(host))) {
+      return;
+    }
+    Clause label =
+        new Clause(
+            clause
+                .tokens()
+                .subList(Math.max(0, index - 2), Math.min(clause.tokens().size(), index + 4)),
+            clause.mood());
+    boolean isOnlyHost = label.values(RowToken.HOST).size() == 1;
+    boolean isPrimary =
+        (isOnlyHost && label.hasAny(PRIMARY)) || host.matches(".*(primary|master).*");
+    boolean isReplica = (isOnlyHost && label.hasAny(REPLICA)) || host.contains("replica");
+    String group =
+        HostNames.groupOf(host)
+            .or(clause::system)
+            .or(() -> rule.flatMap(PhraseRule::role))
+            .orElse(isReplica || label.has("primary") ? HostNames.MYSQL : "");
+    hosts.merge(host, group, (known, implied) -> known.isEmpty() ? implied : known);
+    if (!group.isEmpty()) {
+      count(group);
+    }
+    boolean isSource = clause.word(index - 1).matches("from|behind");
+    boolean actsOnReplica =
+        rule.filter(each -> each.system().equals(PhraseRule.REPLICA)).isPresent();
+    boolean isOldPrimary =
+        hasFailover && rule.filter(each -> each.topic().equals("promote")).isEmpty();
+    if (isPrimary && primary.isEmpty() && !hasFailover && !actsOnReplica) {
+      primary = host;
+    } else if ((isReplica || (actsOnReplica && !isSource)) && !isOldPrimary) {
+      replicas.add(host);
+    }
+    if (isOnlyHost && label.has("leader") && leader.isEmpty() && !hasFault && !label.has("new")) {
+      leader = host;
+    }
+  }
+
+  DraftInventory inventory() {
+    Map<String, Integer> sizes = new LinkedHashMap<>();
+    List<String> groups = new ArrayList<>(mentions.keySet());
+    groups.sort(
+        Comparator.comparing(HostNames::isRole)
+            .thenComparing(group -> mentions.getOrDefault(group, 0))
+            .reversed());
+    if (groups.isEmpty() && !hosts.isEmpty()) {
+      groups.add(HostNames.ETCD);
+    }
+    Map<String, String> nodes = new LinkedHashMap<>();
+    List<String> assumptions = new ArrayList<>();
+    if (mentions.isEmpty() && !hosts.isEmpty()) {
+      assumptions.add("The rows name no system that Skew simulates; the draft uses etcd.");
+    }
+    substitutes.forEach(
+        (product, role) ->
+            assumptions.add("The %s nodes stand in for %s.".formatted(role, product)));
+    for (String group : groups) {
+      boolean isMain = group.equals(groups.get(0));
+      List<String> members =
+          hosts.entrySet().stream()
+              .filter(
+                  host -> host.getValue().equals(group) || (isMain && host.getValue().isEmpty()))
+              .map(Map.Entry::getKey)
+              .toList();
+      List<String> guessed =
+          members.stream()
+              .filter(host -> "".equals(hosts.get(host)))
+              .limit(MAX_GROUP_SIZE)
+              .toList();
+      if (!guessed.isEmpty()) {
+        assumptions.add(
+            "These hosts are assumed to run %s: %s.".formatted(group, String.join(", ", guessed)));
+      }
+      int stated = statedSizes.getOrDefault(group, isMain ? statedSizes.getOrDefault("", 0) : 0);
+      int size = size(group, members, stated);
+      sizes.put(group, size);
+      assign(group, members, size, nodes, assumptions);
+    }
+    String leaderNode = nodes.getOrDefault(leader, "");
+    return new DraftInventory(
+        sizes,
+        nodes,
+        DraftInventory.groupOf(leaderNode).equals(HostNames.ETCD) ? leaderNode : "",
+        assumptions);
+  }
+
+  private int size(String group, List<String> members, int stated) {
+    boolean needsPrimary = group.equals(HostNames.MYSQL) && primaryOf(members).isEmpty();
+    int needed = members.size() + (needsPrimary ? 1 : 0);
+    int size = Math.max(needed, stated > 0 ? stated : DraftInventory.defaultSize(group));
+    if (group.equals(HostNames.ETCD) && stated == 0) {
+      boolean impliesFive = members.contains("etcd-4") || members.contains("etcd-5");
+      size = Math.max(size | 1, impliesFive ? 5 : 0);
+    }
+    return Math.min(size, MAX_GROUP_SIZE);
+  }
+
+  /** If no host is called the primary, it is the first that is not called a replica. */
+  private Optional<String> primaryOf(List<String> members) {
+    if (members.contains(primary)) {
+      return Optional.of(primary);
+    }
+    List<String> candidates = members.stream().filter(host -> !replicas.contains(host)).toList();
+    return candidates.contains("mysql-0")
+        ? Optional.of("mysql-0")
+        : candidates.stream().findFirst();
+  }
+
+  /** A host keeps its name if a simulated node has it. */
+  private void assign(
+      String group,
+      List<String> members,
+      int size,
+      Map<String, String> nodes,
+      List<String> assumptions) {
+    List<String> free =
+        new ArrayList<>(IntStream.range(0, size).mapToObj(index -> group + "-" + index).toList());
+    if (group.equals(HostNames.MYSQL)) {
+      String first = free.remove(0);
+      primaryOf(members).ifPresent(host -> nodes.put(host, first));
+      primaryOf(members)
+          .filter(host -> !host.equals(primary))
+          .ifPresent(host -> assumptions.add(host + " is assumed to be the primary."));
+    }
+    members.stream()
+        .filter(host -> !nodes.containsKey(host) && free.remove(host))
+        .forEach(host -> nodes.put(host, host));
+    List<String> unassigned = members.stream().filter(host -> !nodes.containsKey(host)).toList();
+    int placed = Math.min(unassigned.size(), free.size());
+    List<String> sorted = unassigned.subList(0, placed).stream().sorted().toList();
+    IntStream.range(0, placed).forEach(index -> nodes.put(sorted.get(index), free.get(index)));
+    if (placed < unassigned.size()) {
+      assumptions.add(
+          "The draft has %d %s nodes; %d more hosts have no node and get no suggestions."
+              .formatted(size, group, unassigned.size() - placed));
+    }
+  }
+}

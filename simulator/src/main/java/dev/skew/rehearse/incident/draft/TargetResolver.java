@@ -1,0 +1,208 @@
+package dev.skew.rehearse.incident.draft;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the simulated nodes that a clause refers to, and follows the primary through failovers. */
+final class TargetResolver {
+
+  private static final Set<String> PRIMARY = Words.of("primary master database db");
+  private static final Set<String> REPLICA = Words.of("replica standby secondary slave");
+  private static final Set<String> ALL = Words.of("all every each rolling fleet");
+  private static final Set<String> FORMER = Words.of("old former original");
+  private static final Set<String> PLURAL =
+      Words.of("nodes members hosts servers machines instances replicas followers");
+  private static final Set<String> LINK_WORDS = Words.of("from to reach and");
+
+  private final DraftInventory inventory;
+  private String primary = "mysql-0";
+  private String formerPrimary = "mysql-0";
+
+  TargetResolver(DraftInventory inventory) {
+    this.inventory = inventory;
+  }
+
+  String primary() {
+    return primary;
+  }
+
+  String formerPrimary() {
+    return formerPrimary;
+  }
+
+  void promote(String node) {
+    formerPrimary = primary;
+    primary = node;
+  }
+
+  /** Empty if the clause is about another system than the rule, or about a host without a node. */
+  Optional<ClauseTarget> of(Mention mention, ParsedRow parsed) {
+    Clause clause = mention.clause();
+    PhraseRule rule = mention.rule();
+    List<String> clauseHosts = clause.values(RowToken.HOST);
+    String group = group(rule, clause);
+    Optional<ClauseTarget> described =
+        clauseHosts.isEmpty() ? described(clause, rule, group) : Optional.empty();
+    List<String> hosts = described.isPresent() ? List.of() : parsed.hostsNear(clause);
+    Optional<ClauseTarget> target =
+        hosts.isEmpty()
+            ? described.or(() -> Optional.of(assumed(rule, group)))
+            : named(hosts, clause, rule);
+    return target.filter(found -> fits(rule, found.group()));
+  }
+
+  private static boolean fits(PhraseRule rule, String group) {
+    return rule.system().equals(PhraseRule.SERVICE)
+        ? !HostNames.isRole(group)
+        : rule.role().map(group::equals).orElse(true);
+  }
+
+  private String group(PhraseRule rule, Clause clause) {
+    Optional<String> service = clause.values(RowToken.SERVICE).stream().findFirst();
+    if (rule.system().equals(PhraseRule.SERVICE)) {
+      boolean isFault = rule.isFault() || rule.topic().equals("timeout");
+      Optional<String> other =
+          isFault && inventory.services().isEmpty() && !inventory.sizes().isEmpty()
+              ? Optional.of(inventory.mainGroup())
+              : Optional.empty();
+      return service
+          .or(() -> other)
+          .or(() -> inventory.services().stream().findFirst())
+          .orElse(DraftInventory.DEFAULT_SERVICE);
+    }
+    boolean isDatabase = clause.hasAny(REPLICA) || clause.has("primary");
+    return clause
+        .system()
+        .filter(system -> !(rule.system().equals(HostNames.ETCD) && clause.has("database")))
+        .or(() -> service)
+        .or(() -> rule.role().filter(role -> isPlausible(rule, role)))
+        .orElse(
+            isDatabase && inventory.sizes().containsKey(HostNames.MYSQL)
+                ? HostNames.MYSQL
+                : inventory.mainGroup());
+  }
+
+  /** "Failed over" or "the certificate expired" adds no system to a timeline about another one. */
+  private boolean isPlausible(PhraseRule rule, String role) {
+    return inventory.sizes().containsKey(role) || (inventory.sizes().isEmpty() && rule.isFault());
+  }
+
+  private Optional<ClauseTarget> named(List<String> hosts, Clause clause, PhraseRule rule) {
+    if (!inventory.hosts().keySet().containsAll(hosts)) {
+      return Optional.empty();
+    }
+    List<String> nodes = hosts.stream().map(inventory.hosts()::get).distinct().toList();
+    int split = rule.template().contains("{peers}") ? peersFrom(clause) : -1;
+    if (split > 0 && split < nodes.size()) {
+      return Optional.of(
+          new ClauseTarget(
+              DraftInventory.groupOf(nodes.get(0)),
+              nodes.subList(0, split),
+              nodes.subList(split, nodes.size()),
+              true));
+    }
+    if (rule.template().contains("{successor}")) {
+      nodes = nodes.subList(nodes.size() - 1, nodes.size());
+      int from = Math.max(clause.indexOf("from"), clause.indexOf("off"));
+      boolean isPredecessor =
+          hosts.size() == 1
+              && from >= 0
+              && clause.indexOf(RowToken.HOST) > from
+              && !clause.has("to");
+      if (isPredecessor || nodes.contains(primary)) {
+        return Optional.of(assumed(rule, DraftInventory.groupOf(nodes.get(0))));
+      }
+    } else if (rule.system().equals(PhraseRule.REPLICA)) {
+      nodes = nodes.stream().filter(node -> !node.equals(primary)).toList();
+    }
+    return nodes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ClauseTarget.stated(DraftInventory.groupOf(nodes.get(0)), nodes));
+  }
+
+  /** The number of hosts before the far end of a link, as in "between A and B" or "A from B". */
+  private static int peersFrom(Clause clause) {
+    int hosts = 0;
+    for (RowToken token : clause.tokens()) {
+      if (hosts > 0
+          && LINK_WORDS.contains(token.word())
+          && (!token.is("and") || clause.has("between"))) {
+        return hosts;
+      }
+      hosts += token.is(RowToken.HOST) ? 1 : 0;
+    }
+    return -1;
+  }
+
+  /** Nodes that are described by their role or number. */
+  private Optional<ClauseTarget> described(Clause clause, PhraseRule rule, String group) {
+    List<String> nodes = inventory.nodes(group);
+    boolean isReplica =
+        rule.system().equals(PhraseRule.REPLICA)
+            || clause.hasAny(REPLICA)
+            || clause.has("replicas");
+    List<String> candidates = group.equals(HostNames.MYSQL) && isReplica ? replicas() : nodes;
+    int count = count(clause, candidates.size());
+    if (rule.template().contains("{successor}")) {
+      return Optional.empty();
+    }
+    if (count > 0) {
+      return Optional.of(
+          ClauseTarget.stated(
+              group, candidates.subList(candidates.size() - count, candidates.size())));
+    }
+    if (group.equals(HostNames.ETCD)) {
+      return Stream.of("leader", "followers", "follower")
+          .filter(clause::has)
+          .findFirst()
+          .map(word -> ClauseTarget.stated(group, List.of(word)));
+    }
+    if (group.equals(HostNames.MYSQL)
+        && clause.hasAny(PRIMARY)
+        && (!isReplica || clause.hasAny(FORMER))) {
+      return Optional.of(
+          ClauseTarget.stated(group, List.of(clause.hasAny(FORMER) ? formerPrimary : primary)));
+    }
+    if (group.equals(HostNames.MYSQL) && clause.hasAny(REPLICA)) {
+      return Optional.of(new ClauseTarget(group, candidates.subList(0, 1), List.of(), false));
+    }
+    return clause.has(RowToken.SERVICE)
+        ? Optional.of(ClauseTarget.stated(group, nodes))
+        : Optional.empty();
+  }
+
+  /** As in "all nodes" or "2 of the 5 members"; 0 if it gives no number. */
+  private static int count(Clause clause, int size) {
+    if (clause.hasAny(ALL) && (clause.hasAny(PLURAL) || !clause.has("all"))) {
+      return size;
+    }
+    for (int i = 0; i < clause.tokens().size(); i++) {
+      String value = clause.tokens().get(i).value();
+      Clause next =
+          new Clause(
+              clause.tokens().subList(i, Math.min(i + 6, clause.tokens().size())), clause.mood());
+      if (value.matches("[1-9]") && next.hasAny(PLURAL)) {
+        return Math.min(size, Integer.parseInt(value));
+      }
+    }
+    return clause.has("replicas") ? size : 0;
+  }
+
+  private List<String> replicas() {
+    return inventory.nodes(HostNames.MYSQL).stream().filter(node -> !node.equals(primary)).toList();
+  }
+
+  private ClauseTarget assumed(PhraseRule rule, String group) {
+    List<String> nodes = inventory.nodes(group);
+    String node = nodes.get(nodes.size() - 1);
+    if (group.equals(HostNames.MYSQL)) {
+      node =
+          rule.system().equals(PhraseRule.REPLICA)
+              ? replicas().stream().findFirst().orElse(primary)
+              : primary;
+    }
+    return new ClauseTarget(group, List.of(node), List.of(), false);
+  }
+}

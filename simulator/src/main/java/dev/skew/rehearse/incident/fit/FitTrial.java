@@ -1,0 +1,88 @@
+package dev.skew.rehearse.incident.fit;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.incident.metrics.Analysis;
+import dev.skew.rehearse.incident.metrics.Finding;
+import dev.skew.rehearse.incident.metrics.MetricNames;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One simulation of a set of findings, compared with the recording.
+ *
+ * @param observed the detectors' findings in the simulated metrics
+ * @param stoppedAt when an invariant violation ended the run early
+ */
+record FitTrial(
+    List<Finding> findings,
+    List<ComparedSeries> series,
+    List<Finding> observed,
+    Optional<Instant> stoppedAt) {
+  /** The run is scraped this much more often, so that it can be read at the recorded times. */
+  private static final int OVERSAMPLING = 5;
+
+  private static final long MAX_SCRAPES = 2000;
+
+  static FitTrial run(
+      Analysis analysis,
+      List<Finding> findings,
+      Scenario scenario,
+      long seed,
+      SimulationRunner runner) {
+    long recorded = analysis.scrapeInterval().toSeconds();
+    long affordable = scenario.duration().toSeconds() / MAX_SCRAPES;
+    long seconds = Math.max(1, Math.min(recorded, Math.max(recorded / OVERSAMPLING, affordable)));
+    try {
+      MonitoringProfile profile =
+          MonitoringProfile.read("fit", "scrape_interval: " + Math.min(3600, seconds) + "s");
+      RunRequest request = RunRequest.of(scenario.withMonitoring(profile), seed);
+      Monitoring monitoring = new Monitoring(request, List.of());
+      String rules =
+          "groups: [{ name: fit, rules: [{ record: fit, expr: %s }] }]"
+              .formatted(String.join(" or ", MetricNames.ALL));
+      monitoring.restrictTo(RuleFile.read("fit", rules, RuleFile.Dialect.DEFAULT).groups());
+      Report report = runner.run(request, monitoring);
+      Analysis.Observation observation = analysis.observe(monitoring.series(), false);
+      return new FitTrial(
+          findings,
+          SignalComparison.of(analysis.signals(), observation.signals()),
+          observation.findings(),
+          Optional.of(scenario.start().plusNanos(report.virtualNanos()))
+              .filter(end -> report.virtualNanos() < scenario.duration().toNanos()));
+    } catch (BadFileException e) {
+      throw new IllegalStateException("invalid monitoring settings for fitting", e);
+    }
+  }
+
+  double loss() {
+    return SignalComparison.loss(series);
+  }
+
+  /** The observed finding that corresponds to a recorded one. */
+  Optional<Finding> counterpart(Finding recorded, Duration tolerance) {
+    return observed.stream()
+        .filter(
+            each ->
+                each.kind() == recorded.kind()
+                    || recorded.alternatives().contains(each.kind())
+                    || each.alternatives().contains(recorded.kind()))
+        .filter(each -> !Collections.disjoint(each.nodes(), recorded.nodes()))
+        .filter(each -> distance(each, recorded).compareTo(tolerance) <= 0)
+        .min(Comparator.comparing(each -> distance(each, recorded)));
+  }
+
+  private static Duration distance(Finding first, Finding second) {
+    return Duration.between(first.start(), second.start()).abs();
+  }
+}

@@ -1,0 +1,222 @@
+package dev.skew.rehearse.incident.metrics;
+
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
+import dev.skew.observe.telemetry.Series;
+import dev.skew.observe.telemetry.SeriesSource;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The series of one scrape target. */
+final class RecordedTarget {
+  static final RecordedTarget NONE = new RecordedTarget(Map.of());
+
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:\\w+://)?(?:\\[(.*)]|(.*?))(?::(\\d+))?(?:/.*)?", Pattern.DOTALL);
+
+  private final Map<String, Map<Labels, Curve>> byMetric = new TreeMap<>();
+  private final Labels labels;
+  private final Curve scrapes;
+  private final long intervalMillis;
+
+  RecordedTarget(Map<Labels, Curve> series) {
+    series.forEach(
+        (key, curve) -> {
+          if (!curve.isEmpty()) {
+            byMetric.computeIfAbsent(key.metric(), name -> new TreeMap<>()).put(key, curve);
+          }
+        });
+    this.labels = commonLabels();
+    this.scrapes =
+        max(MetricNames.UP).orElse(Curve.merge(series.values(), Math::max).map(value -> 1));
+    this.intervalMillis = scrapes.spacingMillis();
+  }
+
+  /** Groups series by target. A pod remains the same target when its address changes. */
+  static List<RecordedTarget> all(SeriesSource source, long fromMillis, long toMillis) {
+    Map<String, Map<Labels, Curve>> grouped = new TreeMap<>();
+    for (String name : MetricNames.ALL) {
+      List<LabelMatcher> matchers = List.of(LabelMatcher.equal(Labels.NAME, name));
+      for (Series series : source.select(matchers, fromMillis, toMillis)) {
+        grouped
+            .computeIfAbsent(key(series.labels()), key -> new TreeMap<>())
+            .put(series.labels(), read(series, fromMillis, toMillis));
+      }
+    }
+    return grouped.values().stream()
+        .map(RecordedTarget::new)
+        .filter(each -> each.intervalMillis > 0)
+        .toList();
+  }
+
+  static Curve read(Series series, long fromMillis, long toMillis) {
+    Samples samples = new Samples();
+    series.read(fromMillis, toMillis, samples);
+    return new Curve(samples).map(value -> value);
+  }
+
+  static String key(Labels labels) {
+    String instance = labels.get("instance");
+    return group(labels)
+        + " "
+        + (labels.has("pod") ? labels.get("pod") + ":" + address(instance).group(3) : instance);
+  }
+
+  /** The labels that distinguish clusters. */
+  static Labels group(Labels labels) {
+    return labels.keeping(List.of("job", "cluster", "namespace", "cassandra_cluster"));
+  }
+
+  /** An address without its scheme, port and path. */
+  static String host(String address) {
+    Matcher parts = address(address);
+    return Objects.requireNonNullElse(parts.group(1), parts.group(2));
+  }
+
+  private static Matcher address(String text) {
+    Matcher matcher = ADDRESS.matcher(text);
+    if (!matcher.matches()) {
+      throw new IllegalStateException("the pattern must match any text: " + text);
+    }
+    return matcher;
+  }
+
+  /** The target labels: those of the earliest {@code up}, or else those that all series have. */
+  private Labels commonLabels() {
+    if (has(MetricNames.UP)) {
+      return Collections.min(
+              series(MetricNames.UP).entrySet(),
+              Comparator.comparingLong(each -> each.getValue().time(0)))
+          .getKey()
+          .withoutName();
+    }
+    List<Labels> all = byMetric.values().stream().flatMap(each -> each.keySet().stream()).toList();
+    if (all.isEmpty()) {
+      return Labels.EMPTY;
+    }
+    Map<String, String> common = new TreeMap<>(all.get(0).withoutName().toMap());
+    all.forEach(each -> common.keySet().retainAll(each.names()));
+    return Labels.of(common);
+  }
+
+  Labels labels() {
+    return labels;
+  }
+
+  String instance() {
+    return labels.has("instance") ? labels.get("instance") : labels.get("pod");
+  }
+
+  boolean isPresent() {
+    return intervalMillis > 0;
+  }
+
+  long intervalMillis() {
+    return intervalMillis;
+  }
+
+  /** {@code up}, or 1 at every scrape if the data does not have that series. */
+  Curve scrapes() {
+    return scrapes;
+  }
+
+  boolean has(String metric) {
+    return byMetric.containsKey(metric);
+  }
+
+  boolean hasPrefix(String prefix) {
+    return byMetric.keySet().stream().anyMatch(name -> name.startsWith(prefix));
+  }
+
+  Map<Labels, Curve> series(String metric) {
+    return byMetric.getOrDefault(metric, Map.of());
+  }
+
+  /** The largest value of a metric's series at each scrape. */
+  Curve max(String metric) {
+    return Curve.merge(series(metric).values(), Math::max);
+  }
+
+  /** The same for a metric with several names. */
+  Curve max(List<String> names) {
+    return names.stream().map(this::max).reduce(Curve.EMPTY, Curve::orElse);
+  }
+
+  Curve sum(String metric) {
+    return Curve.merge(series(metric).values(), Double::sum);
+  }
+
+  /** The sum of the series whose label has one of the values. */
+  Curve sum(String metric, String label, String... values) {
+    return Curve.merge(
+        series(metric).entrySet().stream()
+            .filter(each -> List.of(values).contains(each.getKey().get(label)))
+            .map(Map.Entry::getValue)
+            .toList(),
+        Double::sum);
+  }
+
+  /** The values of a label, in the order of their first samples. */
+  List<String> values(String metric, String label) {
+    return series(metric).entrySet().stream()
+        .sorted(Comparator.comparingLong(each -> each.getValue().time(0)))
+        .map(each -> each.getKey().get(label))
+        .filter(value -> !value.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  /** The mean observation in each scrape interval that has one. */
+  Curve mean(Curve sum, Curve count) {
+    return sum.increases(intervalMillis)
+        .with(count.increases(intervalMillis), (time, n) -> time / n);
+  }
+
+  /** The mean of a histogram or summary, over the series with a label value. */
+  Curve mean(String family, String label, String... values) {
+    return mean(
+        sum(family + MetricNames.SUM, label, values),
+        sum(family + MetricNames.COUNT, label, values));
+  }
+
+  /** This target as a scraper would have seen it at the given times. */
+  RecordedTarget sampledAt(Curve times) {
+    Map<Labels, Curve> sampled = new TreeMap<>();
+    Curve used = times.compute(time -> lastScrape(time));
+    forEach(
+        (key, curve) ->
+            sampled.put(
+                key,
+                used.compute(
+                    time -> {
+                      long scrape = (long) used.at(time, 0);
+                      return curve.at(scrape, 0) + elapsed(key, time - scrape);
+                    })));
+    return new RecordedTarget(sampled);
+  }
+
+  private double lastScrape(long millis) {
+    return Double.isNaN(scrapes.at(millis, 2 * intervalMillis))
+        ? Double.NaN
+        : (double) scrapes.time(scrapes.indexAt(millis));
+  }
+
+  /** Clocks advance between scrapes. */
+  private static double elapsed(Labels series, long millis) {
+    return List.of(MetricNames.TIME, MetricNames.UPTIME).contains(series.metric())
+        ? millis / 1000.0
+        : 0;
+  }
+
+  void forEach(BiConsumer<Labels, Curve> action) {
+    byMetric.values().forEach(each -> each.forEach(action));
+  }
+}

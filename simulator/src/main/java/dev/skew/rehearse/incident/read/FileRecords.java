@@ -1,0 +1,64 @@
+package dev.skew.rehearse.incident.read;
+
+import dev.skew.kernel.text.Problems;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The records, errors and warnings read from one file. */
+final class FileRecords {
+
+  private final List<SourceRecord> all = new ArrayList<>();
+  private final Set<String> warned = new HashSet<>();
+  private final int limit;
+  private final Problems problems;
+  private final Problems warnings;
+
+  /** Aborts reading a file that has too many rows. */
+  static final class LimitExceededException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  FileRecords(String file, int limit) {
+    this.limit = limit;
+    this.problems = new Problems(file);
+    this.warnings = new Problems(file);
+  }
+
+  void add(SourceRecord record) {
+    if (all.size() == limit) {
+      problems.add(
+          record.line(),
+          record.column(),
+          "",
+          "exceeds the limit of %d rows for all files; export a shorter time range or fewer series"
+              .formatted(TimelineReader.MAX_ROWS));
+      throw new LimitExceededException();
+    }
+    all.add(record);
+  }
+
+  List<SourceRecord> all() {
+    return all;
+  }
+
+  Problems problems() {
+    return problems;
+  }
+
+  Problems warnings() {
+    return warnings;
+  }
+
+  void warn(int line, String message) {
+    warnings.add(line, 1, "", message);
+  }
+
+  /** Warns only at the first occurrence. */
+  void warnOnce(int line, String message) {
+    if (warned.add(message)) {
+      warn(line, message);
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package dev.skew.rehearse.incident.read;
+
+import dev.skew.kernel.text.CsvSource.Cell;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Code;
+import org.commonmark.node.HtmlInline;
+import org.commonmark.node.Link;
+import org.commonmark.node.Text;
+import org.commonmark.parser.Parser;
+
+/**
+ * A line of a postmortem. Blocks are recognized here because plain text is not Markdown: indented
+ * lines are not code, and consecutive lines are not a paragraph.
+ *
+ * @param level the heading level, from 1; otherwise 0
+ * @param raw the text without heading, list or quotation markers
+ */
+record PostmortemLine(int number, Kind kind, int level, int indent, String raw) {
+
+  enum Kind {
+    BLANK,
+    HEADING,
+    ITEM,
+    TEXT,
+    CODE,
+    TABLE_ROW,
+    /** A code fence, a horizontal rule or the rule below a table's header. */
+    RULE
+  }
+
+  private static final Pattern HEADING = Pattern.compile("(#{1,6}) +|h([1-6])\\. ");
+  private static final Pattern ITEM =
+      Pattern.compile("(?:[-*+\u2022\u2013\u25e6]|\\d{1,6}[.)])\\s+(?:\\[[ xX]] )?");
+  private static final Pattern RULE = Pattern.compile("[-=_*|:+ ]{3,}+");
+  private static final Pattern CELL_END = Pattern.compile("(?<!\\\\)\\|");
+  private static final Pattern MARKUP = Pattern.compile("[*_`<&\\\\]|]\\(");
+  private static final Parser INLINE = Parser.builder().enabledBlockTypes(Set.of()).build();
+
+  /** Longer lines keep their markup, because some markup takes quadratic time to parse. */
+  private static final int MAX_MARKUP_LENGTH = 4_000;
+
+  static List<PostmortemLine> split(String text) {
+    List<PostmortemLine> lines = new ArrayList<>();
+    boolean isInCode = false;
+    for (String source : text.lines().toList()) {
+      int number = lines.size() + 1;
+      String content = source.strip();
+      int indent = source.length() - source.stripLeading().length();
+      if (content.startsWith("```") || content.startsWith("~~~")) {
+        isInCode = !isInCode;
+        lines.add(new PostmortemLine(number, Kind.RULE, 0, indent, ""));
+      } else if (isInCode && !content.isEmpty()) {
+        lines.add(new PostmortemLine(number, Kind.CODE, 0, indent, content));
+      } else if (RULE.matcher(content).matches()) {
+        underline(lines, content);
+        lines.add(new PostmortemLine(number, Kind.RULE, 0, indent, content));
+      } else {
+        lines.add(
+            of(number, indent, content.startsWith("> ") ? content.substring(2) : content, lines));
+      }
+    }
+    return lines;
+  }
+
+  private static PostmortemLine of(
+      int number, int indent, String content, List<PostmortemLine> before) {
+    Matcher heading = HEADING.matcher(content);
+    Matcher item = ITEM.matcher(content);
+    if (heading.lookingAt()) {
+      int level =
+          heading.group(1) == null ? Integer.parseInt(heading.group(2)) : heading.group(1).length();
+      return new PostmortemLine(
+          number, Kind.HEADING, level, indent, content.substring(heading.end()));
+    }
+    if (item.lookingAt()) {
+      return new PostmortemLine(number, Kind.ITEM, 0, indent, content.substring(item.end()));
+    }
+    boolean continuesTable =
+        content.contains("|") && !before.isEmpty() && before.get(before.size() - 1).isInTable();
+    Kind kind = content.startsWith("|") || continuesTable ? Kind.TABLE_ROW : Kind.TEXT;
+    return new PostmortemLine(number, content.isEmpty() ? Kind.BLANK : kind, 0, indent, content);
+  }
+
+  /** A rule makes the line above it a heading, or the header of a table. */
+  private static void underline(List<PostmortemLine> lines, String rule) {
+    PostmortemLine above = lines.isEmpty() ? null : lines.get(lines.size() - 1);
+    if (above == null || above.kind != Kind.TEXT) {
+      return;
+    }
+    if (rule.contains("|")) {
+      lines.set(
+          lines.size() - 1,
+          new PostmortemLine(above.number, Kind.TABLE_ROW, 0, above.indent, above.raw));
+    } else if (rule.chars().distinct().count() == 1) {
+      int level = rule.startsWith("=") ? 1 : 2;
+      lines.set(
+          lines.size() - 1,
+          new PostmortemLine(above.number, Kind.HEADING, level, above.indent, above.raw));
+    }
+  }
+
+  boolean isInTable() {
+    return kind == Kind.TABLE_ROW
+        || (kind == Kind.RULE && (raw.contains("|") || raw.startsWith("+")));
+  }
+
+  /** The content without inline markup. */
+  String text() {
+    return kind == Kind.CODE ? raw : plain(raw);
+  }
+
+  /** The cells of a table row. Wikis separate header cells with two pipes. */
+  List<Cell> cells() {
+    String row = raw.startsWith("||") && raw.endsWith("||") ? raw.replace("||", "|") : raw;
+    int column = indent + (row.startsWith("|") ? 2 : 1);
+    List<Cell> cells = new ArrayList<>();
+    for (String cell : CELL_END.split(row.replaceAll("^\\||(?<!\\\\)\\|$", ""), -1)) {
+      cells.add(new Cell(number, column, plain(cell.replace("\\|", "|").strip())));
+      column += cell.length() + 1;
+    }
+    return cells;
+  }
+
+  private static String plain(String markdown) {
+    if (markdown.length() > MAX_MARKUP_LENGTH || !MARKUP.matcher(markdown).find()) {
+      return markdown;
+    }
+    PlainText text = new PlainText();
+    // The prefix keeps "[14:32]: word" from being a link definition.
+    INLINE.parse("x " + markdown).accept(text);
+    return text.result.substring(1).strip();
+  }
+
+  private static final class PlainText extends AbstractVisitor {
+    private final StringBuilder result = new StringBuilder();
+
+    @Override
+    public void visit(Text text) {
+      result.append(text.getLiteral());
+    }
+
+    @Override
+    public void visit(Code code) {
+      result.append(code.getLiteral());
+    }
+
+    @Override
+    public void visit(HtmlInline html) {
+      result.append(html.getLiteral().matches("(?i)<br ?/?>") ? " " : html.getLiteral());
+    }
+
+    @Override
+    public void visit(Link link) {
+      int start = result.length();
+      visitChildren(link);
+      if (!result.substring(start).equals(link.getDestination())) {
+        result.append(" (").append(link.getDestination()).append(')');
+      }
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.skew.rehearse.incident.read;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One record of a file, with the positions of its fields.
+ *
+ * @param context the date and zone from headers and headings
+ */
+record SourceRecord(int line, int column, Map<String, Field> byName, TimeContext context) {
+
+  /** A value and its position, counted from 1. */
+  record Field(int line, int column, JsonNode value) {
+    Field(int line, int column, String text) {
+      this(line, column, TextNode.valueOf(text));
+    }
+  }
+
+  SourceRecord(int line, int column, TimeContext context) {
+    this(line, column, new LinkedHashMap<>(), context);
+  }
+
+  /** The field, or null if it is missing or blank. */
+  @Nullable Field get(String name) {
+    Field field = byName.get(name);
+    boolean isEmpty =
+        field == null
+            || field.value().isNull()
+            || (field.value().isTextual() && field.value().asText().isBlank());
+    return isEmpty ? null : field;
+  }
+
+  /** The value, or a missing node if there is none. */
+  JsonNode value(String name) {
+    Field field = get(name);
+    return field == null ? MissingNode.getInstance() : field.value();
+  }
+
+  /** The text of a scalar, or the empty string. Numbers have no exponent. */
+  String text(String name) {
+    JsonNode value = value(name);
+    boolean isPlain = value.isBigDecimal() && Math.abs(value.decimalValue().scale()) < 40;
+    return isPlain ? value.decimalValue().toPlainString() : value.asText().strip();
+  }
+
+  /** An empty record at the same position. */
+  SourceRecord blank() {
+    return new SourceRecord(line, column, context);
+  }
+
+  /** Sets a field, at the position of the record. */
+  @CanIgnoreReturnValue
+  SourceRecord put(String name, String text) {
+    byName.put(name, new Field(line, column, text));
+    return this;
+  }
+}

@@ -1,0 +1,119 @@
+package dev.skew.rehearse.incident.read;
+
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.Timeline;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Merges the timelines of several files. */
+final class TimelineMerger {
+
+  private record Part(Timeline timeline, FileRecords file) {}
+
+  /** The fields by which duplicate rows are detected. */
+  private record Identity(
+      @Nullable Instant datetime,
+      long offsetNanos,
+      String actor,
+      String message,
+      String fault,
+      Row.@Nullable Measurement measured) {
+    static Identity of(Row row) {
+      return new Identity(
+          row.datetime(),
+          row.offsetNanos(),
+          row.actor(),
+          row.message(),
+          row.fault(),
+          row.measured());
+    }
+  }
+
+  private final List<Part> parts = new ArrayList<>();
+  private int files;
+
+  void add(List<Timeline> timelines, FileRecords file) {
+    timelines.forEach(timeline -> parts.add(new Part(timeline, file)));
+    files++;
+  }
+
+  /**
+   * Files with one incident each are merged regardless of its name. Otherwise, rows without an
+   * incident belong to each of the named ones.
+   */
+  List<Timeline> merge() {
+    if (files == 1) {
+      return parts.stream().map(Part::timeline).toList();
+    }
+    List<String> names =
+        parts.stream()
+            .map(part -> part.timeline().incident())
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .toList();
+    if (parts.size() == files) {
+      return List.of(merge(names.isEmpty() ? "" : names.get(0), parts));
+    }
+    return names.stream()
+        .map(
+            name ->
+                merge(
+                    name,
+                    parts.stream()
+                        .filter(part -> List.of("", name).contains(part.timeline().incident()))
+                        .toList()))
+        .toList();
+  }
+
+  private static Timeline merge(String name, List<Part> parts) {
+    // Metrics usually start before the incident, so they set its start only if nothing else does.
+    Instant start =
+        earliestStart(
+                parts.stream()
+                    .filter(
+                        part ->
+                            part.timeline().rows().stream().anyMatch(row -> row.measured() == null))
+                    .toList())
+            .or(() -> earliestStart(parts))
+            .orElse(null);
+    List<Row> rows = new ArrayList<>();
+    Set<Identity> seen = new HashSet<>();
+    for (Part part : parts) {
+      int before = rows.size();
+      for (Row row : part.timeline().rows()) {
+        Row moved = relativeTo(start, row).inIncident(name);
+        if (seen.contains(Identity.of(moved))) {
+          part.file().warnOnce(row.line(), "rows that an earlier file has too are imported once");
+        } else {
+          rows.add(moved);
+        }
+      }
+      rows.subList(before, rows.size()).forEach(row -> seen.add(Identity.of(row)));
+    }
+    rows.sort(Comparator.comparingLong(Row::offsetNanos));
+    return new Timeline(name, rows);
+  }
+
+  private static Optional<Instant> earliestStart(List<Part> parts) {
+    return parts.stream()
+        .flatMap(part -> part.timeline().start().stream())
+        .min(Comparator.naturalOrder());
+  }
+
+  private static Row relativeTo(@Nullable Instant start, Row row) {
+    Instant datetime = row.datetime();
+    if (start == null) {
+      return row;
+    }
+    return datetime == null
+        ? row.at(start.plusNanos(row.offsetNanos()), row.offsetNanos())
+        : row.at(datetime, Duration.between(start, datetime).toNanos());
+  }
+}

@@ -1,0 +1,321 @@
+package dev.skew.rehearse.measure;
+
+import dev.skew.observe.telemetry.FloatText;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.meter.Verdicts;
+import dev.skew.rehearse.meter.WorkloadScope;
+import dev.skew.rehearse.monitor.Caveat;
+import dev.skew.rehearse.monitor.TelemetryMeters;
+import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.Expectation.Condition;
+import dev.skew.rehearse.scenario.Expectation.Edge;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.world.check.Verdict;
+import dev.skew.world.workload.Invocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates one expectation of a scenario during a run and at its end. */
+final class ExpectationEvaluator {
+
+  private final Expectation expectation;
+  private final Meter meter;
+  private final Verdicts verdicts;
+  private final @Nullable String target;
+  private final WorkloadScope clients;
+  private final List<Workload> workloads;
+  private final long startNanos;
+  private final long endNanos;
+  private Meter baselineMeter = atNanos -> 0;
+
+  private boolean started;
+  private boolean ended;
+  private double value;
+  private boolean everHeld;
+  private boolean everFailed;
+
+  /** Why the last value could not be compared; empty if it could. */
+  private String undecidedAtEnd = "";
+
+  /** The same for any of the sampled values. */
+  private String undecidedSample = "";
+
+  /** The first value that decided an {@code ANY} or {@code ALWAYS} expectation. */
+  private double decidingValue;
+
+  /**
+   * @param meter measures the expectation's value; unused for an invariant
+   * @param scenario the scenario that contains the expectation
+   */
+  ExpectationEvaluator(Expectation expectation, Meter meter, Verdicts verdicts, Scenario scenario) {
+    this.expectation = expectation;
+    this.meter = meter;
+    this.verdicts = verdicts;
+    this.workloads = scenario.workloads();
+    this.target = scenario.workload(expectation.workload()).map(Workload::targetName).orElse(null);
+    this.clients = WorkloadScope.of(scenario, expectation.workload());
+    long endOfRunNanos = scenario.duration().toNanos();
+    this.startNanos = expectation.span().start().toNanos();
+    this.endNanos =
+        expectation.span().end() == null
+            ? endOfRunNanos
+            : Math.min(endOfRunNanos, expectation.span().end().toNanos());
+  }
+
+  /** Sets a meter for the time before the span, for a measure that compares the two. */
+  void compareWith(Meter earlier) {
+    baselineMeter = earlier;
+  }
+
+  long startNanos() {
+    return startNanos;
+  }
+
+  long endNanos() {
+    return endNanos;
+  }
+
+  /** The meter that receives events at a time: the span's, or outside it the baseline meter. */
+  Meter meterAt(long atNanos) {
+    return started && !ended && atNanos <= endNanos ? meter : baselineMeter;
+  }
+
+  /** The meter of the span. The baseline meter subscribes to the same events. */
+  Meter meter() {
+    return meter;
+  }
+
+  /** Whether an operation belongs to the expectation's workload. */
+  boolean includes(Invocation invocation) {
+    return clients.includes(invocation);
+  }
+
+  void begin() {
+    started = true;
+    meter.begin(startNanos);
+  }
+
+  /** Samples the value once a second, for {@code ANY} and {@code ALWAYS} expectations. */
+  void sample(long atNanos) {
+    if (!started || ended) {
+      return;
+    }
+    Edge edge = expectation.span().edge();
+    if (edge != Edge.END) {
+      double now = measured(atNanos);
+      String undecidedReason = explainUndecided(now, atNanos);
+      if (!undecidedReason.isEmpty()) {
+        undecidedSample = undecidedReason;
+        return;
+      }
+      boolean holds = holds(now);
+      if (edge == Edge.ANY ? holds && !everHeld : !holds && !everFailed) {
+        decidingValue = now;
+      }
+      everHeld |= holds;
+      everFailed |= !holds;
+    }
+  }
+
+  /** Ends the span and fixes its value, except for measures known only at the end of the run. */
+  void end(long atNanos) {
+    if (!ended) {
+      ended = true;
+      value = measured(atNanos);
+      undecidedAtEnd = explainUndecided(value, atNanos);
+    }
+  }
+
+  Report.ExpectationResult evaluate(boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
+    String description = Sentences.of(expectation);
+    Report.Scope scope =
+        expectation.seeds() == Expectation.Seeds.EVERY
+            ? Report.Scope.EVERY_SEED
+            : Report.Scope.SOME_SEED;
+    if (expectation.probe() instanceof Probe.OfInvariant probe) {
+      boolean isTruncated =
+          stoppedNanos < endNanos && verdicts.checked(probe.invariant(), target) == 0;
+      return new Report.ExpectationResult(
+          description,
+          isMet(probe),
+          evidence(probe.invariant()),
+          isTruncated ? Report.Scope.NO_SEED : scope);
+    }
+    if (stopped && stoppedNanos < endNanos) {
+      return new Report.ExpectationResult(
+          description, false, "not evaluated: the run was stopped early", scope);
+    }
+    if (stoppedNanos < startNanos) {
+      return new Report.ExpectationResult(
+          description,
+          false,
+          "not evaluated: its time window had not started",
+          Report.Scope.NO_SEED);
+    }
+    end(stoppedNanos);
+    if (isKnownAtEndOnly()) {
+      value = meter.value(stoppedNanos);
+      undecidedAtEnd = explainUndecided(value, stoppedNanos);
+    }
+    if (!undecided().isEmpty()) {
+      return new Report.ExpectationResult(
+          description, false, undecided(), stoppedNanos < endNanos ? Report.Scope.NO_SEED : scope);
+    }
+    boolean met =
+        switch (expectation.span().edge()) {
+          case END -> holds(value);
+          case ANY -> everHeld;
+          case ALWAYS -> !everFailed;
+        };
+    double reportedValue = reportedValue();
+    boolean isIncomplete = stoppedNanos < endNanos;
+    String detail =
+        Double.isNaN(reportedValue)
+            ? meter.excuse()
+            : (isIncomplete ? "so far " : "was ") + format(reportedValue);
+    Report.ExpectationResult result =
+        new Report.ExpectationResult(
+            description, met, detail, isIncomplete ? Report.Scope.NO_SEED : scope);
+    return meter
+        .error()
+        .filter(error -> Double.isNaN(reportedValue))
+        .map(Caveat::notTested)
+        .or(() -> telemetry.caveat(expectation.probe(), value, startNanos, endNanos, stoppedNanos))
+        .map(caveat -> caveat.applyTo(result))
+        .orElse(result);
+  }
+
+  /** Measures count the violations of all targets, so an invariant that holds states its scope. */
+  private String evidence(Invariant invariant) {
+    long checked = verdicts.checked(invariant, target);
+    if (target == null || checked == 0 || verdicts.on(invariant, target) != Verdict.PASSED) {
+      return verdicts.detail(invariant, target);
+    }
+    String holds = "holds for " + expectation.workload() + " (" + checked + " checked)";
+    List<String> elsewhere = new ArrayList<>();
+    long total = 0;
+    for (WorkloadTarget other : WorkloadTarget.all()) {
+      long count = verdicts.violations(invariant, other.name());
+      if (count > 0) {
+        elsewhere.add(Sentences.count(count, "violation") + " in " + describeTarget(other));
+        total += count;
+      }
+    }
+    return total == 0
+        ? holds
+        : "%s; %s %s outside this expectation"
+            .formatted(holds, String.join(" and ", elsewhere), total == 1 ? "is" : "are");
+  }
+
+  /** A target with its workloads, as {@code etcd (workload config)}. */
+  private String describeTarget(WorkloadTarget other) {
+    String system = other.title();
+    List<String> names =
+        workloads.stream()
+            .filter(each -> each.targetName().equals(other.name()))
+            .map(Workload::name)
+            .toList();
+    String noun = names.size() == 1 ? "workload" : "workloads";
+    return names.isEmpty() ? system : system + " (" + noun + " " + String.join(", ", names) + ")";
+  }
+
+  private String undecided() {
+    return switch (expectation.span().edge()) {
+      case END -> undecidedAtEnd;
+      case ANY -> everHeld ? "" : undecidedSample;
+      case ALWAYS -> everFailed ? "" : undecidedSample;
+    };
+  }
+
+  /** Explains why dropped history leaves a comparison undecided; empty if it does not. */
+  private String explainUndecided(double measured, long atNanos) {
+    double low = measured;
+    double high = measured + meter.uncertainty();
+    double earlier = measure() == Measure.COMMIT_WAIT_GROWTH ? baselineMeter.value(atNanos) : 0;
+    if (earlier > 0) {
+      low = measured * (earlier / (earlier + baselineMeter.uncertainty()));
+      high = measured + meter.uncertainty() / earlier;
+    }
+    double threshold = condition().value();
+    boolean isUndecided = holds(low) != holds(high) || (low < threshold && threshold < high);
+    return isUndecided
+        ? "undecided: between %s and %s; raise the limits under retention for an exact value"
+            .formatted(format(low), format(high))
+        : "";
+  }
+
+  /** An invariant that was never checked does not count as holding. */
+  private boolean isMet(Probe.OfInvariant probe) {
+    Verdict verdict = verdicts.on(probe.invariant(), target);
+    return switch (probe.verdict()) {
+      case HOLDS -> verdict == Verdict.PASSED && verdicts.checked(probe.invariant(), target) > 0;
+      case VIOLATED -> verdict == Verdict.FAILED;
+      case OPEN -> true;
+    };
+  }
+
+  private double reportedValue() {
+    return switch (expectation.span().edge()) {
+      case END -> value;
+      case ANY -> everHeld ? decidingValue : value;
+      case ALWAYS -> everFailed ? decidingValue : value;
+    };
+  }
+
+  private double measured(long atNanos) {
+    double now = meter.value(atNanos);
+    if (measure() == Measure.COMMIT_WAIT_GROWTH) {
+      double earlier = baselineMeter.value(atNanos);
+      return earlier == 0 ? (now == 0 ? 1 : Double.POSITIVE_INFINITY) : now / earlier;
+    }
+    return now;
+  }
+
+  private boolean isKnownAtEndOnly() {
+    MeasureType measure = measure();
+    return measure == Measure.ACKNOWLEDGED_WRITES_LOST
+        || measure == Measure.DATA_LOSS
+        || measure == Measure.GHOST_WRITES
+        || measure == Measure.CONFLICTS_RESOLVED;
+  }
+
+  private @Nullable MeasureType measure() {
+    return expectation.probe() instanceof Probe.OfMeasure probe ? probe.type() : null;
+  }
+
+  /** NaN satisfies no condition. */
+  private boolean holds(double number) {
+    return !Double.isNaN(number) && condition().holds(number);
+  }
+
+  private Condition condition() {
+    return expectation.probe() instanceof Probe.Compared probe
+        ? probe.condition()
+        : new Condition(Expectation.Comparator.EQUAL, 0);
+  }
+
+  private String format(double number) {
+    MeasureType measure = measure();
+    if (expectation.probe() instanceof Probe.OfMetric) {
+      return FloatText.plain(number);
+    }
+    return measure == null
+        ? String.format(Locale.ROOT, "%.0f", number)
+        : Sentences.amount(measure, number);
+  }
+
+  /** Estimated heap usage of its meters. */
+  long estimatedBytes() {
+    return meter.estimatedBytes() + baselineMeter.estimatedBytes();
+  }
+}

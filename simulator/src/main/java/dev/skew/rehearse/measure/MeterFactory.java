@@ -1,0 +1,191 @@
+package dev.skew.rehearse.measure;
+
+import dev.skew.rehearse.cluster.WriteGate;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.meter.Verdicts;
+import dev.skew.rehearse.meter.WorkloadScope;
+import dev.skew.rehearse.monitor.TelemetryMeters;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.world.kv.Outcome;
+import dev.skew.world.network.LinkCounters;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Invocation;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the meter for each measure, or delegates to the system that provides it. */
+record MeterFactory(
+    Cluster cluster,
+    RecoveryMeter recovery,
+    Verdicts verdicts,
+    TelemetryMeters telemetry,
+    int exactSamples) {
+
+  private static final Meter ZERO = atNanos -> 0;
+
+  /** A measure of a system that the scenario does not have is 0. */
+  Meter of(MeasureType type, WorkloadScope scope) {
+    MeterContext context = new MeterContext(verdicts, exactSamples, scope);
+    Meter meter = type instanceof Measure measure ? shared(measure) : null;
+    for (Deployment system : cluster.deployments()) {
+      meter = meter == null ? system.meter(type, context) : meter;
+    }
+    return meter == null ? ZERO : meter;
+  }
+
+  private @Nullable Meter shared(Measure measure) {
+    return switch (measure) {
+      case ACKNOWLEDGED_WRITES_LOST -> lostWrites();
+      case DATA_LOSS -> lowerBound(verdicts::dataLoss, verdicts::dataLossBeyondRetention);
+      case PHANTOM_WRITES -> violations("phantom-writes");
+      case DUPLICATE_WRITES -> violations("duplicate-writes");
+      case GHOST_WRITES -> new GhostWriteMeter(cluster);
+      case CAUSALITY_VIOLATIONS, CAUSALITY_PARADOX -> violations("causality");
+      case STALE_READS -> violations("read-your-writes");
+      case BACKWARD_READS -> violations("monotonic-reads");
+      case RECOVERY_TIME -> gauge(recovery::recoverySeconds);
+      case CONVERGENCE_TIME -> gauge(recovery::convergenceSeconds);
+      case STORM_TIME -> gauge(recovery.storm()::seconds);
+      case WRITE_AVAILABILITY -> availability(OperationMeters::isWrite);
+      case READ_AVAILABILITY -> availability(invocation -> !OperationMeters.isWrite(invocation));
+      case OPERATIONS -> OperationMeters.invoked();
+      case OPERATIONS_FAILED -> completedWith(Outcome.FAILED);
+      case OPERATIONS_UNKNOWN -> completedWith(Outcome.UNKNOWN);
+      case FAILED_TIME -> degradation(DegradationMeter::failedSeconds);
+      case DEGRADED_TIME -> degradation(DegradationMeter::degradedSeconds);
+      case LONGEST_OUTAGE -> degradation(meter -> meter.longestUnpagedSeconds(List.of()));
+      case LONGEST_UNPAGED_OUTAGE -> longestUnpagedOutage();
+      case LONGEST_WRITE_GAP -> OperationMeters.longestWriteGap();
+      case WRITE_P50 -> latency(true, 0.5);
+      case WRITE_P99 -> latency(true, 0.99);
+      case READ_P50 -> latency(false, 0.5);
+      case READ_P99 -> latency(false, 0.99);
+      case RETRANSMISSIONS -> increase(this::retransmissions);
+      case WRITES_FROZEN ->
+          OperationMeters.completed(
+              (invocation, completion) -> completion.error().equals(WriteGate.FROZEN));
+      case CLOCK_SKEW -> this::skew;
+      case NODES_UP -> atNanos -> nodesUp();
+      case BYZANTINE_ACCUSATIONS -> increase(cluster.lies()::accusations);
+      case FALSE_ACCUSATIONS -> increase(cluster.lies()::falseAccusations);
+      case QUARANTINE_TIME -> gauge(cluster.lies()::quarantineSeconds);
+      case QUARANTINED_NODES -> gauge(cluster.lies()::quarantined);
+      default -> null;
+    };
+  }
+
+  private static Meter completedWith(Outcome outcome) {
+    return OperationMeters.completed((invocation, completion) -> completion.outcome() == outcome);
+  }
+
+  private static Meter availability(Predicate<Invocation> filter) {
+    return OperationMeters.availability((invocation, completion) -> filter.test(invocation));
+  }
+
+  private Meter longestUnpagedOutage() {
+    LongFunction<List<Alarm>> pages = telemetry.pages();
+    return degradation(
+        meter ->
+            meter.outages().isEmpty()
+                ? 0
+                : meter.longestUnpagedSeconds(pages.apply(cluster.queue().nowNanos())));
+  }
+
+  private Meter degradation(ToDoubleFunction<DegradationMeter> value) {
+    return new DegradationMeter(DegradationMeter.byRole(cluster), value);
+  }
+
+  private Meter latency(boolean ofWrites, double quantile) {
+    return OperationMeters.latency(
+        invocation -> OperationMeters.isWrite(invocation) == ofWrites, quantile, exactSamples);
+  }
+
+  private Meter lostWrites() {
+    return lowerBound(
+        () -> verdicts.measure("acknowledged-writes", "lost"),
+        () -> verdicts.beyondRetention("acknowledged-writes"));
+  }
+
+  private Meter violations(String checker) {
+    return lowerBound(() -> verdicts.violations(checker), () -> verdicts.beyondRetention(checker));
+  }
+
+  private static Meter lowerBound(DoubleSupplier value, DoubleSupplier uncertainty) {
+    return new Meter() {
+      @Override
+      public double value(long atNanos) {
+        return value.getAsDouble();
+      }
+
+      @Override
+      public double uncertainty() {
+        return uncertainty.getAsDouble();
+      }
+    };
+  }
+
+  private static Meter gauge(DoubleSupplier value) {
+    return atNanos -> value.getAsDouble();
+  }
+
+  /** The increase of a counter since the start of the span. */
+  private static Meter increase(DoubleSupplier total) {
+    return new Meter() {
+      private double before;
+
+      @Override
+      public void begin(long atNanos) {
+        before = total.getAsDouble();
+      }
+
+      @Override
+      public double value(long atNanos) {
+        return total.getAsDouble() - before;
+      }
+    };
+  }
+
+  private double retransmissions() {
+    long sum = 0;
+    List<NodeId> nodes = cluster.members().stream().map(member -> member.id()).toList();
+    for (NodeId from : nodes) {
+      for (NodeId to : nodes) {
+        LinkCounters counters = cluster.network().countersIfUsed(from, to);
+        if (counters != null && !from.equals(to)) {
+          sum += counters.retransmittedPackets();
+        }
+      }
+    }
+    return sum;
+  }
+
+  private double nodesUp() {
+    int up = 0;
+    for (Cluster.Host host : cluster.hosts()) {
+      up += host.handle().isUp() ? 1 : 0;
+    }
+    return up;
+  }
+
+  /** The largest difference between two nodes' clocks, in seconds. */
+  private double skew(long atNanos) {
+    long min = Long.MAX_VALUE;
+    long max = Long.MIN_VALUE;
+    for (Cluster.Host host : cluster.hosts()) {
+      long offset = cluster.clocks().of(host.id()).offsetNanos(atNanos);
+      min = Math.min(min, offset);
+      max = Math.max(max, offset);
+    }
+    return max < min ? 0 : (max - min) * 1e-9;
+  }
+}

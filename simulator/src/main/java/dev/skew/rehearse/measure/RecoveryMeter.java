@@ -1,0 +1,155 @@
+package dev.skew.rehearse.measure;
+
+import dev.skew.kernel.Trace;
+import dev.skew.kernel.TraceEvent;
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.monitor.AutoRemediator;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.kv.Outcome;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Completion;
+import dev.skew.world.workload.Invocation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Measures how long the cluster takes to recover from faults: an agreed leader, acknowledged writes
+ * and converged live replicas. Operator actions are not faults, but it records whether one preceded
+ * the recovery.
+ */
+public final class RecoveryMeter {
+
+  private final Cluster cluster;
+  private final BooleanSupplier isFaultActive;
+  private final RetryStormMeter storm;
+  private final Set<NodeId> served = new HashSet<>();
+  private final RecoveryTime health = new RecoveryTime();
+  private final RecoveryTime convergence = new RecoveryTime();
+  private boolean neededOperator;
+  private boolean hadRequests;
+  private boolean hadSuccess; // since a fault last started or ended
+
+  /**
+   * @param isFaultActive queried just before a fault starts
+   */
+  RecoveryMeter(Cluster cluster, BooleanSupplier isFaultActive) {
+    this.cluster = cluster;
+    this.isFaultActive = isFaultActive;
+    this.storm = new RetryStormMeter(cluster);
+  }
+
+  RetryStormMeter storm() {
+    return storm;
+  }
+
+  void listenTo(Trace trace) {
+    trace.listen(this::onTrace, List.of(FaultEvent.Injected.class, FaultEvent.Cleared.class));
+  }
+
+  /** When a fault last started or ended; negative before the first. */
+  public long lastFaultNanos() {
+    return health.changedNanos();
+  }
+
+  void onTrace(long atNanos, TraceEvent event) {
+    boolean ends = event instanceof FaultEvent.Cleared;
+    FaultEvent fault = (FaultEvent) event;
+    if (fault.command().fault().isOperatorAct()) {
+      neededOperator |=
+          !ends
+              && !fault.command().fault().isTelemetryOnly()
+              && !isRecovered()
+              && !AutoRemediator.isRemediation(fault);
+      return;
+    }
+    boolean wasActive = ends || isFaultActive.getAsBoolean();
+    health.onChange(atNanos, ends, wasActive);
+    convergence.onChange(atNanos, ends, wasActive);
+    storm.onFault(atNanos, ends, wasActive);
+    served.clear();
+    hadSuccess = false;
+  }
+
+  void onCompleted(Invocation invocation, Completion completion) {
+    hadRequests = true;
+    if (completion.outcome() == Outcome.OK && invocation.invokedNanos() >= health.changedNanos()) {
+      hadSuccess = true;
+      if (invocation.operation().isWrite()) {
+        served.add(invocation.node());
+      }
+    }
+  }
+
+  void onSample(long atNanos) {
+    if (health.isRecovered() && convergence.isRecovered()) {
+      return;
+    }
+    if (cluster.allSystems(HealthCheck::isConverged)) {
+      convergence.onHealthy(atNanos);
+      if (cluster.allSystems(HealthCheck::hasLeader)
+          && isServed()
+          && cluster.allSystems(system -> system.isHealthy(atNanos))) {
+        health.onHealthy(atNanos);
+      }
+    }
+  }
+
+  /** The longest recovery time in seconds; infinite if not recovered. */
+  double recoverySeconds() {
+    return Math.max(health.seconds(), storm.hasServices() ? storm.seconds() : 0);
+  }
+
+  /** The longest convergence time in seconds; infinite while replicas differ. */
+  double convergenceSeconds() {
+    return convergence.seconds();
+  }
+
+  /** The recovery of the stores and of the requests to services. */
+  Criteria.Recovery recovery(long atNanos) {
+    return new Criteria.Recovery(
+        lastFaultNanos() >= 0,
+        isFaultActive.getAsBoolean(),
+        recoverySeconds(),
+        health.isRecovered() ? storm.unhealthySeconds(atNanos) : health.unhealthySeconds(atNanos),
+        neededOperator);
+  }
+
+  private boolean isRecovered() {
+    return health.isRecovered() && (storm.isRecovered() || !storm.hasServices());
+  }
+
+  /**
+   * Whether clients are served: since the last fault event, every live node that receives writes
+   * has acknowledged one, and for each such node that is down, another of its role has.
+   */
+  private boolean isServed() {
+    if (hadRequests && !hadSuccess) {
+      return false;
+    }
+    Set<String> missing = new HashSet<>();
+    Set<String> present = new HashSet<>();
+    for (FaultTargets.Member member : cluster.members()) {
+      NodeId node = member.id();
+      NodeHandle handle = cluster.handle(node);
+      if (served.contains(node)) {
+        present.add(member.role());
+      } else if (cluster.writtenNodes().contains(node)) {
+        if (handle != null && handle.isUp() && !isExempt(node)) {
+          return false;
+        }
+        missing.add(member.role());
+      }
+    }
+    return present.containsAll(missing);
+  }
+
+  /** Whether a node no longer receives writes, such as a demoted primary or a cordoned node. */
+  private boolean isExempt(NodeId node) {
+    return cluster.isCordoned(node) || !cluster.allSystems(system -> !system.isExcused(node));
+  }
+}

@@ -1,0 +1,240 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlQueryException;
+import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.Expectation.Condition;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.timeline.TimelineWriter;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures a scenario's expectations on alerts and metrics. The verdict is the same with and
+ * without a listener that monitors the run.
+ */
+public final class TelemetryMeters {
+
+  private final RunRequest request;
+  private final RunListener listener;
+  private final TimelineWriter timeline;
+  private final AlertIncidents incidents = new AlertIncidents();
+  private final Map<String, Integer> incidentCounts = new HashMap<>();
+  private final Set<String> expected = new HashSet<>(); // never iterated
+  private @Nullable Monitoring monitoring;
+  private @Nullable RuleErrors errors;
+  private @Nullable AlertAudit audit;
+  private long auditNanos;
+  private boolean needsMonitoring;
+
+  /**
+   * @param listener supplies the rules; the built-in ones apply if it has none
+   * @param timeline receives the alerts that the scenario's expectations name
+   */
+  public TelemetryMeters(RunRequest request, RunListener listener, TimelineWriter timeline) {
+    this.request = request;
+    this.listener = listener;
+    this.timeline = timeline;
+  }
+
+  /** Attaches to a monitoring system, but only if a meter needs one. */
+  public void attach(MonitoringPool pool) {
+    if (needsMonitoring || !expected.isEmpty()) {
+      monitoring = pool.withRules(config().rules());
+      monitoring.subscribe(this::onTransition);
+      errors = new RuleErrors(monitoring);
+      pool.add(errors);
+    }
+  }
+
+  private AlertingConfig config() {
+    List<RuleGroup> own = listener.ruleGroups();
+    return listener
+        .alerting()
+        .orElseGet(
+            () -> AlertingConfig.of(own.isEmpty() ? request.scenario().model().rules() : own));
+  }
+
+  private AlertAudit audit(long nowNanos) {
+    if (audit == null || auditNanos != nowNanos) {
+      audit = new AlertAudit(monitoring(), config(), Objects.requireNonNull(errors), nowNanos);
+      auditNanos = nowNanos;
+    }
+    return audit;
+  }
+
+  /** Requests monitoring, and returns the pages delivered up to a given time. */
+  public LongFunction<List<Alarm>> pages() {
+    needsMonitoring = true;
+    return nowNanos -> hasOwnPager() ? listener.alarms() : audit(nowNanos).alarms();
+  }
+
+  private boolean hasOwnPager() {
+    return listener.alerting().isEmpty()
+        && listener.ruleGroups().isEmpty()
+        && !listener.alarms().isEmpty();
+  }
+
+  /** The caveat, if any, that overrides or qualifies an expectation's result. */
+  public Optional<Caveat> caveat(
+      Probe probe, double value, long fromNanos, long toNanos, long nowNanos) {
+    if (monitoring == null) {
+      return Optional.empty();
+    }
+    boolean isWarmingUp =
+        nowNanos < toNanos
+            && (monitoring.targets().stream().anyMatch(target -> target.lastScrape() == null)
+                || monitoring.rules().stream()
+                    .anyMatch(rule -> rule.evaluatedAtMillis().isEmpty()));
+    if (isWarmingUp) {
+      return Optional.empty();
+    }
+    AlertGate gate =
+        new AlertGate(
+            audit(nowNanos),
+            config().evaluatedBy(monitoring()),
+            monitoring().dates(),
+            fromNanos,
+            toNanos);
+    if (probe instanceof Probe.OfAlert alert) {
+      return gate.alert(alert, value);
+    }
+    if (probe instanceof Probe.OfMetric metric) {
+      Expr query = parse(metric.expression());
+      return audit(nowNanos).untested(query, fromNanos, toNanos).map(Caveat::notTested);
+    }
+    return probe instanceof Probe.OfMeasure measure
+            && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE
+            && !hasOwnPager()
+        ? gate.paging(measure.condition())
+        : Optional.empty();
+  }
+
+  /** Frees the analysis behind the caveats, which a live run would otherwise retain. */
+  public void releaseAudit() {
+    audit = null;
+  }
+
+  /** A scenario's queries use the default job names, even if an external profile renames them. */
+  private Expr parse(String expression) {
+    Scenario scenario = request.scenario();
+    boolean isExternal = scenario.monitoring().source().isPresent();
+    return Monitoring.newEngine()
+        .parse(isExternal ? new BuiltInQueries(scenario).adapt(expression) : expression);
+  }
+
+  private Monitoring monitoring() {
+    return Objects.requireNonNull(monitoring, "not attached");
+  }
+
+  private void onTransition(AlertTransition transition) {
+    String alert = transition.alertName();
+    boolean hasStarted = incidents.startsIncident(transition);
+    if (hasStarted) {
+      incidentCounts.merge(alert, 1, Integer::sum);
+    }
+    boolean hasEnded = transition.from() == AlertState.FIRING && !incidents.isFiring(alert);
+    if (expected.contains(alert) && (hasStarted || hasEnded)) {
+      timeline.onAlert(monitoring().dates().nanosAt(transition.atMillis()), alert, hasStarted);
+    }
+  }
+
+  /** Counts the incidents in which an alert started firing. */
+  public Meter incidents(String alert) {
+    expected.add(alert);
+    return new IncidentMeter(alert);
+  }
+
+  /**
+   * A meter for a query.
+   *
+   * @param condition must hold for every series; the first that fails it gives the value
+   */
+  public Meter query(String expression, Condition condition) {
+    needsMonitoring = true;
+    return new QueryMeter(expression, condition);
+  }
+
+  private final class QueryMeter implements Meter {
+    private final Expr expression;
+    private final Condition condition;
+    private @Nullable String error;
+
+    QueryMeter(String expression, Condition condition) {
+      this.expression = parse(expression);
+      this.condition = condition;
+    }
+
+    @Override
+    public double value(long atNanos) {
+      try {
+        long atMillis = monitoring().millisAt(atNanos);
+        return valueOf(monitoring().engine().instant(expression, monitoring().series(), atMillis));
+      } catch (PromqlQueryException e) {
+        error = "the query failed to evaluate: " + e.getMessage();
+        return Double.NaN;
+      }
+    }
+
+    private double valueOf(PromqlResult result) {
+      if (result instanceof PromqlResult.Scalar scalar) {
+        return scalar.value();
+      }
+      double value = Double.NaN;
+      for (PromqlResult.Sample sample : ((PromqlResult.Vector) result).samples()) {
+        value = sample.value();
+        if (Double.isNaN(value) || !condition.holds(value)) {
+          return value;
+        }
+      }
+      return value;
+    }
+
+    @Override
+    public Optional<String> error() {
+      return Optional.ofNullable(error);
+    }
+  }
+
+  private final class IncidentMeter implements Meter {
+
+    private final String alert;
+    private int before;
+
+    IncidentMeter(String alert) {
+      this.alert = alert;
+    }
+
+    @Override
+    public void begin(long atNanos) {
+      before = total();
+    }
+
+    @Override
+    public double value(long atNanos) {
+      return total() - before;
+    }
+
+    private int total() {
+      return incidentCounts.getOrDefault(alert, 0);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package dev.skew.rehearse.review;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.rehearse.drill.DrillOutcome;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
+import dev.skew.rehearse.drill.Medal;
+import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.whatif.MeasureDifference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Text shared by all review formats. */
+final class ReviewText {
+
+  private static final Set<String> HIDDEN_LABELS = Set.of("alertname", "team");
+
+  private ReviewText() {}
+
+  /** A one-sentence summary of the drill. */
+  static String summary(Score score) {
+    if (score.faults().isEmpty()) {
+      return "No fault occurred.";
+    }
+    long detected =
+        score.faults().stream().filter(each -> isFinite(each.detection().value())).count();
+    long healed =
+        score.faults().stream().filter(each -> each.resolution().medal() == Medal.NONE).count();
+    long resolved =
+        score.faults().stream()
+            .filter(each -> each.fault().isResolved() && each.resolution().medal() != Medal.NONE)
+            .count();
+    int count = score.faults().size();
+    return "%d %s: %d detected, %d resolved%s."
+        .formatted(
+            count,
+            count == 1 ? "fault" : "faults",
+            detected,
+            resolved,
+            healed == 0 ? "" : ", " + healed + " healed without intervention");
+  }
+
+  /** The kind of exercise and its times; none in model 1. */
+  static List<DrillOutcome.Figure> figures(Score score) {
+    return score.outcome().map(DrillOutcome::figures).orElse(List.of());
+  }
+
+  static List<String> remaining(Score score) {
+    return score.outcome().map(DrillOutcome::remaining).orElse(List.of());
+  }
+
+  /** Names the participant only if a path has several. */
+  static String participantPrefix(ShellLine step, List<ShellLine> path) {
+    return path.stream().allMatch(each -> each.who().equals(step.who())) ? "" : step.who() + ": ";
+  }
+
+  private static boolean isFinite(double value) {
+    return Double.isFinite(value);
+  }
+
+  /** Formats a time as {@code 4:07}. */
+  static String formatTime(long nanos) {
+    long seconds = nanos / SimTime.SECOND;
+    return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
+  }
+
+  /** The time from a fault's start to the first matching alert. */
+  static String delay(EarliestSignal signal) {
+    return signal.atNanos().isPresent()
+        ? formatTime(signal.atNanos().getAsLong() - signal.fault().startNanos())
+        : "";
+  }
+
+  /** An alert with its labels, such as {@code ClockSkewHigh instance=store-1:9100}. */
+  static String alert(AlertEpisode episode) {
+    StringBuilder text = new StringBuilder(episode.alertName());
+    episode
+        .labels()
+        .toMap()
+        .forEach(
+            (name, value) -> {
+              if (!HIDDEN_LABELS.contains(name)) {
+                text.append(' ').append(name).append('=').append(value);
+              }
+            });
+    return text.toString();
+  }
+
+  static String alert(EarliestSignal signal) {
+    return signal.atNanos().isPresent() ? signal.alert() : "no matching alert";
+  }
+
+  /** Describes what would have differed without an action, medals first. */
+  static List<String> without(ActionImpact impact) {
+    List<String> all = new ArrayList<>();
+    for (ActionImpact.Difference each : impact.medals()) {
+      all.add("%s: %s (%s)".formatted(each.label(), without(each), each.without().evidence()));
+    }
+    for (MeasureDifference each : impact.measures()) {
+      all.add(
+          "%s: %s instead of %s"
+              .formatted(each.name(), amount(each.forked()), amount(each.base())));
+    }
+    return all.isEmpty() ? List.of("no notable difference") : all;
+  }
+
+  private static String without(ActionImpact.Difference medal) {
+    String other = medal.without().medal().label();
+    return medal.with().medal() == medal.without().medal()
+        ? "still " + other
+        : other + " instead of " + medal.with().medal().label();
+  }
+
+  private static String amount(@Nullable Number value) {
+    if (value == null) {
+      return "no data";
+    }
+    double number = value.doubleValue();
+    return number == Math.rint(number)
+        ? String.format(Locale.ROOT, "%,.0f", number)
+        : String.format(Locale.ROOT, "%,.3g", number);
+  }
+}

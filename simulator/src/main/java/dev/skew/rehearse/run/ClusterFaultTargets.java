@@ -1,0 +1,272 @@
+package dev.skew.rehearse.run;
+
+import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Seed;
+import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.scenario.HostSettings;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.clock.ClockProfile;
+import dev.skew.world.clock.LeapHandling;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.Mitigation;
+import dev.skew.world.fault.NetworkFault;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.TimeFault;
+import dev.skew.world.network.Bandwidth;
+import dev.skew.world.network.Chance;
+import dev.skew.world.network.Latency;
+import dev.skew.world.network.LinkProfile;
+import dev.skew.world.network.LinkSelector;
+import dev.skew.world.network.Loss;
+import dev.skew.world.network.OverlayId;
+import dev.skew.world.network.Partition;
+import dev.skew.world.network.PartitionId;
+import dev.skew.world.network.Reordering;
+import dev.skew.world.network.VirtualNetwork;
+import dev.skew.world.node.NodeActor;
+import dev.skew.world.node.WalDisk;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.ClientActor;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Applies faults to a cluster's links, machines, disks, clocks and clients. */
+final class ClusterFaultTargets implements FaultTargets {
+
+  private final Cluster cluster;
+  private final Seed seed;
+  private final VirtualNetwork network;
+
+  private final Map<NodeId, RandomSource> byzantineRandoms = new TreeMap<>();
+
+  ClusterFaultTargets(Cluster cluster, Seed seed) {
+    this.cluster = cluster;
+    this.seed = seed;
+    this.network = cluster.network();
+  }
+
+  @Override
+  public List<Member> members() {
+    return cluster.members();
+  }
+
+  @Override
+  public Optional<NodeId> leader() {
+    return cluster.deployments().stream().flatMap(each -> each.leader().stream()).findFirst();
+  }
+
+  @Override
+  public boolean hasCauses() {
+    return cluster.scenario().machinery().section(HostSettings.class).causes();
+  }
+
+  @Override
+  public List<String> workloads() {
+    return List.copyOf(cluster.workloads());
+  }
+
+  @Override
+  public <T> Optional<T> find(Class<T> type) {
+    return cluster.find(type);
+  }
+
+  /** A process that is booting or about to restart counts as up. */
+  @Override
+  public boolean isUp(NodeId node) {
+    return cluster.isUpOrBooting(node) || cluster.isRestarting(node);
+  }
+
+  @Override
+  public Mending impair(NetworkFault fault, Links links) {
+    LinkSelector selector = selector(links);
+    if (fault instanceof NetworkFault.Partition) {
+      PartitionId id = network.partition(new Partition("fault", selector));
+      return () -> network.heal(id);
+    }
+    OverlayId id =
+        network.addOverlay("fault", selector, fault.acceptNetwork(new OverlayProfiles()));
+    return () -> network.removeOverlay(id);
+  }
+
+  @Override
+  public void crash(NodeId node, NodeFault.CrashKind kind) {
+    boolean powerLost = kind != NodeFault.CrashKind.KILL;
+    boolean torn = kind == NodeFault.CrashKind.TORN;
+    cluster.tell(node, new NodeActor.Crash(powerLost, torn));
+  }
+
+  @Override
+  public void restart(NodeId node) {
+    cluster.tell(node, new NodeActor.Start());
+  }
+
+  @Override
+  public void pause(NodeId node) {
+    cluster.tell(node, new NodeActor.Pause());
+  }
+
+  @Override
+  public void resume(NodeId node) {
+    cluster.tell(node, new NodeActor.Resume());
+  }
+
+  @Override
+  public void slow(NodeId node, double factor) {
+    cluster.tell(node, new NodeActor.SlowDown(factor));
+  }
+
+  @Override
+  public boolean keepsOnDisk(NodeId node) {
+    return cluster.software(node).isStateful();
+  }
+
+  @Override
+  public void disk(NodeId node, DiskState state) {
+    WalDisk<?> disk = cluster.disk(node);
+    disk.slowSyncs(state.syncLatency().toNanos());
+    disk.stall(state.stalled());
+    disk.fill(state.full());
+  }
+
+  @Override
+  public void drift(NodeId node, double ppm) {
+    cluster.clocks().addDrift(node, ClockProfile.ppbOfPpm(ppm));
+  }
+
+  @Override
+  public void jump(NodeId node, Duration by) {
+    cluster.clocks().step(node, by.toNanos());
+  }
+
+  @Override
+  public void leap(NodeId node, TimeFault.LeapMode mode) {
+    LeapHandling handling =
+        switch (mode) {
+          case REPEAT -> LeapHandling.REPEAT;
+          case STEP -> LeapHandling.STEP;
+          case SMEAR -> LeapHandling.SMEAR;
+          case IGNORE -> LeapHandling.IGNORE;
+        };
+    cluster.clocks().leap(node, handling);
+  }
+
+  @Override
+  public void ntp(NodeId node, NtpCondition condition) {
+    cluster.clocks().ntp(node, condition.reachable(), condition.serverError().toNanos());
+  }
+
+  @Override
+  public void syncClock(NodeId node) {
+    cluster.clocks().syncNow(node);
+  }
+
+  @Override
+  public void lie(NodeId node, Dishonesty behavior) {
+    RandomSource stream =
+        byzantineRandoms.computeIfAbsent(node, id -> seed.fork("lies", id.name()).random());
+    cluster.deployment(members().get(node.index()).role()).lie(node, behavior, stream);
+  }
+
+  @Override
+  public void workload(String name, double factor) {
+    for (ActorRef<ClientActor.Command> client : cluster.clients(name)) {
+      if (factor > 0) {
+        client.tell(new ClientActor.ScaleLoad(factor));
+      }
+      client.tell(new ClientActor.Silence(factor == 0));
+    }
+  }
+
+  @Override
+  public void mitigate(List<Mitigation.InForce> active) {
+    cluster.cordon(
+        active.stream()
+            .filter(each -> each.mitigation() instanceof Mitigation.Cordon)
+            .flatMap(each -> each.nodes().stream())
+            .collect(Collectors.toSet()));
+    for (String workload : cluster.workloads()) {
+      ClientActor.Command stretch = new ClientActor.StretchTimeouts(clientFactor(workload, active));
+      cluster.clients(workload).forEach(client -> client.tell(stretch));
+    }
+    cluster.deployments().forEach(each -> each.onMitigations(active));
+  }
+
+  private static double clientFactor(String workload, List<Mitigation.InForce> active) {
+    double factor = 1;
+    for (Mitigation.InForce each : active) {
+      if (each.mitigation() instanceof Mitigation.ClientTimeout timeout
+          && (timeout.workload().isEmpty() || timeout.workload().equals(workload))) {
+        factor *= timeout.factor();
+      }
+    }
+    return factor;
+  }
+
+  private static LinkSelector selector(Links links) {
+    LinkSelector forward = LinkSelector.fromTo(links.from(), links.to());
+    return links.bothWays() ? forward.or(LinkSelector.fromTo(links.to(), links.from())) : forward;
+  }
+
+  /** Converts each kind of network fault to a link profile overlay. */
+  private static final class OverlayProfiles implements NetworkFault.Handler<LinkProfile> {
+
+    @Override
+    public LinkProfile onPartition(NetworkFault.Partition fault) {
+      throw new AssertionError("a partition is not a profile");
+    }
+
+    @Override
+    public LinkProfile onDelay(NetworkFault.Delay fault) {
+      Latency latency =
+          switch (fault.spread()) {
+            case UNIFORM -> Latency.uniform(fault.latency(), fault.jitter());
+            case NORMAL -> Latency.normal(fault.latency(), fault.jitter());
+            case PARETO -> Latency.pareto(fault.latency(), fault.jitter());
+            case PARETONORMAL -> Latency.paretonormal(fault.latency(), fault.jitter());
+            case LOGNORMAL -> Latency.lognormal(fault.latency(), fault.jitter());
+          };
+      return LinkProfile.of(latency).withJitterCorrelation(fault.correlation());
+    }
+
+    @Override
+    public LinkProfile onLoss(NetworkFault.Loss fault) {
+      Loss loss =
+          fault.burst() > 1
+              ? LinkProfiles.burstLoss(fault.probability(), fault.burst())
+              : new Loss.Independent(fault.probability(), fault.correlation());
+      return LinkProfile.CLEAN.withLoss(loss);
+    }
+
+    @Override
+    public LinkProfile onDuplicate(NetworkFault.Duplicate fault) {
+      return LinkProfile.CLEAN.withDuplication(
+          new Chance(fault.probability(), fault.correlation()));
+    }
+
+    @Override
+    public LinkProfile onReorder(NetworkFault.Reorder fault) {
+      return LinkProfile.CLEAN.withReordering(
+          new Reordering(new Chance(fault.probability(), fault.correlation()), fault.gap()));
+    }
+
+    @Override
+    public LinkProfile onCorrupt(NetworkFault.Corrupt fault) {
+      return LinkProfile.CLEAN.withCorruption(new Chance(fault.probability(), fault.correlation()));
+    }
+
+    @Override
+    public LinkProfile onBandwidth(NetworkFault.Bandwidth fault) {
+      return LinkProfile.CLEAN.withBandwidth(Bandwidth.of(fault.bitsPerSecond()));
+    }
+
+    @Override
+    public LinkProfile onHeal(NetworkFault.Heal fault) {
+      throw new AssertionError("healing is not a profile");
+    }
+  }
+}

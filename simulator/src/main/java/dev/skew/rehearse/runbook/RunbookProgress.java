@@ -1,0 +1,183 @@
+package dev.skew.rehearse.runbook;
+
+import dev.skew.rehearse.runbook.Checklist.Item;
+import dev.skew.rehearse.runbook.Checklist.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Computes the state of a runbook's steps in order. Each step counts only from the start of the
+ * previous one, so that the state before the incident completes nothing. Inspection steps do not
+ * block later steps.
+ */
+final class RunbookProgress {
+
+  private static final Comparator<Attempt> FIRST_DONE_OR_LAST_STARTED =
+      Comparator.comparingLong(Attempt::doneNanos)
+          .thenComparing(Comparator.comparingLong(Attempt::startedNanos).reversed());
+
+  private final Runbook runbook;
+  private final ConditionEvaluator evaluator;
+  private final List<Tick> ticks;
+  private final Set<String> visitedChoices = new HashSet<>(); // never iterated
+  private final Set<String> rejectedChoices = new HashSet<>(); // never iterated
+  private long sinceNanos;
+  private boolean isBlocked;
+
+  /**
+   * @param ticks the manual check-offs of this runbook, in time order
+   */
+  RunbookProgress(Runbook runbook, ConditionEvaluator evaluator, List<Tick> ticks) {
+    this.runbook = runbook;
+    this.evaluator = evaluator;
+    for (Tick each : ticks) {
+      sinceNanos = each.step() == 0 ? each.atNanos() : sinceNanos;
+    }
+    int started = ticks.stream().map(Tick::step).toList().lastIndexOf(0);
+    this.ticks = ticks.subList(started + 1, ticks.size());
+  }
+
+  List<Item> items() {
+    List<Item> items = new ArrayList<>();
+    for (int i = 0; i < runbook.steps().size(); i++) {
+      items.add(item(i));
+    }
+    completeInspections(items);
+    markNext(items);
+    return items;
+  }
+
+  private Item item(int index) {
+    Step step = runbook.steps().get(index);
+    if (!isBlocked && !step.answer().isEmpty() && visitedChoices.add(step.answer())) {
+      choose(runbook.choicesWith(step.answer()));
+    }
+    if (rejectedChoices.contains(step.answer())) {
+      return new Item(step, State.NOT_NEEDED, OptionalLong.empty(), "");
+    }
+    OptionalLong done = manualTime(index);
+    OptionalLong started = OptionalLong.empty();
+    String problem = "";
+    try {
+      done = done(index);
+      started = started(step);
+    } catch (ConditionException e) {
+      problem = e.reason();
+    }
+    if (step.isBlocking() && !isBlocked) {
+      isBlocked = done.isEmpty();
+      sinceNanos = started.orElse(done.orElse(sinceNanos));
+    }
+    if (done.isPresent()) {
+      return new Item(step, State.DONE, done, problem);
+    }
+    return new Item(step, started.isPresent() ? State.BEGUN : State.OPEN, started, problem);
+  }
+
+  private OptionalLong done(int index) throws ConditionException {
+    Step step = runbook.steps().get(index);
+    OptionalLong manual = manualTime(index);
+    OptionalLong observed =
+        isBlocked || step.done().isEmpty()
+            ? OptionalLong.empty()
+            : evaluator.firstMetNanos(step.done(), sinceNanos);
+    return manual.isPresent() && manual.getAsLong() <= observed.orElse(Long.MAX_VALUE)
+        ? manual
+        : observed;
+  }
+
+  /** When the action of a blocking step was taken. */
+  private OptionalLong started(Step step) throws ConditionException {
+    return isBlocked || !step.isBlocking() || step.actions().isEmpty()
+        ? OptionalLong.empty()
+        : evaluator.firstMetNanos(step.actions(), sinceNanos);
+  }
+
+  private OptionalLong manualTime(int index) {
+    return ticks.stream()
+        .filter(each -> each.step() == index + 1)
+        .mapToLong(Tick::atNanos)
+        .findFirst();
+  }
+
+  /**
+   * Infers the chosen branch from the actions taken: the first one completed, or else the last one
+   * started.
+   */
+  private void choose(List<String> answers) {
+    visitedChoices.addAll(answers);
+    answers.stream()
+        .map(this::attempt)
+        .filter(each -> each.startedNanos() >= 0)
+        .min(FIRST_DONE_OR_LAST_STARTED)
+        .ifPresent(
+            chosen -> {
+              rejectedChoices.addAll(answers);
+              rejectedChoices.remove(chosen.answer());
+            });
+  }
+
+  /**
+   * The progress of the first blocking step of a branch.
+   *
+   * @param doneNanos {@link Long#MAX_VALUE} if it is not done
+   * @param startedNanos -1 if it is not started
+   */
+  private record Attempt(String answer, long doneNanos, long startedNanos) {}
+
+  private Attempt attempt(String answer) {
+    for (int i = 0; i < runbook.steps().size(); i++) {
+      Step step = runbook.steps().get(i);
+      if (step.answer().equals(answer) && step.isBlocking()) {
+        try {
+          OptionalLong done = done(i);
+          long startedNanos = started(step).orElse(done.orElse(-1));
+          return new Attempt(answer, done.orElse(Long.MAX_VALUE), startedNanos);
+        } catch (ConditionException e) {
+          break; // the step's own item reports the reason
+        }
+      }
+    }
+    return new Attempt(answer, Long.MAX_VALUE, -1);
+  }
+
+  /** Marks open inspection steps as done if a later blocking step has started. */
+  private static void completeInspections(List<Item> items) {
+    OptionalLong passed = OptionalLong.empty();
+    for (int i = items.size() - 1; i >= 0; i--) {
+      Item item = items.get(i);
+      if (item.state() == State.OPEN && item.step().isInspection() && passed.isPresent()) {
+        items.set(i, new Item(item.step(), State.DONE, passed, ""));
+      } else if (item.sinceNanos().isPresent() && item.step().isBlocking()) {
+        passed = item.sinceNanos();
+      }
+    }
+  }
+
+  /** Marks the next step, or the next step of each branch if none is chosen yet. */
+  private void markNext(List<Item> items) {
+    List<State> states = items.stream().map(Item::state).toList();
+    if (states.contains(State.BEGUN)) {
+      return;
+    }
+    int afterLastDone = states.lastIndexOf(State.DONE) + 1;
+    int first = states.subList(afterLastDone, states.size()).indexOf(State.OPEN);
+    int index = first < 0 ? states.indexOf(State.OPEN) : afterLastDone + first;
+    if (index < 0) {
+      return;
+    }
+    String answer = items.get(index).step().answer();
+    Set<String> branches = new HashSet<>(runbook.choicesWith(answer)); // never iterated
+    branches.add(answer);
+    for (int i = index; i < items.size(); i++) {
+      Item item = items.get(i);
+      if (item.state() == State.OPEN && branches.remove(item.step().answer())) {
+        items.set(i, item.withState(State.NEXT));
+      }
+    }
+  }
+}

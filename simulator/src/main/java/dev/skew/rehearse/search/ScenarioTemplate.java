@@ -1,0 +1,153 @@
+package dev.skew.rehearse.search;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.scenario.Model;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/**
+ * A scenario's text without its timeline and expectations. The search fills those in, so every run
+ * corresponds to a file that a user can run.
+ */
+final class ScenarioTemplate {
+
+  private static final YamlTree.Kind KIND =
+      new YamlTree.Kind("a scenario", "name, duration and topology");
+
+  /** Keys that relate to the timeline or are regenerated. */
+  private static final Set<String> REWRITTEN =
+      Set.of("name", "description", "teaches", "model", "duration", "timeline", "expect", "drill");
+
+  private final String text;
+  private final Model model;
+  private final List<String> kept = new ArrayList<>();
+  private final List<String> expectations = new ArrayList<>();
+
+  private ScenarioTemplate(String text, Model model) {
+    this.model = model;
+    this.text = text;
+  }
+
+  /**
+   * Splits a scenario into its top-level keys.
+   *
+   * @param text a valid scenario
+   * @param model is named in findings, so that they reproduce after an upgrade
+   */
+  static ScenarioTemplate of(String file, String text, Model model) throws BadFileException {
+    Problems problems = new Problems(file);
+    ScenarioTemplate template = new ScenarioTemplate(text, model);
+    if (YamlTree.read(text, KIND, problems) instanceof MappingNode root) {
+      List<NodeTuple> entries = root.getValue();
+      for (int i = 0; i < entries.size(); i++) {
+        int end = i + 1 < entries.size() ? start(entries.get(i + 1).getKeyNode()) : text.length();
+        template.add(entries.get(i), end);
+      }
+      if (!text.startsWith("{", start(root))) {
+        return template;
+      }
+      problems.add(
+          1, 1, "", "search requires block-style YAML; put each top-level key on its own line");
+    }
+    problems.throwIfAny();
+    return template;
+  }
+
+  private void add(NodeTuple entry, int end) {
+    String key = text.substring(start(entry.getKeyNode()), start(entry.getValueNode()));
+    String name = key.substring(0, Math.max(0, key.indexOf(':'))).strip();
+    if (!REWRITTEN.contains(name)) {
+      kept.add(stripComments(text.substring(start(entry.getKeyNode()), end)));
+    } else if (name.equals("expect") && entry.getValueNode() instanceof SequenceNode list) {
+      List<Node> items = list.getValue();
+      for (int i = 0; i < items.size(); i++) {
+        int next = i + 1 < items.size() ? start(items.get(i + 1)) : end;
+        expectations.add(item(start(items.get(i)), next));
+      }
+    }
+  }
+
+  /** A list item, unindented. */
+  private String item(int start, int end) {
+    int column = start - (text.lastIndexOf('\n', start - 1) + 1);
+    String source = text.substring(start, end).replace("\n" + " ".repeat(column), "\n");
+    return stripComments(source).replaceFirst("\n\\s*-\\s*$", "").strip();
+  }
+
+  /** Removes full-line comments, which may describe removed content. */
+  private static String stripComments(String source) {
+    return source.replaceAll("(?m)^\\s*#.*\n?", "").replaceAll("\n\\s*\n", "\n").stripTrailing();
+  }
+
+  private static int start(Node node) {
+    return node.getStartMark().map(Mark::getIndex).orElse(0);
+  }
+
+  /** The items of {@code expect}, in order. */
+  List<String> expectations() {
+    return expectations;
+  }
+
+  /** Renders a scenario with the given timeline entries and expectations. */
+  String scenario(String name, int seconds, List<String> timeline, List<String> expect) {
+    StringBuilder scenario = new StringBuilder("name: ").append(name);
+    scenario.append("\nmodel: ").append(model.number());
+    scenario.append("\nduration: ").append(ScheduledFault.seconds(seconds)).append('\n');
+    kept.forEach(each -> scenario.append(each).append('\n'));
+    appendList(scenario, "timeline", timeline);
+    appendList(scenario, "expect", expect);
+    return scenario.toString();
+  }
+
+  private static void appendList(StringBuilder scenario, String key, List<String> items) {
+    if (!items.isEmpty()) {
+      scenario.append(key).append(":\n");
+      items.forEach(
+          each -> scenario.append("  - ").append(each.replace("\n", "\n    ")).append('\n'));
+    }
+  }
+
+  /** The explicit {@code count} of each node group, by group index. */
+  Map<Integer, Integer> counts() {
+    Map<Integer, Integer> counts = new LinkedHashMap<>();
+    List<YamlValue> groups = groups();
+    for (int i = 0; i < groups.size(); i++) {
+      YamlValue count = groups.get(i).entries().get("count");
+      if (count != null) {
+        counts.put(i, Integer.parseInt(count.text()));
+      }
+    }
+    return counts;
+  }
+
+  /** A copy with another count for a group; empty if the text cannot be edited that way. */
+  Optional<ScenarioTemplate> withCount(int group, int count) {
+    YamlValue value = groups().get(group).entries().get("count");
+    try {
+      return value == null
+          ? Optional.empty()
+          : Optional.of(of("", value.replacedBy(String.valueOf(count)), model));
+    } catch (BadFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  private List<YamlValue> groups() {
+    YamlValue root = YamlValue.read(text, KIND, new Problems(""));
+    YamlValue topology = root == null ? null : root.entries().get("topology");
+    YamlValue nodes = topology == null ? null : topology.entries().get("nodes");
+    return nodes == null ? List.of() : nodes.items();
+  }
+}

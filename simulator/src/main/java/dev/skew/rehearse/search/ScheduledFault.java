@@ -1,0 +1,44 @@
+package dev.skew.rehearse.search;
+
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+
+/**
+ * A fault in a schedule.
+ *
+ * @param strength index into the kind's strengths
+ * @param target index into the kind's targets
+ * @param atSeconds from the start of the run
+ * @param durationSeconds at least 1
+ */
+record ScheduledFault(
+    FaultKind kind, int strength, int target, int atSeconds, int durationSeconds) {
+
+  ScheduledFault withStrength(int other) {
+    return new ScheduledFault(kind, other, target, atSeconds, durationSeconds);
+  }
+
+  ScheduledFault withTarget(int other) {
+    return new ScheduledFault(kind, strength, other, atSeconds, durationSeconds);
+  }
+
+  ScheduledFault withTime(int startSeconds, int seconds) {
+    return new ScheduledFault(kind, strength, target, startSeconds, seconds);
+  }
+
+  /**
+   * Formats it as a timeline entry.
+   *
+   * @param endSeconds the run's length; a fault that lasts until then has no {@code for}
+   */
+  String entry(int endSeconds) {
+    String until =
+        atSeconds + durationSeconds < endSeconds ? "for: " + seconds(durationSeconds) + ", " : "";
+    return "{ at: %s, %sfault: %s }"
+        .formatted(seconds(atSeconds), until, kind.line(strength, target));
+  }
+
+  static String seconds(int seconds) {
+    return Quantities.duration(Duration.ofSeconds(seconds));
+  }
+}

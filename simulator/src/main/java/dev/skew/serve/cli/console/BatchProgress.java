@@ -1,0 +1,49 @@
+package dev.skew.serve.cli.console;
+
+import dev.skew.serve.result.DisplayText;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+
+/** Shows the progress of a batch of experiments or runs. Updates may come from several threads. */
+public final class BatchProgress {
+
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private final Console console;
+  private final int experiments;
+  private final String noun;
+  private final LongSupplier wallNanos;
+  private final long startNanos;
+  private int done;
+
+  public BatchProgress(Console console, int experiments, String noun, LongSupplier wallNanos) {
+    this.console = console;
+    this.experiments = experiments;
+    this.noun = noun;
+    this.wallNanos = wallNanos;
+    this.startNanos = wallNanos.getAsLong();
+  }
+
+  public synchronized void onDone(String experiment) {
+    done++;
+    console.live(text() + "  " + experiment);
+  }
+
+  public synchronized void show() {
+    console.live(text());
+  }
+
+  /** Control experiments run in addition to the counted ones. */
+  public String text() {
+    if (done > experiments) {
+      return DisplayText.count(experiments, noun) + " done, running controls";
+    }
+    double seconds = (wallNanos.getAsLong() - startNanos) / NANOS_PER_SECOND;
+    // The first runs include JIT warm-up and would inflate the estimate.
+    String remaining =
+        done == 0 || done < Math.min(experiments / 8, 20)
+            ? ""
+            : ", " + DisplayText.roughDuration(seconds * (experiments - done) / done) + " left";
+    return String.format(Locale.ROOT, "%,d of %,d %ss%s", done, experiments, noun, remaining);
+  }
+}

@@ -1,0 +1,172 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.report.RunOverview;
+import dev.skew.serve.result.DisplayText;
+import dev.skew.serve.result.FinishedRun;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options that enable alert evaluation and telemetry export for a run. */
+public final class AlertAndExportOptions {
+
+  @Option(
+      names = "--alerts",
+      description =
+          "Evaluate alert rules and report when alerts were pending, firing and resolved.")
+  private boolean alerts;
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
+  @Option(
+      names = "--ignore-alert",
+      paramLabel = "NAME",
+      description = "Do not count this alert as a page in longest-unpaged-outage. Repeatable.")
+  private List<String> ignored = List.of();
+
+  @Option(
+      names = "--export",
+      paramLabel = "FORMAT[=FILE]",
+      converter = Export.Converter.class,
+      description =
+          "Export the telemetry of a single run as openmetrics (for promtool tsdb), promtool (a rule"
+              + " unit test; requires --alerts) or parquet. Repeatable.")
+  private List<Export> exports = List.of();
+
+  private RuleFiles ruleFiles = RuleFiles.NONE;
+  private AlertingConfig config = AlertingConfig.of(List.of());
+
+  /** Creates the run's monitoring system, if an option requires one. Call {@link #read} first. */
+  public Optional<Monitoring> createMonitoring(RunRequest request) throws BadInputException {
+    for (Export each : exports) {
+      if (!alerts && each.format() == Export.Format.PROMTOOL) {
+        throw new BadInputException("--export promtool requires --alerts");
+      }
+      each.requireDirectory();
+    }
+
+    return enablingOption().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Monitoring(request, alerts ? config.rules() : List.of()));
+  }
+
+  /** Reads the rules and routing by which the scenario's expectations are evaluated. */
+  public AlertingConfig read(Scenario scenario, Console console) throws BadInputException {
+    List<Probe> probes = scenario.expect().stream().map(Expectation::probe).toList();
+    boolean usesAlerts = alerts || probes.stream().anyMatch(AlertAndExportOptions::usesAlerts);
+    boolean usesRules = usesAlerts || probes.stream().anyMatch(Probe.OfMetric.class::isInstance);
+    if ((hasRouting() && !usesAlerts) || (hasRules() && !usesRules)) {
+      throw new BadInputException(
+          (hasRouting() ? "--routing" : "--rules")
+              + " requires --alerts or a scenario with alert expectations");
+    }
+    if (usesRules) {
+      ruleFiles = options.rules(scenario, console);
+    }
+    Set<String> known = RulePack.alertNames(ruleFiles.groups());
+    for (String alert : ignored) {
+      if (!known.contains(alert)) {
+        throw new BadInputException(
+            "--ignore-alert: unknown alert " + alert + Suggestions.hint(alert, known));
+      }
+    }
+    config =
+        new AlertingConfig(
+            ruleFiles.groups(),
+            ruleFiles.merged().skipped(),
+            options.routing(console),
+            Set.copyOf(ignored));
+    return config;
+  }
+
+  private static boolean usesAlerts(Probe probe) {
+    return probe instanceof Probe.OfAlert
+        || (probe instanceof Probe.OfMeasure measure
+            && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE);
+  }
+
+  /** Warnings about the user's own files, for a run with {@code --alerts}. */
+  public Optional<AlertWarnings> warnings(Monitoring monitoring) {
+    return alerts && (hasRules() || hasRouting())
+        ? Optional.of(new AlertWarnings(monitoring, config, hasRules()))
+        : Optional.empty();
+  }
+
+  /** An overview with the alerts of the rules by which the run is checked. */
+  public RunOverview overview(RunRequest request, Optional<Monitoring> monitoring) {
+    if (alerts) {
+      return RunOverview.reading(request, monitoring.orElseThrow());
+    }
+    return RunOverview.evaluating(
+        request, !hasRules() ? request.scenario().model().rules() : config.rules());
+  }
+
+  public List<String> ignored() {
+    return ignored;
+  }
+
+  public RuleFiles ruleFiles() {
+    return ruleFiles;
+  }
+
+  /** The options that affect the verdict or the alerts, each after a space. */
+  public String arguments() {
+    return (alerts ? " --alerts" : "") + options.arguments() + ignoreArguments(ignored);
+  }
+
+  /** The options that ignore these alerts, each after a space. */
+  public static String ignoreArguments(List<String> alerts) {
+    return alerts.stream()
+        .map(alert -> " --ignore-alert " + DisplayText.quoted(alert))
+        .collect(Collectors.joining());
+  }
+
+  public MonitoringOptions options() {
+    return options;
+  }
+
+  private boolean hasRules() {
+    return !options.rulePaths().isEmpty();
+  }
+
+  private boolean hasRouting() {
+    return options.routingPath() != null;
+  }
+
+  /** The option that enables monitoring, or an empty string if there is none. */
+  public String enablingOption() {
+    return alerts ? "--alerts" : exports.isEmpty() ? "" : "--export";
+  }
+
+  /** Writes the requested exports and prints their paths. */
+  public void writeExports(Monitoring monitoring, String scenario, long seed, Console console)
+      throws BadInputException {
+    for (Export each : exports) {
+      Path file = each.write(monitoring, ruleFiles, scenario + "-" + seed);
+      console.err().println("telemetry written to " + file);
+    }
+  }
+
+  /** Adds the monitoring system's alerts to a finished run. */
+  public FinishedRun withAlerts(Monitoring monitoring, FinishedRun run) {
+    return run.with(
+        monitoring.alerts(
+            config.routing().orElseGet(run.report().model()::routing),
+            run.report().virtualNanos()));
+  }
+}

@@ -1,0 +1,100 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.rehearse.search.FaultCoverage;
+import dev.skew.rehearse.search.PairCoverage;
+import dev.skew.rehearse.search.SearchResult;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Prints the fault coverage of a search. */
+record SearchCoverageText(PrintStream out) {
+
+  /** The maximum number of uncovered pairs to list by name. */
+  private static final int MAX_LISTED_PAIRS = 4;
+
+  void write(SearchResult result) {
+    List<FaultCoverage> coverage = result.coverage();
+    Map<String, List<FaultCoverage>> kinds = groupBy(FaultCoverage::kind, coverage);
+    out.println("Coverage by target (failing runs / runs that included the fault)");
+    List<String> header = List.of();
+    for (Map.Entry<String, List<FaultCoverage>> kind : kinds.entrySet()) {
+      Map<String, List<FaultCoverage>> byTarget = groupBy(FaultCoverage::target, kind.getValue());
+      List<String> targets = List.copyOf(byTarget.keySet());
+      if (!targets.equals(header)) {
+        header = targets;
+        out.println();
+        row("", header);
+      }
+      row(kind.getKey(), byTarget.values().stream().map(SearchCoverageText::cell).toList());
+    }
+    out.println();
+    out.println("Coverage by intensity");
+    out.println();
+    kinds.forEach(this::printIntensities);
+    out.println();
+    long covered = coverage.stream().filter(each -> each.runs() > 0).count();
+    out.printf(
+        Locale.ROOT,
+        "Covered %,d of %,d combinations of fault, target and intensity%n",
+        covered,
+        coverage.size());
+    pairs(result.pairs());
+    out.println(
+        "Not covered: Byzantine nodes, deployments, operator actions, more than four "
+            + "faults per run");
+  }
+
+  private void pairs(List<PairCoverage> pairs) {
+    List<String> uncovered =
+        pairs.stream()
+            .filter(each -> each.runs() == 0)
+            .map(each -> each.first() + " with " + each.second())
+            .toList();
+    out.printf(
+        Locale.ROOT,
+        "Covered %,d of %,d fault pairs%s%n",
+        pairs.size() - uncovered.size(),
+        pairs.size(),
+        uncovered.isEmpty() || uncovered.size() > MAX_LISTED_PAIRS
+            ? ""
+            : "; missing: " + String.join(", ", uncovered));
+  }
+
+  private static Map<String, List<FaultCoverage>> groupBy(
+      Function<FaultCoverage, String> key, List<FaultCoverage> coverage) {
+    return coverage.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  private void printIntensities(String kind, List<FaultCoverage> coverage) {
+    Map<String, List<FaultCoverage>> intensities = groupBy(FaultCoverage::strength, coverage);
+    if (intensities.size() > 1) {
+      List<String> cells = new ArrayList<>();
+      intensities.forEach((flags, each) -> cells.add(label(flags) + " " + cell(each)));
+      out.printf("  %-22s  %s%n", kind, String.join(", ", cells));
+    }
+  }
+
+  /** The value of a flag, or the name of one that has none. */
+  private static String label(String flags) {
+    return flags.isEmpty() ? "default" : flags.replaceFirst("^--(\\S+ )?", "");
+  }
+
+  private void row(String name, List<String> cells) {
+    StringBuilder row = new StringBuilder(String.format("  %-22s", name));
+    cells.forEach(cell -> row.append(String.format("%12s", cell)));
+    out.println(row.toString().stripTrailing());
+  }
+
+  private static String cell(List<FaultCoverage> coverage) {
+    int runs = coverage.stream().mapToInt(FaultCoverage::runs).sum();
+    int violations = coverage.stream().mapToInt(FaultCoverage::violations).sum();
+    return runs == 0 ? "-" : violations + "/" + runs;
+  }
+}

@@ -1,0 +1,77 @@
+package dev.skew.serve.incident;
+
+import dev.skew.rehearse.monitor.AlertAudit;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.serve.report.RunOverview;
+import dev.skew.serve.result.DisplayText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A finished, monitored run. */
+record MonitoredRun(Report report, Monitoring monitoring, RunOverview overview, AlertAudit audit) {
+
+  /** With the built-in rules. */
+  static MonitoredRun of(RunRequest request, SimulationRunner runner) {
+    return of(request, AlertingConfig.of(request.scenario().builtInRules()), runner);
+  }
+
+  static MonitoredRun of(RunRequest request, AlertingConfig alerting, SimulationRunner runner) {
+    Monitoring monitoring = new Monitoring(request, alerting.rules());
+    RunOverview overview = RunOverview.reading(request, monitoring);
+    RuleErrors errors = new RuleErrors(monitoring);
+    RunListener errorWatch =
+        new RunListener() {
+          @Override
+          public List<Onlooker> onlookers(Cluster cluster) {
+            return List.of(errors);
+          }
+        };
+    Report report = runner.run(request, new Listeners(List.of(monitoring, errorWatch, overview)));
+    AlertingConfig routed =
+        new AlertingConfig(
+            alerting.rules(),
+            alerting.skipped(),
+            Optional.of(alerting.routing().orElseGet(request.scenario()::routing)));
+    return new MonitoredRun(
+        report,
+        monitoring,
+        overview,
+        new AlertAudit(monitoring, routed, errors, report.virtualNanos()));
+  }
+
+  boolean stoppedEarly() {
+    return report.virtualNanos() < overview.durationNanos();
+  }
+
+  /** Describes failed commands and an early stop. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    overview.failedCommands().forEach(each -> warnings.add("Command failed: " + each));
+    if (stoppedEarly()) {
+      warnings.add(
+          "The run stopped at %s on an invariant violation%s"
+              .formatted(
+                  DisplayText.shortClock(report.virtualNanos()),
+                  report.violations().stream()
+                      .reduce((first, second) -> second)
+                      .map(last -> " (" + last.invariant() + "): " + last.detail())
+                      .orElse("")));
+    }
+    return warnings;
+  }
+
+  /** Converts a timestamp of the monitoring system to virtual time. */
+  long nanosAt(long millis) {
+    return (millis - monitoring.millisAt(0)) * 1_000_000;
+  }
+}

@@ -1,0 +1,85 @@
+package dev.skew.serve.prometheus;
+
+import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.lint.Finding;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlException;
+import dev.skew.observe.promql.PromqlResult;
+import dev.skew.observe.telemetry.SeriesSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Builds the {@code infos} annotations of valid queries and rules: explanations of empty results,
+ * and lint findings.
+ */
+final class QueryAnnotations {
+
+  private final MissingSeries missing;
+  private final long scrapeMillis;
+
+  QueryAnnotations(SeriesSource source, long scrapeMillis) {
+    this.missing = new MissingSeries(source);
+    this.scrapeMillis = scrapeMillis;
+  }
+
+  /**
+   * The annotations of a query.
+   *
+   * @param text the source of the expression
+   * @param evaluator evaluates a subexpression at the requested time or range
+   */
+  List<String> infos(
+      Expr expression, String text, PromqlResult result, Function<Expr, PromqlResult> evaluator) {
+    List<String> infos = new ArrayList<>();
+    if (EmptyResultExplainer.isEmpty(result)) {
+      missing
+          .explain(expression)
+          .or(() -> explainEmpty(expression, evaluator))
+          .ifPresent(reason -> infos.add(reason.message() + position(reason.expression(), text)));
+    }
+    boolean isExplained = !infos.isEmpty();
+    for (Finding each : RuleLint.findings(expression, text, scrapeMillis)) {
+      // The explanation from actual series is more precise than this lint finding.
+      if (!isExplained || !each.check().equals("no-partner")) {
+        infos.add(
+            "%s (%d:%d)".formatted(describe(each), each.problem().line(), each.problem().column()));
+      }
+    }
+    return infos;
+  }
+
+  /** Best effort: errors, including the query's timeout, are ignored. */
+  private static Optional<EmptyResultCause> explainEmpty(
+      Expr expression, Function<Expr, PromqlResult> evaluator) {
+    try {
+      return new EmptyResultExplainer(evaluator).explain(expression);
+    } catch (PromqlException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The annotations of a rule. */
+  List<String> infos(RuleStatus rule) {
+    List<String> infos = new ArrayList<>();
+    missing
+        .explain(rule.rule().expression())
+        .ifPresent(reason -> infos.add("returns no data: " + reason.message()));
+    RuleLint.findings(rule.rule(), rule.group(), scrapeMillis)
+        .forEach(each -> infos.add(describe(each)));
+    return infos;
+  }
+
+  private static String describe(Finding finding) {
+    return finding.problem().message() + "; better: " + finding.suggestion();
+  }
+
+  private static String position(Expr expression, String text) {
+    String before = text.substring(0, Math.min(expression.span().start(), text.length()));
+    long line = 1 + before.chars().filter(c -> c == '\n').count();
+    return " (%d:%d)".formatted(line, before.length() - before.lastIndexOf('\n'));
+  }
+}

@@ -1,0 +1,166 @@
+package dev.skew.serve.sandbox;
+
+import dev.skew.observe.pager.Silence;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.rehearse.drill.Claim;
+import dev.skew.rehearse.drill.ClaimReader;
+import dev.skew.rehearse.drill.DrillSyntaxException;
+import dev.skew.rehearse.runbook.Tick;
+import dev.skew.rehearse.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The stored activity of a sandbox's responders.
+ *
+ * @param silences in order of creation
+ * @param acknowledged the acknowledgments by alert fingerprint
+ * @param sayings claims and hint requests, in time order
+ * @param ticks runbook steps completed manually, in time order
+ * @param lines the command lines of a drill; snapshots of the first release have none
+ */
+public record ResponderActivity(
+    List<StoredSilence> silences,
+    Map<String, Acknowledgement> acknowledged,
+    List<ClaimOrHint> sayings,
+    List<Tick> ticks,
+    List<Line> lines) {
+
+  /** With {@link #MAX_LINE_LENGTH}, keeps a snapshot well below a megabyte. */
+  private static final int MAX_LINES = 500;
+
+  private static final int MAX_LINE_LENGTH = 500;
+
+  static final ResponderActivity NONE =
+      new ResponderActivity(List.of(), Map.of(), List.of(), List.of(), List.of());
+
+  public ResponderActivity {
+    silences = List.copyOf(silences);
+    acknowledged = new TreeMap<>(acknowledged);
+    sayings = List.copyOf(sayings);
+    ticks = List.copyOf(ticks);
+    lines = lines == null ? List.of() : List.copyOf(lines);
+  }
+
+  /** A command line, kept for the debrief. */
+  public record Line(long atNanos, String who, String text) {
+
+    public static Line of(long atNanos, String who, String typed) {
+      String text = typed.strip();
+      return new Line(
+          atNanos,
+          who,
+          text.codePointCount(0, text.length()) <= MAX_LINE_LENGTH
+              ? text
+              : text.substring(0, text.offsetByCodePoints(0, MAX_LINE_LENGTH)) + "…");
+    }
+  }
+
+  /** The parsed claims, without hint requests. */
+  public List<Claim> claims(Scenario scenario) {
+    ClaimReader reader = new ClaimReader(scenario);
+    List<Claim> claims = new ArrayList<>();
+    for (ClaimOrHint each : sayings) {
+      try {
+        if (!each.claim().isEmpty()) {
+          claims.add(reader.read(each.who(), each.atNanos(), each.claim()));
+        }
+      } catch (DrillSyntaxException e) {
+        throw new IllegalStateException("a stored claim is invalid: " + e.getMessage(), e);
+      }
+    }
+    return claims;
+  }
+
+  public boolean hasRoomForLines() {
+    return lines.size() < MAX_LINES;
+  }
+
+  /**
+   * A silence in virtual time.
+   *
+   * @param untilNanos when it expires or was ended
+   * @param by the author
+   * @param why the comment
+   */
+  public record StoredSilence(
+      String id, List<Matcher> matchers, long fromNanos, long untilNanos, String by, String why) {
+
+    public StoredSilence {
+      matchers = List.copyOf(matchers);
+    }
+
+    /** Converts it to Unix time, given the start of the run. */
+    public Silence toSilence(long startMillis) {
+      return new Silence(
+          matchers.stream().map(Matcher::toLabelMatcher).toList(),
+          startMillis + fromNanos / 1_000_000,
+          startMillis + untilNanos / 1_000_000);
+    }
+  }
+
+  /** A label matcher in the form of the Alertmanager API. */
+  public record Matcher(String name, String value, boolean isRegex, boolean isEqual) {
+
+    /**
+     * @throws IllegalArgumentException if the regular expression is invalid
+     */
+    public LabelMatcher toLabelMatcher() {
+      LabelMatcher.Kind kind =
+          isRegex
+              ? (isEqual ? LabelMatcher.Kind.MATCH : LabelMatcher.Kind.NO_MATCH)
+              : (isEqual ? LabelMatcher.Kind.EQUAL : LabelMatcher.Kind.NOT_EQUAL);
+      return LabelMatcher.of(kind, name, value);
+    }
+  }
+
+  public record Acknowledgement(long atNanos, String by) {}
+
+  ResponderActivity with(StoredSilence silence) {
+    List<StoredSilence> all = new ArrayList<>(silences);
+    all.add(silence);
+    return new ResponderActivity(all, acknowledged, sayings, ticks, lines);
+  }
+
+  ResponderActivity withSilenceEnded(String id, long atNanos) {
+    return new ResponderActivity(
+        silences.stream()
+            .map(
+                each ->
+                    each.id().equals(id) && each.untilNanos() > atNanos
+                        ? new StoredSilence(
+                            id, each.matchers(), each.fromNanos(), atNanos, each.by(), each.why())
+                        : each)
+            .toList(),
+        acknowledged,
+        sayings,
+        ticks,
+        lines);
+  }
+
+  ResponderActivity with(String fingerprint, Acknowledgement acknowledgement) {
+    Map<String, Acknowledgement> all = new TreeMap<>(acknowledged);
+    all.putIfAbsent(fingerprint, acknowledgement);
+    return new ResponderActivity(silences, all, sayings, ticks, lines);
+  }
+
+  ResponderActivity with(ClaimOrHint entry) {
+    List<ClaimOrHint> all = new ArrayList<>(sayings);
+    all.add(entry);
+    return new ResponderActivity(silences, acknowledged, all, ticks, lines);
+  }
+
+  ResponderActivity with(Tick tick) {
+    List<Tick> all = new ArrayList<>(ticks);
+    all.add(tick);
+    return new ResponderActivity(silences, acknowledged, sayings, all, lines);
+  }
+
+  ResponderActivity with(Line line) {
+    List<Line> all = new ArrayList<>(lines);
+    all.add(line);
+    return new ResponderActivity(silences, acknowledged, sayings, ticks, all);
+  }
+}

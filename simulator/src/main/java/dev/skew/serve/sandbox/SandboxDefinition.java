@@ -1,0 +1,83 @@
+package dev.skew.serve.sandbox;
+
+import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored definition of a sandbox and its credentials.
+ *
+ * @param scenarioFile the scenario's file name, for display
+ * @param scenarioText the contents of that file
+ * @param ruleText the rule file of an entry that was stored without {@code monitoring}
+ * @param omission the timeline entries that are left out
+ * @param isDrill whether a caller without a token has the on-call role instead of the trainer's
+ * @param hintLevels the number of hint levels in a drill; see {@code DrillLog}
+ * @param created in wall time
+ * @param model the number of its simulation model
+ * @param builtInRules the built-in rule files at its creation; empty if it has custom rules
+ * @param monitoring the files given at its creation
+ * @param training null unless it is a self-paced drill
+ */
+public record SandboxDefinition(
+    String scenarioFile,
+    String scenarioText,
+    long seed,
+    String ruleText,
+    Omission omission,
+    boolean isDrill,
+    int hintLevels,
+    TokenHashes keys,
+    Instant created,
+    int model,
+    List<RuleText> builtInRules,
+    MonitoringFiles monitoring,
+    @Nullable SelfPacedSettings training)
+    implements PeerMessage {
+
+  /** The first release stored no model, built-in rules or monitoring files. */
+  public SandboxDefinition {
+    model = model == 0 ? Model.UNVERSIONED.number() : model;
+    builtInRules = builtInRules == null ? List.of() : List.copyOf(builtInRules);
+    if (monitoring == null) {
+      monitoring =
+          MonitoringFiles.NONE.withRules(
+              ruleText.isEmpty()
+                  ? List.of()
+                  : List.of(new RuleText(MonitoringFiles.UNNAMED, ruleText)));
+    }
+  }
+
+  /** A rule file. Its name appears in the Prometheus API. */
+  public record RuleText(String file, String text) {
+
+    /** This built-in file with the job names and scrape interval of a scenario. */
+    public RuleText adaptedTo(Scenario scenario) {
+      return scenario.monitoring().equals(MonitoringProfile.DEFAULT)
+          ? this
+          : new RuleText(file, new BuiltInQueries(scenario).adapt(text));
+    }
+  }
+
+  /** Hashes of the two tokens; see {@link AccessTokens}. */
+  public record TokenHashes(String trainer, String onCall) {}
+
+  /**
+   * Timeline faults that a fork omits.
+   *
+   * @param atNanos the time of the fork
+   * @param names the action names, as a fork uses them
+   */
+  public record Omission(long atNanos, List<String> names) {
+
+    public static final Omission NONE = new Omission(0, List.of());
+
+    public Omission {
+      names = List.copyOf(names);
+    }
+  }
+}

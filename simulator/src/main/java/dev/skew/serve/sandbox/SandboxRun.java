@@ -1,0 +1,443 @@
+package dev.skew.serve.sandbox;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.TraceListener;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.table.Table;
+import dev.skew.rehearse.drill.DrillMonitor;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.SiteRecorder;
+import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.runbook.Checklists;
+import dev.skew.rehearse.runbook.Runbook;
+import dev.skew.rehearse.scene.Chronicle;
+import dev.skew.rehearse.scene.FaultHistory;
+import dev.skew.rehearse.scene.LinkRecorder;
+import dev.skew.rehearse.scene.MessageTap;
+import dev.skew.rehearse.scene.SceneRecorder;
+import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.serve.prometheus.ClockMap;
+import dev.skew.serve.prometheus.PrometheusApi;
+import dev.skew.serve.prometheus.QueryLimits;
+import dev.skew.serve.training.Notice;
+import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The run of a sandbox with its monitoring, operational tables and event feed. Only one thread at a
+ * time may use it.
+ */
+public final class SandboxRun implements AutoCloseable {
+
+  private final RunRequest request;
+  private final Consumer<Checkpoint> checkpoints;
+  private final List<Integer> injections;
+  private final MonitoringSetup setup;
+  private final Routing routing;
+  private final Monitoring monitoring;
+  private final SiteRecorder site;
+  private final DrillMonitor drill;
+  private final Checklists checklists;
+  private final EventFeed feed = new EventFeed();
+  private final MessageTap messages = new MessageTap();
+  private final Chronicle chronicle = new Chronicle();
+  private final FaultHistory faultHistory = new FaultHistory();
+  private final List<TimedFaultEvent> faults = new ArrayList<>();
+  private final Map<String, ShellSessionState> shells = new SessionCache();
+  private final Run run;
+  private final long fixedBytes;
+  private final ClockMap clock;
+  private final PrometheusApi wallClockApi;
+  private final PrometheusApi virtualClockApi;
+  private @Nullable SceneRecorder scenes;
+  private @Nullable LinkRecorder links;
+  private Checkpoint checkpoint = new Checkpoint(0, 0, "");
+  private @Nullable Report report;
+  private boolean endsWhenResolved;
+  private ResponderActivity shellActivity = ResponderActivity.NONE;
+
+  /** A fault event with its virtual time. */
+  public record TimedFaultEvent(long atNanos, FaultEvent event) {}
+
+  /**
+   * Starts the run.
+   *
+   * @param request includes the stored commands to replay
+   * @param injections the zero-based indexes of the trainer's commands
+   * @param wallMillis the current Unix time
+   * @param checkpoints receives every checkpoint of the run
+   */
+  SandboxRun(
+      RunRequest request,
+      List<Integer> injections,
+      MonitoringSetup setup,
+      List<Runbook> runbooks,
+      long wallMillis,
+      Consumer<Checkpoint> checkpoints) {
+    this.request = request;
+    this.checkpoints = checkpoints;
+    this.injections = new ArrayList<>(injections);
+    this.setup = setup;
+    this.routing = setup.routing().orElseGet(request.scenario()::routing);
+    this.monitoring = setup.monitoring(request);
+    this.site = new SiteRecorder(request.scenario());
+    this.drill = new DrillMonitor(request);
+    injections.forEach(drill::markInjection);
+    this.checklists = new Checklists(runbooks, site, monitoring);
+    this.clock = new ClockMap(wallMillis, monitoring.millisAt(0), 0);
+    this.wallClockApi = prometheus(clock);
+    this.virtualClockApi = prometheus(ClockMap.absolute());
+    this.fixedBytes =
+        MemoryEstimate.fixedBytes(request.scenario())
+            + MemoryEstimate.ruleBytes(setup.rules().groups());
+    this.run = Run.begin(request, new CombinedListener());
+  }
+
+  private PrometheusApi prometheus(ClockMap clockMap) {
+    return new PrometheusApi(
+        monitoring, clockMap, () -> monitoring.millisAt(nowNanos()), QueryLimits.DEFAULT);
+  }
+
+  /** An LRU cache; an evicted session starts afresh. */
+  private static final class SessionCache extends LinkedHashMap<String, ShellSessionState> {
+
+    private static final long serialVersionUID = 1;
+    private static final int MAX_SESSIONS = 100;
+
+    SessionCache() {
+      super(16, 0.75f, true);
+    }
+
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<String, ShellSessionState> eldest) {
+      return size() > MAX_SESSIONS;
+    }
+  }
+
+  /** Combines all observers of the run. */
+  private final class CombinedListener implements RunListener {
+
+    @Override
+    public void onCheckpoint(Checkpoint reached) {
+      checkpoint = reached;
+      checkpoints.accept(reached);
+    }
+
+    @Override
+    public Optional<TraceListener> traceListener() {
+      TraceListener drillListener = drill.traceListener().orElseThrow();
+      return Optional.of(
+          (atNanos, event) -> {
+            onTraceEvent(atNanos, event);
+            messages.onTraceEvent(atNanos, event);
+            chronicle.onTraceEvent(atNanos, event);
+            faultHistory.onTraceEvent(atNanos, event);
+            drillListener.onTraceEvent(atNanos, event);
+          });
+    }
+
+    @Override
+    public List<Onlooker> onlookers(Cluster cluster) {
+      List<Onlooker> all = new ArrayList<>(site.onlookers(cluster));
+      site.follow(
+          line -> {
+            feed.add(cluster.queue().nowNanos(), line);
+            chronicle.onLine(cluster.queue().nowNanos(), line);
+          });
+      all.addAll(monitoring.onlookers(cluster));
+      all.addAll(drill.onlookers(cluster));
+      SceneRecorder recorder = new SceneRecorder(site.premises());
+      scenes = recorder;
+      all.add(recorder);
+      LinkRecorder linkRecorder = new LinkRecorder(cluster.network());
+      links = linkRecorder;
+      all.add(linkRecorder);
+      return all;
+    }
+
+    @Override
+    public boolean endsRun(long atNanos) {
+      return endsWhenResolved && drill.endsRun(atNanos);
+    }
+
+    @Override
+    public List<RuleGroup> ruleGroups() {
+      return setup.rules().groups();
+    }
+
+    @Override
+    public Optional<AlertingConfig> alerting() {
+      return Optional.of(setup.alerting());
+    }
+  }
+
+  private void onTraceEvent(long atNanos, TraceEvent event) {
+    if (event instanceof FaultEvent fault) {
+      faults.add(new TimedFaultEvent(atNanos, fault));
+      feed.add(atNanos, fault);
+    }
+  }
+
+  /** Makes this a drill, which ends once it is resolved or lost. */
+  void endWhenResolved() {
+    endsWhenResolved = true;
+  }
+
+  /** The request that reproduces the run so far. */
+  public RunRequest request() {
+    return new RunRequest(
+        request.scenario(),
+        request.seed(),
+        run.commands().subList(0, run.performedCount()),
+        OptionalLong.of(nowNanos()));
+  }
+
+  /** The zero-based indexes of the trainer's commands. */
+  public List<Integer> injections() {
+    return List.copyOf(injections);
+  }
+
+  /** Its rules, routing and profile. */
+  public MonitoringSetup setup() {
+    return setup;
+  }
+
+  /** The given routing, or the default of the model. */
+  public Routing routing() {
+    return routing;
+  }
+
+  /** The alerts and notifications up to a time, with the silences applied. */
+  public AlertHistory alerts(ResponderActivity activity, long untilNanos) {
+    long start = monitoring.millisAt(0);
+    return monitoring.alerts(
+        routing,
+        activity.silences().stream().map(each -> each.toSilence(start)).toList(),
+        untilNanos);
+  }
+
+  public long nowNanos() {
+    return run.nowNanos();
+  }
+
+  public long endNanos() {
+    return run.endNanos();
+  }
+
+  public boolean isOver() {
+    return run.isFinished();
+  }
+
+  /**
+   * Estimates the live heap of this run from counts. The result depends only on the history, and
+   * takes time in proportion to the number of nodes.
+   */
+  public long estimatedBytes() {
+    return fixedBytes
+        + run.estimatedBytes()
+        + feed.estimatedBytes()
+        + faults.size() * MemoryEstimate.FAULT_EVENT_BYTES;
+  }
+
+  void advanceTo(long nanos) {
+    run.advanceTo(nanos);
+  }
+
+  /** Executes a command at the current virtual time. */
+  CommandResult execute(String line, boolean byTrainer) throws FaultSyntaxException {
+    if (byTrainer) {
+      injections.add(run.performedCount());
+      drill.markInjection(run.performedCount());
+    }
+    run.perform(line);
+    return resultOf(run.performedCount() - 1);
+  }
+
+  /**
+   * The immediate result of a command; responses from nodes arrive later, in the event feed.
+   *
+   * @param index the command's zero-based index
+   */
+  CommandResult resultOf(int index) {
+    TimedCommand command = run.commands().get(index);
+    String id = Run.commandId(index);
+    return new CommandResult(
+        index,
+        command.atNanos(),
+        command.line(),
+        faults.stream()
+            .filter(each -> each.atNanos() == command.atNanos())
+            .map(TimedFaultEvent::event)
+            .filter(event -> event.entry().equals(id))
+            .toList());
+  }
+
+  /** The faults and operator actions so far, in time order. For the trainer only. */
+  public List<TimedFaultEvent> faults() {
+    return List.copyOf(faults);
+  }
+
+  /**
+   * The response to a command or its rejection; empty until there is one.
+   *
+   * @param index the command's zero-based index
+   */
+  public Optional<FaultEvent> responseTo(int index) {
+    String id = Run.commandId(index);
+    return faults.stream()
+        .map(TimedFaultEvent::event)
+        .filter(event -> event.entry().equals(id))
+        .filter(
+            event -> event instanceof FaultEvent.Answered || event instanceof FaultEvent.Refused)
+        .reduce((first, last) -> last);
+  }
+
+  /** A session, created on first use. Also updates the silences that shells see. */
+  public ShellSessionState shellSession(String session, ResponderActivity activity) {
+    shellActivity = activity;
+    return shells.computeIfAbsent(session, key -> new ShellSessionState(newShell()));
+  }
+
+  private Shell newShell() {
+    Shell shell = new Shell(site, monitoring, checklists, at -> alerts(shellActivity, at));
+    shell.connect(() -> new SandboxAlertmanager(routing, shellActivity, monitoring.millisAt(0)));
+    return shell;
+  }
+
+  /** The notices for the on-call engineer so far. */
+  public List<Notice> notices(ResponderActivity activity) {
+    return Notice.all(
+        alerts(activity, nowNanos()), site.premises().tickets().replies(), nowNanos(), isOver());
+  }
+
+  /** The checkpoint at the last whole second. */
+  public Checkpoint checkpoint() {
+    return checkpoint;
+  }
+
+  /** Records a change of speed for queries in wall time. */
+  void recordSpeed(double speed, long wallMillis) {
+    clock.anchor(wallMillis, monitoring.millisAt(nowNanos()), speed);
+  }
+
+  /** After a replay, records the wall time by which the run had reached its current time. */
+  void rebaseClock(long wallMillis) {
+    clock.rebase(wallMillis, monitoring.millisAt(nowNanos()));
+  }
+
+  FiringAlerts firingAlerts(String sandbox) {
+    List<FiringAlerts.Alert> alerts = new ArrayList<>();
+    for (RuleStatus rule : monitoring.rules()) {
+      for (RuleStatus.Alert each : rule.alerts()) {
+        if (each.state() == AlertState.FIRING) {
+          // Alertmanager counts group_wait from this time.
+          long firedAtMillis = each.activeAtMillis() + ((Rule.Alerting) rule.rule()).forMillis();
+          Instant since = Instant.ofEpochMilli(clock.toWall(firedAtMillis));
+          alerts.add(new FiringAlerts.Alert(each.labels(), each.annotations(), since));
+        }
+      }
+    }
+    return new FiringAlerts(sandbox, alerts);
+  }
+
+  /**
+   * The monitoring system as a data source.
+   *
+   * @param usesVirtualClock whether queries use virtual time instead of wall time
+   */
+  public PrometheusApi prometheus(boolean usesVirtualClock) {
+    return usesVirtualClock ? virtualClockApi : wallClockApi;
+  }
+
+  public DrillMonitor drill() {
+    return drill;
+  }
+
+  public Checklists checklists() {
+    return checklists;
+  }
+
+  public Monitoring monitoring() {
+    return monitoring;
+  }
+
+  public EventFeed feed() {
+    return feed;
+  }
+
+  void publishEvents() {
+    feed.publish(isOver());
+  }
+
+  /** The current and past states of the cluster, for visualization. */
+  public SceneRecorder scenes() {
+    return Objects.requireNonNull(scenes);
+  }
+
+  /** A summary of the whole run. */
+  public Chronicle chronicle() {
+    return chronicle;
+  }
+
+  /** The faults and their durations. For the trainer only. */
+  public FaultHistory faultHistory() {
+    return faultHistory;
+  }
+
+  /** The most recently delivered messages. For the trainer only. */
+  public MessageTap messages() {
+    return messages;
+  }
+
+  /** The links that faults affect. For the trainer only. */
+  public LinkRecorder links() {
+    return Objects.requireNonNull(links);
+  }
+
+  /** A snapshot of the operational tables. */
+  public List<Table> tables() {
+    return site.snapshots();
+  }
+
+  /** The virtual date, in nanoseconds since the Unix epoch. */
+  public long dateNanos() {
+    return site.nowNanos();
+  }
+
+  /** The report, once the run has ended. */
+  public Optional<Report> report() {
+    if (report == null && isOver()) {
+      report = run.report();
+    }
+    return Optional.ofNullable(report);
+  }
+
+  @Override
+  public void close() {
+    feed.publish(true);
+    run.close();
+  }
+}

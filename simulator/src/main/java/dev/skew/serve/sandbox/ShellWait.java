@@ -1,0 +1,46 @@
+package dev.skew.serve.sandbox;
+
+import dev.skew.rehearse.shell.Turn;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A shell command that waits for virtual time to pass.
+ *
+ * @param untilNanos when it continues at the latest
+ * @param isReady whether it can continue earlier
+ * @param skip maps the current time to the next time to skip to; null to wait for the clock
+ * @param skippingToNanos the target of the latest skip
+ */
+public record ShellWait(
+    long untilNanos,
+    Predicate<SandboxRun> isReady,
+    Function<SandboxRun, Turn> then,
+    @Nullable LongUnaryOperator skip,
+    long skippingToNanos) {
+
+  public ShellWait(
+      long untilNanos, Predicate<SandboxRun> isReady, Function<SandboxRun, Turn> then) {
+    this(untilNanos, isReady, then, null, 0);
+  }
+
+  public ShellWait skipping(LongUnaryOperator next) {
+    return new ShellWait(untilNanos, isReady, then, next, 0);
+  }
+
+  /** Ignores the run's state during a skip, so that stepped drills are reproducible. */
+  public boolean isDone(SandboxRun run) {
+    long now = run.nowNanos();
+    return run.isOver() || (now >= skippingToNanos && (now >= untilNanos || isReady.test(run)));
+  }
+
+  /** The wait with its next skip, if one is due. */
+  public ShellWait at(long nowNanos) {
+    return skip == null || nowNanos < skippingToNanos
+        ? this
+        : new ShellWait(
+            untilNanos, isReady, then, skip, Math.min(skip.applyAsLong(nowNanos), untilNanos));
+  }
+}

@@ -1,0 +1,243 @@
+package dev.skew.serve.sweep;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.ledger.ConflictCounts;
+import dev.skew.rehearse.ledger.Ledger;
+import dev.skew.rehearse.ledger.LedgerJson;
+import dev.skew.serve.sandbox.MonitoringFiles;
+import dev.skew.serve.sandbox.PeerMessage;
+import dev.skew.serve.sweep.JobStore.Query;
+import dev.skew.serve.sweep.JobStore.Resource;
+import dev.skew.serve.sweep.JobStore.Row;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+
+/** Assigns the seeds of one sweep to workers and collects the results. */
+final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> {
+
+  /** The receptionist key under which workers find all running sweeps. */
+  static final ServiceKey<Command> KEY = ServiceKey.create(Command.class, "sweeps");
+
+  sealed interface Command extends PeerMessage {}
+
+  /** A worker is available. */
+  record Idle(ActorRef<SweepWorker.Command> worker) implements Command {}
+
+  /** A run has finished. */
+  record Done(ActorRef<SweepWorker.Command> worker, SeedRun run) implements Command {}
+
+  /** Requests a resource. */
+  record Read(Query query, ActorRef<JobReply> replyTo) implements Command {}
+
+  /** Assigns no more seeds, and replies with the status. */
+  record Cancel(ActorRef<JobReply> replyTo) implements Command {}
+
+  /**
+   * One run.
+   *
+   * @param workload its index in the sweep's workloads
+   */
+  private record Task(long seed, int workload) {}
+
+  private static final Comparator<Task> BY_SEED =
+      Comparator.comparingLong(Task::seed).thenComparingInt(Task::workload);
+
+  private final SweepSpec spec;
+  private final Deque<Task> waiting = new ArrayDeque<>();
+  private final Map<ActorRef<SweepWorker.Command>, Task> inFlight = new HashMap<>();
+  private final TreeMap<Task, SeedRun> runs = new TreeMap<>(BY_SEED);
+  private final Set<ActorRef<SweepWorker.Command>> idle = new LinkedHashSet<>();
+  private final Consumer<List<Row>> onFinished;
+  private boolean isCanceled;
+  private boolean isOver;
+
+  static Behavior<Command> create(SweepSpec spec, Consumer<List<Row>> onFinished) {
+    return Behaviors.setup(context -> new SweepCoordinator(context, spec, onFinished));
+  }
+
+  private SweepCoordinator(
+      ActorContext<Command> context, SweepSpec spec, Consumer<List<Row>> onFinished) {
+    super(context);
+    this.spec = spec;
+    this.onFinished = onFinished;
+    for (long seed : spec.seeds()) {
+      for (int workload = 0; workload < spec.workloads().size(); workload++) {
+        waiting.add(new Task(seed, workload));
+      }
+    }
+    context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
+  }
+
+  /** The receptionist key of a sweep. */
+  static ServiceKey<Command> keyOf(String id) {
+    return ServiceKey.create(Command.class, "sweep " + id);
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Idle.class, offer -> onIdle(offer.worker()))
+        .onMessage(Done.class, this::onDone)
+        .onMessage(Read.class, this::onRead)
+        .onMessage(Cancel.class, this::onCancel)
+        .onSignal(Terminated.class, this::onTerminated)
+        .build();
+  }
+
+  /** A worker offers itself whenever any sweep starts, possibly before it receives its task. */
+  private Behavior<Command> onIdle(ActorRef<SweepWorker.Command> worker) {
+    if (!inFlight.containsKey(worker)) {
+      getContext().watch(worker);
+      idle.add(worker);
+    }
+    return advance();
+  }
+
+  /** Assigns waiting tasks to idle workers, and reports the result once no task is left. */
+  private Behavior<Command> advance() {
+    while (!waiting.isEmpty() && !idle.isEmpty()) {
+      ActorRef<SweepWorker.Command> worker = idle.iterator().next();
+      idle.remove(worker);
+      Task task = waiting.remove();
+      inFlight.put(worker, task);
+      worker.tell(
+          new SweepWorker.Work(
+              spec.workloads().get(task.workload()), task.seed(), getContext().getSelf()));
+    }
+    if (!isOver && waiting.isEmpty() && inFlight.isEmpty()) {
+      isOver = true;
+      onFinished.accept(Stream.of(Resource.values()).flatMap(this::rows).toList());
+    }
+    return this;
+  }
+
+  private Behavior<Command> onDone(Done done) {
+    Task task = inFlight.remove(done.worker());
+    if (task != null) { // Otherwise the worker was presumed dead and its task was reassigned.
+      runs.put(task, done.run());
+    }
+    return onIdle(done.worker());
+  }
+
+  /** Requeues the task of a worker whose server has stopped. */
+  private Behavior<Command> onTerminated(Terminated terminated) {
+    ActorRef<SweepWorker.Command> worker = terminated.getRef().unsafeUpcast();
+    idle.remove(worker);
+    Task task = inFlight.remove(worker);
+    if (task != null && !isCanceled) {
+      waiting.addFirst(task);
+    }
+    return advance();
+  }
+
+  private void writeStatus(JsonGenerator json) throws IOException {
+    Workload workload = spec.workloads().get(0);
+    List<SeedRun> failed = runs.values().stream().filter(run -> !run.passed()).toList();
+    json.writeStringField("id", spec.id());
+    json.writeNumberField("model", workload.model());
+    json.writeStringField("scenario", workload.file());
+    json.writeNumberField("seeds", spec.runs());
+    json.writeNumberField("done", runs.size());
+    json.writeNumberField("failed", failed.size());
+    json.writeObjectField("firstFailingSeed", failed.isEmpty() ? null : failed.get(0).seed());
+    json.writeBooleanField("over", isOver);
+    monitoring(json, workload.monitoring());
+    spec.notes().writeTo(json);
+  }
+
+  private static void monitoring(JsonGenerator json, MonitoringFiles files) throws IOException {
+    if (!files.rules().isEmpty()) {
+      json.writeObjectField("rules", files.sources());
+    }
+    if (!files.routing().isEmpty()) {
+      json.writeStringField("routing", files.routing());
+    }
+    if (!files.profile().isEmpty()) {
+      json.writeStringField("profile", files.profile());
+    }
+  }
+
+  private void writeLedger(JsonGenerator json) throws IOException {
+    List<ConflictCounts> without = new ArrayList<>();
+    List<ConflictCounts> with = new ArrayList<>();
+    Long stopped = null;
+    for (long seed : spec.seeds()) {
+      SeedRun one = runs.get(new Task(seed, 0));
+      SeedRun other = runs.get(new Task(seed, 1));
+      if (one != null && other != null) {
+        if (one.toll() == null || other.toll() == null) {
+          stopped = seed;
+        } else {
+          without.add(one.toll());
+          with.add(other.toll());
+        }
+      }
+    }
+    json.writeStringField("id", spec.id());
+    json.writeNumberField("model", spec.workloads().get(0).model());
+    json.writeNumberField("runs", spec.runs());
+    json.writeNumberField("done", runs.size());
+    json.writeBooleanField("over", isOver);
+    json.writeObjectField("stoppedSeed", stopped);
+    // The ledger needs two seeds that have finished in both workloads, and omits stopped runs.
+    TradeOff tradeOff = spec.tradeOff();
+    if (tradeOff == null || with.size() < 2) {
+      json.writeNullField("ledger");
+    } else {
+      json.writeObjectFieldStart("ledger");
+      LedgerJson.write(json, Ledger.of(tradeOff.decision(), tradeOff.duration(), without, with));
+      json.writeEndObject();
+    }
+  }
+
+  private Stream<Row> rows(Resource resource) {
+    return switch (resource) {
+      case STATUS -> Stream.of(Row.of(resource, JsonText.object(this::writeStatus)));
+      case LEDGER -> Stream.of(Row.of(resource, JsonText.object(this::writeLedger)));
+      case SCENARIO -> Stream.of(Row.of(resource, spec.workloads().get(0).text()));
+      case RUNS -> runs.values().stream().map(run -> new Row(resource, !run.passed(), run.json()));
+    };
+  }
+
+  private Behavior<Command> onRead(Read read) {
+    Query query = read.query();
+    String body =
+        rows(query.resource())
+            .filter(row -> !query.failedOnly() || row.failed())
+            .skip(query.offset())
+            .limit(query.limit())
+            .map(Row::body)
+            .collect(Collectors.joining());
+    read.replyTo().tell(new JobReply(isOver, body));
+    return this;
+  }
+
+  private Behavior<Command> onCancel(Cancel cancel) {
+    isCanceled = true;
+    waiting.clear();
+    advance();
+    return onRead(new Read(Query.of(Resource.STATUS), cancel.replyTo()));
+  }
+}

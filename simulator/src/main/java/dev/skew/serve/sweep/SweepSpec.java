@@ -1,0 +1,34 @@
+package dev.skew.serve.sweep;
+
+import dev.skew.serve.sandbox.MonitoringNotes;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The seeds and scenarios of a sweep.
+ *
+ * @param workloads each is run with every seed
+ * @param lastSeed inclusive
+ * @param tradeOff the decision to price; null for a plain sweep
+ */
+record SweepSpec(
+    String id,
+    List<Workload> workloads,
+    long firstSeed,
+    long lastSeed,
+    @Nullable TradeOff tradeOff,
+    MonitoringNotes notes) {
+
+  SweepSpec {
+    workloads = List.copyOf(workloads);
+  }
+
+  long[] seeds() {
+    return LongStream.rangeClosed(firstSeed, lastSeed).toArray();
+  }
+
+  long runs() {
+    return (lastSeed - firstSeed + 1) * workloads.size();
+  }
+}

@@ -1,0 +1,11 @@
+package dev.skew.serve.sweep;
+
+import dev.skew.rehearse.ledger.Decision;
+import java.time.Duration;
+
+/**
+ * A decision and its workloads without and with it.
+ *
+ * @param duration the duration of the scenario
+ */
+public record TradeOff(Decision decision, Duration duration, Workload without, Workload with) {}

@@ -1,0 +1,202 @@
+package dev.skew.system.etcd;
+
+import dev.skew.system.etcd.etcdctl.DataOwner;
+import dev.skew.system.etcd.server.EtcdRpc;
+import dev.skew.system.etcd.server.GrpcCode;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The faults and operator actions of {@code chaos etcd}. */
+sealed interface EtcdAction extends Fault {
+
+  /** The size of a runaway writer's values, below etcd's request limit of 1.5 MiB. */
+  int VALUE_BYTES = 1 << 20;
+
+  /** An operator action. */
+  sealed interface OperatorAction extends EtcdAction {
+
+    @Override
+    default boolean isRemedy() {
+      return true;
+    }
+  }
+
+  /** A client overwrites one key with large values. */
+  record RunawayWriter(long bytesPerSecond) implements EtcdAction {
+
+    public RunawayWriter {
+      requireSize("rate", bytesPerSecond, 1 << 10, 64L << 20);
+    }
+  }
+
+  /** Additional clients watch all keys. */
+  record Watchers(int count, int eventsPerSecond) implements EtcdAction {
+
+    public Watchers {
+      if (count < 1 || count > ConsensusTable.MAX_WATCHERS) {
+        throw new IllegalArgumentException(
+            "count must be from 1 to " + ConsensusTable.MAX_WATCHERS + ", got " + count);
+      }
+    }
+  }
+
+  /** A data directory is lost. */
+  record LoseData() implements EtcdAction {}
+
+  /** A certificate expires after a delay, and the member's connections close at that time. */
+  record ExpireCertificate(Duration delay) implements EtcdAction {
+
+    public ExpireCertificate {
+      requireDuration("in", delay, Duration.ZERO, ConsensusTable.MAX_VALIDITY);
+    }
+  }
+
+  /** Ends runaway writers and additional watchers, or only the client with a name. */
+  record StopClients(String name) implements OperatorAction {}
+
+  /** An operator deletes a data directory. */
+  record Wipe() implements OperatorAction {}
+
+  /** Changes the owner of a data directory. */
+  record Chown(DataOwner owner) implements OperatorAction {}
+
+  /**
+   * Adds a member without touching its data directory.
+   *
+   * @param isManual whether the operator must configure and start it
+   */
+  record AddMember(String via, boolean isLearner, boolean isManual) implements OperatorAction {}
+
+  /** An etcdctl call that failed at a member and changed only its metrics. */
+  record FailedCall(EtcdRpc method, GrpcCode code, Duration took) implements OperatorAction {
+
+    public FailedCall {
+      requireDuration("took", took, Duration.ZERO, Duration.ofDays(1));
+    }
+
+    @Override
+    public boolean isTelemetryOnly() {
+      return true;
+    }
+  }
+
+  /** Promotes a learner to a voter. */
+  record PromoteMember(String via) implements OperatorAction {}
+
+  /** Removes a member. */
+  record RemoveMember(String via) implements OperatorAction {}
+
+  /** Transfers leadership from a specific leader. */
+  record MoveLeader(String via) implements OperatorAction {}
+
+  /** Writes a key that no workload uses. */
+  record Put(String via, String key, String value, long lease) implements OperatorAction {}
+
+  /** Deletes keys that no workload uses. */
+  record Delete(String via, String key, String end) implements OperatorAction {}
+
+  /** Creates a lease. */
+  record GrantLease(String via, long lease, Duration ttl) implements OperatorAction {
+    public GrantLease {
+      requireDuration("ttl", ttl, Duration.ZERO, ConsensusTable.MAX_RETENTION);
+    }
+  }
+
+  /** Ends a lease and deletes its keys. */
+  record RevokeLease(String via, long lease) implements OperatorAction {}
+
+  /** Copies the keys with a prefix from one member to the cluster of another. */
+  record Mirror(String via, String prefix) implements OperatorAction {}
+
+  /** Compacts up to a revision, or up to the current one for 0. */
+  record Compact(long revision, String via) implements OperatorAction {}
+
+  /** Defragments members one at a time. The timeout applies to each. */
+  record Defragment(Duration timeout) implements OperatorAction {
+
+    public Defragment {
+      requireTimeout(timeout);
+    }
+  }
+
+  /** Clears all alarms. */
+  record Disarm(String via) implements OperatorAction {}
+
+  /** Changes the flags that members use from their next start. */
+  record Configure(Optional<Long> quotaBytes, Optional<Duration> autoCompaction)
+      implements OperatorAction {
+
+    public Configure {
+      if (quotaBytes.isEmpty() && autoCompaction.isEmpty()) {
+        throw new IllegalArgumentException("requires --quota or --auto-compaction");
+      }
+      quotaBytes.ifPresent(Configure::requireQuota);
+      autoCompaction.ifPresent(Configure::requireRetention);
+    }
+
+    static void requireQuota(long bytes) {
+      requireSize("quota", bytes, ConsensusTable.MIN_QUOTA_BYTES, ConsensusTable.MAX_QUOTA_BYTES);
+    }
+
+    static void requireRetention(Duration time) {
+      requireDuration("auto-compaction", time, Duration.ZERO, ConsensusTable.MAX_RETENTION);
+    }
+  }
+
+  /** Saves a member's database under a file name. */
+  record SaveSnapshot(String file, Duration timeout) implements OperatorAction {
+
+    public SaveSnapshot {
+      requireTimeout(timeout);
+    }
+  }
+
+  /** Describes a saved database. */
+  record SnapshotStatus(String file) implements OperatorAction {}
+
+  /**
+   * Starts members of a new cluster from a saved database.
+   *
+   * @param members all members of the new cluster, if the command restores only some
+   */
+  record RestoreSnapshot(
+      String file, Optional<NodeSelector> members, long bumpRevision, boolean isOffline)
+      implements OperatorAction {}
+
+  /** Restarts a member as the only voter. */
+  record ForceNewCluster(boolean isOffline) implements OperatorAction {}
+
+  /** Installs a new certificate. */
+  record RenewCertificate(Duration validity) implements OperatorAction {
+
+    public RenewCertificate {
+      requireDuration("validity", validity, Duration.ofSeconds(1), ConsensusTable.MAX_VALIDITY);
+    }
+  }
+
+  private static void requireTimeout(Duration timeout) {
+    requireDuration("timeout", timeout, Duration.ofMillis(1), Duration.ofDays(1));
+  }
+
+  private static void requireSize(String flag, long bytes, long min, long max) {
+    if (bytes < min || bytes > max) {
+      throw outOfRange(flag, Quantities.size(min), Quantities.size(max), Quantities.size(bytes));
+    }
+  }
+
+  private static void requireDuration(String flag, Duration time, Duration min, Duration max) {
+    if (time.compareTo(min) < 0 || time.compareTo(max) > 0) {
+      throw outOfRange(
+          flag, Quantities.duration(min), Quantities.duration(max), Quantities.duration(time));
+    }
+  }
+
+  private static IllegalArgumentException outOfRange(
+      String flag, String min, String max, String got) {
+    return new IllegalArgumentException(
+        "%s must be between %s and %s, got %s".formatted(flag, min, max, got));
+  }
+}

@@ -1,0 +1,224 @@
+package dev.skew.system.host;
+
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.text.Keyword;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.NetworkFault;
+import dev.skew.world.fault.Reach;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.host.Firewall;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that {@code iptables} and {@code tc qdisc del} record. */
+final class NetworkActions {
+
+  private static final int MAX_RULES = 1000;
+
+  /**
+   * Installs a firewall rule. An empty address matches any.
+   *
+   * @param position its number in the chain; 0 appends it
+   */
+  record AddRule(
+      Firewall.Chain chain,
+      String source,
+      String destination,
+      double probability,
+      Firewall.Target target,
+      int position)
+      implements Fault {
+
+    AddRule {
+      if (target == Firewall.Target.ACCEPT && probability != 1) {
+        throw new IllegalArgumentException("--probability requires --target drop");
+      }
+    }
+
+    @Override
+    public boolean isRemedy() {
+      return target == Firewall.Target.ACCEPT;
+    }
+
+    NetworkFault effect() {
+      return probability == 1
+          ? new NetworkFault.Partition(Reach.BOTH_WAYS)
+          : new NetworkFault.Loss(probability, 0, 1, Reach.BOTH_WAYS);
+    }
+  }
+
+  private interface Repair extends Fault {
+    @Override
+    default boolean isRemedy() {
+      return true;
+    }
+  }
+
+  record DeleteRule(Firewall.Chain chain, int number) implements Repair {}
+
+  /** The chains to flush. */
+  enum Chains implements Keyword {
+    ALL,
+    INPUT,
+    OUTPUT
+  }
+
+  record Flush(Chains chains) implements Repair {
+    @Override
+    public Fault withoutCause() {
+      return new NetworkFault.Heal();
+    }
+  }
+
+  record DeleteQdisc() implements Repair {
+    @Override
+    public Fault withoutCause() {
+      return new NetworkFault.Heal();
+    }
+  }
+
+  private static final Flag<Firewall.Chain> CHAIN =
+      Flag.choice("chain", Firewall.Chain.values(), null, "chain of the rule");
+  private static final Flag<Chains> CHAINS =
+      Flag.choice("chain", Chains.values(), Chains.ALL, "chain to flush");
+  private static final Flag<String> SOURCE =
+      Flag.name("source", "node that sends the packet (default: any)");
+  private static final Flag<String> DESTINATION =
+      Flag.name("destination", "node that receives the packet (default: any)");
+  private static final Flag<Double> PROBABILITY =
+      Flag.probability("probability", 1.0, "fraction of packets that match");
+  private static final Flag<Firewall.Target> TARGET =
+      Flag.choice(
+          "target", Firewall.Target.values(), Firewall.Target.DROP, "action on matching packets");
+  private static final Flag<Integer> POSITION =
+      Flag.count("position", 0, "rule number to insert at; 0 appends");
+  private static final Flag<Integer> NUMBER = Flag.count("rule", null, "rule number, from 1");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("firewall", "add", AddRule.class)
+              .with(CHAIN, AddRule::chain)
+              .with(SOURCE, AddRule::source)
+              .with(DESTINATION, AddRule::destination)
+              .with(PROBABILITY, AddRule::probability)
+              .with(TARGET, AddRule::target)
+              .with(POSITION, AddRule::position)
+              .make(
+                  "add a firewall rule",
+                  args ->
+                      new AddRule(
+                          args.get(CHAIN),
+                          args.get(SOURCE),
+                          args.get(DESTINATION),
+                          args.get(PROBABILITY),
+                          args.get(TARGET),
+                          args.get(POSITION)))
+              .validate(NetworkActions::checkAddresses)
+              .refuse(active -> NodeFaults.refuseClients(active).or(() -> refuseFullChain(active)))
+              .apply(NetworkActions::add)
+              .drill(FaultClass.PARTITION)
+              .drillIf(rule -> rule.probability() < 1, FaultClass.LOSS),
+          FaultType.of("firewall", "delete", DeleteRule.class)
+              .atOnce()
+              .with(CHAIN, DeleteRule::chain)
+              .with(NUMBER, DeleteRule::number)
+              .make(
+                  "delete a firewall rule",
+                  args -> new DeleteRule(args.get(CHAIN), args.get(NUMBER)))
+              .refuse(
+                  active -> NodeFaults.refuseClients(active).or(() -> refuseMissingRule(active)))
+              .apply(NetworkActions::delete),
+          FaultType.of("firewall", "flush", Flush.class)
+              .atOnce()
+              .with(CHAINS, Flush::chains)
+              .make("delete all firewall rules", args -> new Flush(args.get(CHAINS)))
+              .refuse(NodeFaults::refuseClients)
+              .apply(NetworkActions::flush),
+          FaultType.of("qdisc", "delete", DeleteQdisc.class)
+              .atOnce()
+              .make("delete the netem qdisc", args -> new DeleteQdisc())
+              .refuse(NodeFaults::refuseClients)
+              .apply(
+                  active ->
+                      active
+                          .nodes()
+                          .forEach(node -> HostFaults.host(active, node).qdisc().delete())));
+
+  private NetworkActions() {}
+
+  private static Optional<Reason> checkAddresses(AddRule rule, FaultScope scope) {
+    List<String> names = scope.members().stream().map(member -> member.id().name()).toList();
+    return Refusal.ifUnknown("node", rule.source(), names)
+        .or(() -> Refusal.ifUnknown("node", rule.destination(), names));
+  }
+
+  private static Optional<Reason> refuseFullChain(ActiveFault<AddRule> active) {
+    return active.nodes().stream()
+        .filter(node -> firewall(active, node).chain(active.fault().chain()).size() >= MAX_RULES)
+        .findFirst()
+        .map(node -> HostReason.TOO_MANY_RULES.with(node, MAX_RULES));
+  }
+
+  private static Optional<Reason> refuseMissingRule(ActiveFault<DeleteRule> active) {
+    DeleteRule rule = active.fault();
+    return active.nodes().stream()
+        .filter(
+            node ->
+                rule.number() < 1
+                    || rule.number() > firewall(active, node).chain(rule.chain()).size())
+        .findFirst()
+        .map(node -> HostReason.NO_SUCH_RULE.with(node, rule.number()));
+  }
+
+  private static void add(ActiveFault<AddRule> active) {
+    AddRule add = active.fault();
+    Impairment.start(
+        active,
+        add.effect(),
+        new Firewall.Rule(
+            add.chain(),
+            named(active, add.source()),
+            named(active, add.destination()),
+            add.probability(),
+            add.target()),
+        add.position());
+  }
+
+  private static @Nullable NodeId named(ActiveFault<?> active, String name) {
+    return active.targets().members().stream()
+        .map(FaultTargets.Member::id)
+        .filter(node -> node.name().equals(name))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static void delete(ActiveFault<DeleteRule> active) {
+    for (NodeId node : active.nodes()) {
+      firewall(active, node)
+          .chain(active.fault().chain())
+          .get(active.fault().number() - 1)
+          .remove();
+    }
+  }
+
+  private static void flush(ActiveFault<Flush> active) {
+    Chains chains = active.fault().chains();
+    for (NodeId node : active.nodes()) {
+      firewall(active, node)
+          .removeIf(
+              each -> chains == Chains.ALL || chains.name().equals(each.rule().chain().name()));
+    }
+  }
+
+  private static Firewall firewall(ActiveFault<?> active, NodeId node) {
+    return HostFaults.host(active, node).firewall();
+  }
+}

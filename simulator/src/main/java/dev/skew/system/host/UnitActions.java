@@ -1,0 +1,176 @@
+package dev.skew.system.host;
+
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.UnitAct;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.node.NodeActor;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands that {@code systemctl}, {@code kill}, {@code reboot} and pod deletion record. */
+final class UnitActions {
+
+  /** systemd's {@code TimeoutStopSec}, after which it sends SIGKILL. */
+  private static final long STOP_TIMEOUT_NANOS = 90 * SimTime.SECOND;
+
+  private static final Duration REBOOT = Duration.ofSeconds(45);
+  private static final long STAY_DOWN = -1;
+
+  private static final Flag<UnitAct.Signal> SIGNAL =
+      Flag.choice("signal", UnitAct.Signal.values(), UnitAct.Signal.TERM, "signal to send");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("unit", "start", UnitAct.Start.class)
+              .atOnce()
+              .make("start the server on a running machine", args -> new UnitAct.Start())
+              .refuse(UnitActions::refuse)
+              .apply(active -> active.nodes().forEach(node -> start(active, node))),
+          FaultType.of("unit", "stop", UnitAct.Stop.class)
+              .make("stop the server until it is started", args -> new UnitAct.Stop())
+              .refuse(UnitActions::refuse)
+              .apply(active -> active.nodes().forEach(node -> terminate(active, node, STAY_DOWN)))
+              .undo(UnitActions::restartAfterFault),
+          FaultType.of("unit", "restart", UnitAct.Restart.class)
+              .atOnce()
+              .make("restart the server on a running machine", args -> new UnitAct.Restart())
+              .refuse(UnitActions::refuse)
+              .apply(active -> active.nodes().forEach(node -> restart(active, node))),
+          FaultType.of("unit", "kill", UnitAct.Kill.class)
+              .atOnce()
+              .with(SIGNAL, UnitAct.Kill::signal)
+              .make("send a signal to the server", args -> new UnitAct.Kill(args.get(SIGNAL)))
+              .refuse(active -> refuse(active).or(() -> refuseStopped(active)))
+              .apply(active -> active.nodes().forEach(node -> signal(active, node))),
+          FaultType.of("host", "reboot", UnitAct.Reboot.class)
+              .atOnce()
+              .make("reboot a running machine, which takes 45s", args -> new UnitAct.Reboot())
+              .refuse(UnitActions::refuse)
+              .apply(UnitActions::reboot)
+              .undo(UnitActions::restartAfterFault));
+
+  private UnitActions() {}
+
+  private static Optional<Reason> refuse(ActiveFault<?> active) {
+    return NodeFaults.refuseClients(active)
+        .or(
+            () ->
+                active.nodes().stream()
+                    .filter(active::isMachineDown)
+                    .findFirst()
+                    .map(HostReason.MACHINE_DOWN::with));
+  }
+
+  private static Optional<Reason> refuseStopped(ActiveFault<?> active) {
+    return active.nodes().stream()
+        .filter(node -> !server(active, node).isUp())
+        .findFirst()
+        .map(HostReason.NOT_RUNNING::with);
+  }
+
+  private static void start(ActiveFault<?> active, NodeId node) {
+    if (active.isStopped(node)) {
+      kill(active, node); // it may still be shutting down
+    }
+    releaseHolds(active, node);
+    active.targets().restart(node);
+  }
+
+  private static void restart(ActiveFault<?> active, NodeId node) {
+    if (server(active, node).isDown() || active.isStopped(node)) {
+      start(active, node);
+    } else {
+      terminate(active, node, UnitAct.RESTART_DELAY.toNanos());
+    }
+  }
+
+  private static void signal(ActiveFault<UnitAct.Kill> active, NodeId node) {
+    Cluster cluster = active.get(Cluster.class);
+    UnitAct.Signal signal = active.fault().signal();
+    if (signal == UnitAct.Signal.TERM) {
+      // A clean exit is not a failure, so the unit does not restart the server.
+      cluster.tell(node, new NodeActor.Terminate(STAY_DOWN));
+    } else {
+      releasePauses(active, node);
+      cluster.tell(
+          node, signal == UnitAct.Signal.KILL ? new NodeActor.Kill() : new NodeActor.Resume());
+    }
+  }
+
+  /** Sends SIGCONT and SIGTERM as systemd does, and SIGKILL if the process does not exit. */
+  private static void terminate(ActiveFault<?> active, NodeId node, long restartNanos) {
+    Cluster cluster = active.get(Cluster.class);
+    NodeHandle server = server(active, node);
+    releasePauses(active, node);
+    Runnable force =
+        () -> {
+          kill(active, node);
+          if (restartNanos != STAY_DOWN) {
+            active.restartUnlessHeld(node);
+          }
+        };
+    if (!server.isUp()) {
+      force.run();
+      return;
+    }
+    int incarnation = server.life();
+    active.targets().resume(node);
+    cluster.tell(node, new NodeActor.Terminate(restartNanos));
+    cluster
+        .queue()
+        .schedule(
+            cluster.queue().nowNanos() + STOP_TIMEOUT_NANOS,
+            payload -> {
+              if (server.life() == incarnation) {
+                force.run();
+              }
+            },
+            null);
+  }
+
+  private static void reboot(ActiveFault<UnitAct.Reboot> active) {
+    for (NodeId node : active.nodes()) {
+      releasePauses(active, node);
+      releaseHolds(active, node);
+      // The kernel flushes the process's pending writes before the power goes off.
+      kill(active, node);
+      active.targets().crash(node, NodeFault.CrashKind.POWER);
+      // Rules and queueing disciplines exist only in the kernel's memory.
+      HostFaults.host(active, node).firewall().removeIf(rule -> true);
+      HostFaults.host(active, node).qdisc().delete();
+    }
+    active.keep(active.nodes(), REBOOT);
+  }
+
+  private static void restartAfterFault(ActiveFault<?> ended) {
+    ended.nodes().forEach(ended::restartUnlessHeld);
+  }
+
+  private static void kill(ActiveFault<?> active, NodeId node) {
+    server(active, node).unit().requestStop();
+    active.targets().crash(node, NodeFault.CrashKind.KILL);
+  }
+
+  private static void releaseHolds(ActiveFault<?> active, NodeId node) {
+    active.active(Fault.class).stream()
+        .filter(each -> each.fault().holdsDown())
+        .forEach(each -> each.release(List.of(node)));
+  }
+
+  private static void releasePauses(ActiveFault<?> active, NodeId node) {
+    active.active(NodeFault.Pause.class).forEach(each -> each.release(List.of(node)));
+  }
+
+  private static NodeHandle server(ActiveFault<?> active, NodeId node) {
+    return HostFaults.host(active, node).server();
+  }
+}

@@ -1,0 +1,100 @@
+package dev.skew.system.store;
+
+import dev.skew.observe.exporter.LabelsCache;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.exporter.MetricWriter;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
+import dev.skew.world.quorum.StoreCounters;
+import dev.skew.world.quorum.StoreCounters.Counter;
+import dev.skew.world.quorum.StoreNode;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.version.Version;
+
+/** The in-house metrics of a store node. */
+final class StoreInHouseMetrics {
+
+  static final Metric CONFLICTS =
+      Metric.counter(
+          "conflicts_total",
+          "Total number of conflicts detected by the node. Each added sibling counts as one.");
+  static final Metric CONFLICTS_RESOLVED =
+      Metric.counter(
+          "conflicts_resolved_total", "Total number of conflicts resolved, by resolver.");
+  static final Metric CONFLICTS_MANUAL =
+      Metric.counter(
+          "conflicts_manual_total", "Total number of conflicts queued for a manual merge.");
+  static final Metric QUORUM_WRITES =
+      Metric.counter(
+          "quorum_writes_total", "Total number of writes coordinated by the node, by result.");
+  static final Metric COMMIT_WAIT =
+      Metric.counter(
+          "commit_wait_seconds_total", "Total time writes spent waiting out clock uncertainty.");
+  static final Metric QUARANTINED =
+      Metric.gauge("quarantined_node", "1 for each member that the node knows to be quarantined.");
+  static final Metric ACCUSATIONS =
+      Metric.counter(
+          "store_accusations_total",
+          "Total number of false responses that the node has detected, by sender.");
+  static final Metric APP_INFO =
+      Metric.gauge("app_info", "Running application version, as a label. Always 1.");
+  static final Metric BACKLOG =
+      Metric.gauge(
+          "conflict_backlog", "Number of unresolved conflicts that the node is responsible for.");
+  static final Metric DOWN_MEMBERS =
+      Metric.gauge(
+          "store_down_members", "Number of peers that the node has marked down or quarantined.");
+  static final Metric STORE_LAG =
+      Metric.gauge(
+          "store_replication_lag_seconds",
+          "Age of the oldest write from this node that a replica has not acknowledged.");
+  static final Metric EVENTS =
+      Metric.gauge(
+          "vector_clock_counter",
+          "Vector clock counter of a member, as recorded in the node's rows.");
+  static final Metric HYBRID_AHEAD =
+      Metric.gauge(
+          "hlc_ahead_seconds",
+          "Time by which peer timestamps have pushed the hybrid logical clock past the"
+              + " wall clock.");
+
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final Labels BY_POLICY = Labels.of("by", "policy");
+  private static final Labels BY_WRITER = Labels.of("by", "writer");
+  private static final Labels BY_OPERATOR = Labels.of("by", "operator");
+  private static final Labels OK = Labels.of("result", "ok");
+  private static final Labels REFUSED = Labels.of("result", "refused");
+  private static final Labels TIMED_OUT = Labels.of("result", "timeout");
+
+  private final LabelsCache<Version> versions =
+      new LabelsCache<>(version -> Labels.of("app_version", version.toString()));
+  private final LabelsCache<NodeId> members =
+      new LabelsCache<>(member -> Labels.of("node", member.name()));
+  private final LabelsCache<NodeId> sources =
+      new LabelsCache<>(member -> Labels.of("member", member.name()));
+
+  void collect(MetricWriter page, StoreNode node, MachineClock clock) {
+    StoreCounters counters = node.counters();
+    page.count(CONFLICTS, counters.get(Counter.CONFLICTS_DETECTED));
+    page.count(CONFLICTS_RESOLVED, BY_POLICY, counters.get(Counter.CONFLICTS_MERGED_BY_POLICY));
+    page.count(CONFLICTS_RESOLVED, BY_WRITER, counters.get(Counter.CONFLICTS_MERGED_BY_WRITER));
+    page.count(CONFLICTS_RESOLVED, BY_OPERATOR, counters.get(Counter.CONFLICTS_MERGED_BY_OPERATOR));
+    page.count(CONFLICTS_MANUAL, counters.get(Counter.CONFLICTS_QUEUED));
+    page.count(QUORUM_WRITES, OK, counters.get(Counter.WRITES_OK));
+    page.count(QUORUM_WRITES, REFUSED, counters.get(Counter.WRITES_FAILED));
+    page.count(QUORUM_WRITES, TIMED_OUT, counters.get(Counter.WRITES_TIMED_OUT));
+    page.value(COMMIT_WAIT, counters.get(Counter.COMMIT_WAIT_NANOS) / NANOS_PER_SECOND);
+    page.flag(APP_INFO, versions.of(node.revision().version()), true);
+    page.count(BACKLOG, node.openConflicts().size());
+    page.count(DOWN_MEMBERS, node.suspects().size());
+    page.value(STORE_LAG, node.replicationLagNanos(clock.virtualNanos()) / NANOS_PER_SECOND);
+    long aheadNanos = node.hybridTime().wallNanos() - clock.wallNanos();
+    page.value(HYBRID_AHEAD, Math.max(0, aheadNanos) / NANOS_PER_SECOND);
+    node.knownEvents().forEach((member, count) -> page.count(EVENTS, sources.of(member), count));
+    node.accusations()
+        .forEach((member, count) -> page.count(ACCUSATIONS, members.of(member), count));
+    for (NodeId quarantined : node.quarantined()) {
+      page.flag(QUARANTINED, members.of(quarantined), true);
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package dev.skew.world.fault.nemesis;
+
+import dev.skew.kernel.EventQueue;
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.Trace;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.SelectionRefusedException;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.FaultTypes;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts, tracks and ends faults independently of each other. */
+final class FaultTracker {
+
+  private final EventQueue queue;
+  private final Trace trace;
+  private final FaultTargets targets;
+  private final List<Active<?>> active = new ArrayList<>();
+  private final List<FaultAuditEntry> auditLog = new ArrayList<>();
+  private long count;
+
+  FaultTracker(EventQueue queue, Trace trace, FaultTargets targets) {
+    this.queue = queue;
+    this.trace = trace;
+    this.targets = targets;
+  }
+
+  List<Injection> list() {
+    return active.stream().map(each -> each.injection).toList();
+  }
+
+  /** All injections, ends and rejections, in time order. */
+  List<FaultAuditEntry> auditLog() {
+    return List.copyOf(auditLog);
+  }
+
+  /** Records a rejected command. */
+  void recordRejection(String entry, FaultCommand command, Reason reason) {
+    record(
+        new FaultEvent.Refused(entry, command, reason), FaultAuditEntry.Kind.REJECTED, List.of());
+  }
+
+  boolean hasDisruptiveFault() {
+    return active.stream().anyMatch(each -> each.injection.isDisruptive());
+  }
+
+  /**
+   * Starts a fault on nodes selected now.
+   *
+   * @throws SelectionRefusedException before any change is made
+   */
+  void start(String entry, FaultCommand command, Choices choices) {
+    Injection injection =
+        new Injection(++count, entry, command, choices.of(command), queue.nowNanos());
+    new Active<>(command.fault(), injection, choices).start();
+  }
+
+  private void record(FaultEvent event, FaultAuditEntry.Kind kind, List<NodeId> nodes) {
+    auditLog.add(new FaultAuditEntry(queue.nowNanos(), kind, event.entry(), event.line(), nodes));
+    trace.record(event);
+  }
+
+  private final class Active<F extends Fault> implements ActiveFault<F> {
+
+    private final F fault;
+    private final FaultType<F> type;
+    private Injection injection;
+    private Choices choices;
+    private Runnable onEnd = () -> {};
+
+    Active(F fault, Injection injection, Choices choices) {
+      this.fault = fault;
+      this.type = FaultTypes.of(fault);
+      this.injection = injection;
+      this.choices = choices;
+    }
+
+    void start() {
+      Optional<Reason> refusal = type.refusal(this);
+      if (refusal.isPresent()) {
+        throw new SelectionRefusedException(refusal.get());
+      }
+      FaultCommand command = injection.command();
+      record(
+          new FaultEvent.Injected(injection.entry(), command, nodes()),
+          FaultAuditEntry.Kind.INJECTED,
+          nodes());
+      if (type.staysActive(command)) {
+        active.add(this);
+      }
+      type.runApply(this);
+      command.duration().ifPresent(this::endAfter);
+    }
+
+    private void endAfter(Duration time) {
+      queue.schedule(queue.nowNanos() + time.toNanos(), payload -> end(), null);
+    }
+
+    @Override
+    public F fault() {
+      return fault;
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+      return injection.nodes();
+    }
+
+    @Override
+    public Choices choices() {
+      return choices;
+    }
+
+    @Override
+    public FaultTargets targets() {
+      return targets;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the type of the fault is checked
+    public <G extends Fault> List<ActiveFault<G>> active(Class<G> kind) {
+      return active.stream()
+          .filter(each -> kind.isInstance(each.fault))
+          .map(each -> (ActiveFault<G>) each)
+          .toList();
+    }
+
+    @Override
+    public void keep(List<NodeId> nodes, Duration time) {
+      injection = injection.withNodes(nodes);
+      active.add(this);
+      endAfter(time);
+    }
+
+    @Override
+    public void onEnd(Runnable action) {
+      onEnd = action;
+    }
+
+    @Override
+    public void end() {
+      if (active.remove(this)) {
+        undo();
+        recordEnd();
+      }
+    }
+
+    @Override
+    public void endOn(List<NodeId> nodes) {
+      List<NodeId> remaining = nodesExcept(nodes);
+      int index = active.indexOf(this);
+      if (remaining.isEmpty()) {
+        end();
+      } else if (index >= 0 && remaining.size() < nodes().size()) {
+        active.remove(index);
+        onEnd.run();
+        injection = injection.withNodes(nodesExcept(remaining));
+        type.runUndo(this);
+        injection = injection.withNodes(remaining);
+        active.add(index, this);
+        type.runApply(this);
+      }
+    }
+
+    @Override
+    public void release(List<NodeId> nodes) {
+      List<NodeId> remaining = nodesExcept(nodes);
+      if (!remaining.isEmpty()) {
+        injection = injection.withNodes(remaining);
+      } else if (!nodes().isEmpty() && active.remove(this)) {
+        recordEnd();
+      }
+    }
+
+    @Override
+    public void reapply(List<NodeId> nodes, Choices others) {
+      undo();
+      injection = injection.withNodes(nodes);
+      choices = others;
+      type.runApply(this);
+    }
+
+    private void undo() {
+      onEnd.run();
+      type.runUndo(this);
+    }
+
+    private void recordEnd() {
+      record(
+          new FaultEvent.Cleared(injection.entry(), injection.command(), nodes()),
+          FaultAuditEntry.Kind.CLEARED,
+          nodes());
+    }
+
+    @Override
+    public void answer(boolean done, Reason text) {
+      trace.record(new FaultEvent.Answered(injection.entry(), injection.command(), done, text));
+    }
+
+    @Override
+    public void fail(Reason reason) {
+      recordRejection(injection.entry(), injection.command(), reason);
+    }
+  }
+}
