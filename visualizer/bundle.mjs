@@ -1,6 +1,6 @@
-// Builds the page for Maven: installs when the lockfile has changed, bundles when a source has, and
-// copies the result to web/ in the directory given as its argument (default: target/classes).
-// Its cache is in .build, which `mvn clean` keeps.
+// Builds the web UI for Maven: installs if the lockfile changed, bundles if a source changed, and
+// copies the result to web/ in the directory given as the argument (default: target/classes). The
+// cache is in .build, which `mvn clean` keeps.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -36,7 +36,7 @@ function hash(paths) {
   return sum.digest("hex");
 }
 
-function once(name, inputs, result, work) {
+function runIfChanged(name, inputs, result, work) {
   const stamp = `.build/${name}.stamp`;
   const now = hash(inputs);
   if (!existsSync(result) || !existsSync(stamp) || readFileSync(stamp, "utf8") !== now) {
@@ -46,16 +46,18 @@ function once(name, inputs, result, work) {
   }
 }
 
-function npm(...words) {
-  execFileSync("npm", words, { stdio: "inherit", shell: process.platform === "win32" });
+function npm(...args) {
+  execFileSync("npm", args, { stdio: "inherit", shell: process.platform === "win32" });
 }
 
 function bundle() {
   if (Number.parseInt(process.versions.node) < 20) {
     throw new Error(`Node.js 20 or later is required; found ${process.versions.node}`);
   }
-  once("install", ["package-lock.json"], "node_modules", () => npm("ci"));
-  once("bundle", ["package-lock.json", ...SOURCES], ".build/web", () => npm("run", "build"));
+  runIfChanged("install", ["package-lock.json"], "node_modules", () => npm("ci"));
+  runIfChanged("bundle", ["package-lock.json", ...SOURCES], ".build/web", () =>
+    npm("run", "build"),
+  );
   cpSync(".build/web", OUTPUT, { recursive: true });
 }
 
@@ -66,6 +68,6 @@ try {
   await withLock(".build/lock", bundle);
 } catch (failure) {
   console.error(`The web UI could not be built: ${failure.message}`);
-  // Whoever only wants to run the program gets it without its page.
+  // With SKEW_PAGE=optional, the build continues without the web UI.
   process.exitCode = process.env.SKEW_PAGE === "optional" ? 0 : 1;
 }

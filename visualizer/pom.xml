@@ -20,7 +20,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Maven names it when there is no Node.js. -->
+            <!-- Maven prints this ID if Node.js is missing. -->
             <id>needs Node.js 20, or -Dexec.skip to go without the web page</id>
             <phase>generate-resources</phase>
             <goals>

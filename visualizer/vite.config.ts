@@ -5,7 +5,7 @@ const server = process.env["SKEW_SERVER"] ?? "http://localhost:8321";
 
 export default defineConfig({
   plugins: [react()],
-  // The server puts a new nonce into every document that it hands out.
+  // The server inserts a fresh nonce into every document that it serves.
   html: { cspNonce: "%NONCE%" },
   build: {
     outDir: ".build/web",
@@ -15,7 +15,7 @@ export default defineConfig({
   },
   server: {
     proxy: {
-      // The server answers its own pages only.
+      // The server accepts only same-origin requests.
       "/api": { target: server, ws: true, changeOrigin: true, headers: { Origin: server } },
       "/operations": { target: server, changeOrigin: true },
     },

@@ -1,6 +1,6 @@
 import { defineConfig } from "vitest/config";
 
-/** Tests in a real browser, of the page that a running server hands out: SKEW_SERVER says where. */
+/** Browser tests of the web UI of the running server at SKEW_SERVER. */
 export default defineConfig({
   test: {
     include: ["test/**/*.e2e.ts"],

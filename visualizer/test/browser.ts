@@ -4,28 +4,25 @@ import { type Browser, type BrowserContext, chromium, type Page } from "playwrig
 import { expect, test as base } from "vitest";
 import { SERVER } from "./server";
 
-const PICTURES = "target/screenshots";
+const SCREENSHOTS = "target/screenshots";
 
-/** Of one step, such as a click or a wait. */
+/** The timeout of one step, such as a click or a wait. */
 export const TIMEOUT_MILLIS = 120_000;
 
 /** Adds screenshots and every combination of view, role and theme. Set by `mvn verify -Psoak`. */
 export const SOAK = process.env["SKEW_SOAK"] === "true";
 
-export interface Look {
+export interface PageOptions {
   readonly theme?: "light" | "dark";
-  /** Of the window, in pixels. */
+  /** The viewport width in pixels. */
   readonly width?: number;
-  /** Whose eyes these are. */
+  /** Determines the role. */
   readonly token?: string;
 }
 
-export type Open = (path: string, look?: Look) => Promise<Page>;
+export type Open = (path: string, options?: PageOptions) => Promise<Page>;
 
-/**
- * A test that opens pages. It fails when one of them logs an error, or wants something from anywhere
- * but the server.
- */
+/** A browser test that fails if a page logs an error or contacts another origin. */
 export const test = base.extend<{ browser: Browser; open: Open }>({
   browser: [
     // oxlint-disable-next-line no-empty-pattern -- Vitest reads what is needed from the pattern
@@ -40,34 +37,34 @@ export const test = base.extend<{ browser: Browser; open: Open }>({
     { scope: "worker" },
   ],
   open: async ({ browser }, use) => {
-    const troubles: string[] = [];
+    const errors: string[] = [];
     const contexts: BrowserContext[] = [];
-    await use(async (path, look = {}) => {
+    await use(async (path, options = {}) => {
       const context = await browser.newContext({
-        viewport: { width: look.width ?? 1280, height: 800 },
-        colorScheme: look.theme ?? "light",
+        viewport: { width: options.width ?? 1280, height: 800 },
+        colorScheme: options.theme ?? "light",
         reducedMotion: "reduce",
       });
       context.setDefaultTimeout(TIMEOUT_MILLIS);
       contexts.push(context);
       const page = await context.newPage();
-      page.on("pageerror", (error) => troubles.push(error.message));
+      page.on("pageerror", (error) => errors.push(error.message));
       page.on("console", (line) => {
         if (line.type() === "error" && !line.text().startsWith("Failed to load resource")) {
-          troubles.push(line.text());
+          errors.push(line.text());
         }
       });
       page.on("request", (request) => {
         const { protocol, origin } = new URL(request.url());
         if (protocol.startsWith("http") && origin !== new URL(SERVER).origin) {
-          troubles.push(`asks ${request.url()}`);
+          errors.push(`requested ${request.url()}`);
         }
       });
-      await page.goto(SERVER + path + (look.token ? `#token=${look.token}` : ""));
+      await page.goto(SERVER + path + (options.token ? `#token=${options.token}` : ""));
       return page;
     });
     await Promise.all(contexts.map((context) => context.close()));
-    expect(troubles).toEqual([]);
+    expect(errors).toEqual([]);
   },
 });
 
@@ -75,22 +72,22 @@ export const test = base.extend<{ browser: Browser; open: Open }>({
 export const soakTest = test.runIf(SOAK);
 
 /** Saves a screenshot in a soak run. */
-export async function picture(page: Page, name: string): Promise<void> {
+export async function screenshot(page: Page, name: string): Promise<void> {
   if (!SOAK) {
     return;
   }
-  mkdirSync(PICTURES, { recursive: true });
-  await page.screenshot({ path: `${PICTURES}/${name}.png` });
+  mkdirSync(SCREENSHOTS, { recursive: true });
+  await page.screenshot({ path: `${SCREENSHOTS}/${name}.png` });
 }
 
-/** Waits until a view has drawn what it has; the page itself is never done asking. */
-export async function drawn(page: Page): Promise<void> {
+/** Waits until a view has rendered its data; polling means that the network is never idle. */
+export async function waitForView(page: Page): Promise<void> {
   await page.locator("main h2").first().waitFor();
   await page.waitForFunction(() => document.querySelector("main [aria-busy=true]") === null);
 }
 
-/** What keeps somebody from using the page, as axe has it. */
-export async function barriers(page: Page, onlyRule?: string): Promise<string[]> {
+/** The serious and critical accessibility violations that axe finds. */
+export async function a11yViolations(page: Page, onlyRule?: string): Promise<string[]> {
   // Legacy mode needs no second page, and differs only for cross-origin frames.
   const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ["violations"] });
   const { violations } = await (onlyRule ? axe.withRules(onlyRule) : axe).analyze();

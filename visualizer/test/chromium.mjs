@@ -1,4 +1,4 @@
-// Where the browser is: SKEW_BROWSER says so, or it is on the PATH, or where macOS keeps it.
+// Finds the browser in SKEW_BROWSER, on the PATH or in the default macOS location.
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import process from "node:process";
@@ -12,12 +12,12 @@ const NAMES = [
   "google-chrome-stable",
 ];
 
-/** The path of a program, or undefined. */
+/** The path of the executable, or undefined. */
 export function findChromium() {
-  const folders = (process.env.PATH ?? "").split(delimiter);
+  const directories = (process.env.PATH ?? "").split(delimiter);
   return [
     process.env.SKEW_BROWSER,
-    ...NAMES.flatMap((name) => folders.map((folder) => join(folder, name))),
+    ...NAMES.flatMap((name) => directories.map((directory) => join(directory, name))),
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
   ].find((each) => each !== undefined && existsSync(each));
 }

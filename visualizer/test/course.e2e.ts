@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers, drawn, picture, soakTest, test } from "./browser";
+import { a11yViolations, waitForView, screenshot, soakTest, test } from "./browser";
 
 const screen = (page: Page) => page.locator(".xterm-accessibility-tree");
 
@@ -25,7 +25,7 @@ test("a trainee plays a course drill and appears in the overview", async ({ open
   const page = await open("/course");
   await page.getByLabel("Trainee", { exact: true }).fill(trainee);
   await page.getByRole("button", { name: /^An etcd member is down/ }).click();
-  await picture(page, "course");
+  await screenshot(page, "course");
   await page.getByRole("button", { name: "Start this drill" }).click();
   await focusTerminal(page);
 
@@ -36,7 +36,7 @@ test("a trainee plays a course drill and appears in the overview", async ({ open
   await page.keyboard.press("Tab");
   await screen(page).getByText("$ promql").waitFor();
   await enter(page, `'up{job="etcd"} == 0'`, "=> 0");
-  await picture(page, "course-paged");
+  await screenshot(page, "course-paged");
   const node = /instance="(etcd-\d)/.exec(await screen(page).innerText())?.[1] ?? "";
 
   await enter(
@@ -49,13 +49,13 @@ test("a trainee plays a course drill and appears in the overview", async ({ open
   await page.getByText("Time to resolve").waitFor();
   await page.getByRole("list", { name: "Your commands" }).getByText("promql").waitFor();
   await page.getByRole("list", { name: "Reference responder" }).getByText("claim").waitFor();
-  await picture(page, "course-score");
+  await screenshot(page, "course-score");
 
   await page.getByRole("link", { name: "Back to the course" }).click();
   await page.getByText(/^1 of \d+ drills passed/).waitFor();
   await page.getByRole("tab", { name: "All trainees" }).click();
   await page.getByRole("rowheader", { name: trainee }).waitFor();
-  await picture(page, "course-trainees");
+  await screenshot(page, "course-trainees");
 });
 
 soakTest("a surprise drill is anonymous, and its terminal has the usual keys", async ({ open }) => {
@@ -81,9 +81,9 @@ soakTest("a surprise drill is anonymous, and its terminal has the usual keys", a
 
 soakTest("the course page is accessible and fits a phone", async ({ open }) => {
   const page = await open("/course", { theme: "dark" });
-  await drawn(page);
-  expect(await barriers(page)).toEqual([]);
+  await waitForView(page);
+  expect(await a11yViolations(page)).toEqual([]);
   await page.setViewportSize({ width: 390, height: 800 });
-  await picture(page, "course-phone");
+  await screenshot(page, "course-phone");
   expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(390);
 });

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect } from "vitest";
-import { barriers, drawn, picture, SOAK, soakTest, test } from "./browser";
-import { ask, type Made, runTo } from "./server";
+import { a11yViolations, waitForView, screenshot, SOAK, soakTest, test } from "./browser";
+import { callApi, type CreatedSandbox, runTo } from "./server";
 
 const SCENARIO = `
 name: dashboards
@@ -61,10 +61,14 @@ const DASHBOARD = {
   ],
 };
 
-let drill: Made;
+let drill: CreatedSandbox;
 
 beforeAll(async () => {
-  drill = await ask<Made>("/api/sandboxes", "", { scenario: SCENARIO, speed: 0, drill: true });
+  drill = await callApi<CreatedSandbox>("/api/sandboxes", "", {
+    scenario: SCENARIO,
+    speed: 0,
+    drill: true,
+  });
   await runTo(drill, 120);
 });
 
@@ -78,7 +82,7 @@ async function upload(page: Page): Promise<void> {
     .getByLabel("Dashboard file")
     .setInputFiles({ name: "members.json", mimeType: "application/json", buffer });
   await box(page, "Members up").waitFor();
-  await drawn(page);
+  await waitForView(page);
 }
 
 test("a trainee opens a dashboard that follows variables and the time cursor", async ({ open }) => {
@@ -97,11 +101,11 @@ test("a trainee opens a dashboard that follows variables and the time cursor", a
   await box(page, "History").getByRole("img").hover();
   expect(await page.getByRole("tooltip").innerText()).toMatch(/^\d:\d\d\s+etcd-0:2379\s+1/);
   await page.mouse.move(0, 0);
-  await picture(page, "dashboards-own");
+  await screenshot(page, "dashboards-own");
   if (SOAK) {
-    expect(await barriers(page)).toEqual([]);
+    expect(await a11yViolations(page)).toEqual([]);
     await page.emulateMedia({ colorScheme: "dark" });
-    expect(await barriers(page, "color-contrast")).toEqual([]);
+    expect(await a11yViolations(page, "color-contrast")).toEqual([]);
   }
 
   await page.getByRole("combobox", { name: "instance" }).click();
@@ -146,7 +150,7 @@ soakTest("pasted JSON is checked, and a dropped dashboard can be removed", async
   await box(page, "Members up").waitFor();
   await page.getByRole("button", { name: "Remove" }).click();
   await page.reload();
-  await drawn(page);
+  await waitForView(page);
 
   expect(await page.getByRole("option", { name: "Members" }).count()).toBe(0);
 });
@@ -154,7 +158,7 @@ soakTest("pasted JSON is checked, and a dropped dashboard can be removed", async
 soakTest(
   "every panel of the built-in dashboards is supported and has valid queries",
   async ({ open }) => {
-    const { dashboards } = await ask<{ dashboards: { name: string }[] }>(
+    const { dashboards } = await callApi<{ dashboards: { name: string }[] }>(
       `/api/sandboxes/${drill.id}/grafana-dashboards`,
       drill.tokens.onCall,
     );
@@ -163,7 +167,7 @@ soakTest(
       const page = await open(`${path()}?dashboard=${name}`, { token: drill.tokens.onCall });
       await page.setViewportSize({ width: 1280, height: 5000 });
       await page.getByRole("article").first().waitFor();
-      await drawn(page);
+      await waitForView(page);
       expect(await page.locator("main").innerText()).not.toMatch(
         /not supported|Cannot show|invalid parameter/,
       );

@@ -1,11 +1,11 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect } from "vitest";
-import { picture, soakTest, test } from "./browser";
+import { screenshot, soakTest, test } from "./browser";
 
-test("a scenario is written, understood and started", async ({ open }) => {
+test("a scenario is previewed and started", async ({ open }) => {
   const page = await open("/editor");
   await page.getByText("Preview").waitFor();
-  await picture(page, "editor-light");
+  await screenshot(page, "editor-light");
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id }) => id)).toEqual([]);
 
@@ -15,7 +15,7 @@ test("a scenario is written, understood and started", async ({ open }) => {
   expect(await page.title()).toContain("my-scenario");
 });
 
-soakTest("mistakes are explained where they are", async ({ open }) => {
+soakTest("errors are shown in the editor", async ({ open }) => {
   const page = await open("/editor", { theme: "dark" });
   await page.getByText("Preview").waitFor();
 
@@ -24,13 +24,13 @@ soakTest("mistakes are explained where they are", async ({ open }) => {
   await page.keyboard.type("dura");
   await page.keyboard.press("Control+Space");
   await page.getByText("Run length in virtual time.").waitFor();
-  await page.waitForTimeout(100); // the editor takes what comes at once for typing
+  await page.waitForTimeout(100); // the editor ignores Enter just after the completion list opens
   await page.keyboard.press("Enter");
   await page.keyboard.type("long\n");
 
   await page.getByText("must be a duration").first().waitFor();
   expect(await page.getByRole("button", { name: "Start" }).isDisabled()).toBe(true);
-  await picture(page, "editor-mistake-dark");
+  await screenshot(page, "editor-mistake-dark");
 });
 
 soakTest("a fault command is completed across spaces", async ({ open }) => {
@@ -45,13 +45,13 @@ soakTest("a fault command is completed across spaces", async ({ open }) => {
   await page.keyboard.type("chaos node pa");
   const option = page.getByRole("option", { name: "chaos node pause" });
   await option.waitFor();
-  await picture(page, "editor-completion");
+  await screenshot(page, "editor-completion");
   await option.click();
 
   expect(await editor.innerText()).toMatch(/fault: chaos node pause\b/);
 });
 
-soakTest("a shipped scenario is a beginning", async ({ open }) => {
+soakTest("a built-in scenario opens as a template", async ({ open }) => {
   const page = await open("/editor?from=incidents%2Fgithub-2018");
 
   await page.getByText("github-2018", { exact: true }).waitFor();

@@ -1,14 +1,14 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import type { Answer, Schema } from "../src/api/client";
-import { barriers, drawn, picture, soakTest, test } from "./browser";
-import { ask, type Made, sandboxAt, SERVER } from "./server";
+import type { ApiResponse, Schema } from "../src/api/client";
+import { a11yViolations, waitForView, screenshot, soakTest, test } from "./browser";
+import { callApi, type CreatedSandbox, sandboxAt, SERVER } from "./server";
 
 test("the home page shows four jobs and the sandboxes, and links to all scenarios", async ({
   open,
 }) => {
   const { id } = await sandboxAt("message-loss", 0);
-  const { scenarios } = await ask<Answer<"/api/scenarios">>("/api/scenarios");
+  const { scenarios } = await callApi<ApiResponse<"/api/scenarios">>("/api/scenarios");
   const page = await open("/");
   await page.locator(`a[href*="${id}"]`).waitFor();
 
@@ -28,7 +28,7 @@ test("the home page shows four jobs and the sandboxes, and links to all scenario
 soakTest(
   "the API reference lists every operation, with its tokens and responses",
   async ({ open }) => {
-    const { paths } = await ask<{ paths: Record<string, object> }>("/openapi.json");
+    const { paths } = await callApi<{ paths: Record<string, object> }>("/openapi.json");
     const methods = Object.values(paths).flatMap((path) => Object.keys(path));
     const page = await open("/docs");
 
@@ -77,7 +77,7 @@ soakTest("the example request and every link work", async ({ open }) => {
   const [, url, body = ""] = /^curl (\S+).*-d '(.*)'$/s.exec(command) ?? [];
 
   expect(url).toBe(`${SERVER}/api/sandboxes`);
-  const { id } = await ask<Made>("/api/sandboxes", "", JSON.parse(body));
+  const { id } = await callApi<CreatedSandbox>("/api/sandboxes", "", JSON.parse(body));
   expect((await fetch(`${SERVER}/api/sandboxes/${id}`, { method: "DELETE" })).ok).toBe(true);
   for (const link of await page.getByRole("region").getByRole("link").all()) {
     const href = (await link.getAttribute("href")) ?? "";
@@ -106,20 +106,20 @@ soakTest("a sweep link from an earlier release keeps its scenario", async ({ ope
 
 soakTest("the home page is accessible in both themes and fits a phone", async ({ open }) => {
   const page = await open("/");
-  await drawn(page);
-  await picture(page, "home-light");
-  expect(await barriers(page)).toEqual([]);
+  await waitForView(page);
+  await screenshot(page, "home-light");
+  expect(await a11yViolations(page)).toEqual([]);
   await page.emulateMedia({ colorScheme: "dark" });
-  await picture(page, "home-dark");
-  expect(await barriers(page, "color-contrast")).toEqual([]);
+  await screenshot(page, "home-dark");
+  expect(await a11yViolations(page, "color-contrast")).toEqual([]);
 
   await page.setViewportSize({ width: 390, height: 800 });
-  await picture(page, "home-phone");
+  await screenshot(page, "home-phone");
   expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
 /** Waits for a sandbox view to open and returns the sandbox's state. */
 async function opened(page: Page, view: string): Promise<Schema<"Sandbox">> {
   await page.waitForURL(`**/sandboxes/*/${view}`);
-  return ask(`/api/sandboxes/${/sandboxes\/(\w+)/.exec(page.url())?.[1] ?? ""}`);
+  return callApi(`/api/sandboxes/${/sandboxes\/(\w+)/.exec(page.url())?.[1] ?? ""}`);
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers, drawn, picture, SOAK, soakTest, test } from "./browser";
+import { a11yViolations, waitForView, screenshot, SOAK, soakTest, test } from "./browser";
 
 const postmortem = (fault: string) => `# Config store outage
 
@@ -34,7 +34,7 @@ async function importPostmortem(page: Page, fault: string): Promise<void> {
     .getByText(/^pasted:5:/)
     .first()
     .waitFor();
-  await picture(page, "incidents-import");
+  await screenshot(page, "incidents-import");
   await page.getByLabel("Date (--date)").fill("2024-03-05");
   await page.getByLabel("Time zone (--zone)").fill("Europe/Paris");
   await page.getByRole("button", { name: "Import" }).click();
@@ -47,7 +47,7 @@ async function importPostmortem(page: Page, fault: string): Promise<void> {
   await command.fill("chaos node restrt --nodes etcd-1");
   await command.press("Enter");
   await page.getByRole("alert").getByText("restrt").waitFor();
-  await picture(page, "incidents-command");
+  await screenshot(page, "incidents-command");
   await command.fill("end");
   await page.getByRole("option", { name: "end row-1" }).click();
   await page.getByRole("button", { name: "Save" }).click();
@@ -60,11 +60,11 @@ soakTest("a pasted postmortem becomes a scored drill", async ({ open }) => {
   await importPostmortem(page, "crashes");
   await page.getByRole("cell", { name: "<img src=x onerror=alert(1)>" }).waitFor();
   await page.getByRole("img", { name: "Chart of Availability of writes" }).hover();
-  await picture(page, "incidents-replay");
+  await screenshot(page, "incidents-replay");
 
   await page.getByRole("button", { name: "Make this a drill" }).click();
   await screen(page).getByText("oncall@skew").first().waitFor();
-  await picture(page, "incidents-drill");
+  await screenshot(page, "incidents-drill");
   await page.getByRole("button", { name: "Skip ahead" }).click();
   await screen(page).getByText("] PAGE ").first().waitFor();
   await page.locator(".xterm-helper-textarea").focus();
@@ -77,7 +77,7 @@ soakTest("a pasted postmortem becomes a scored drill", async ({ open }) => {
   await page.getByText("Time to resolve").waitFor();
   await page.getByText("gold").first().waitFor();
   await page.getByText(/^The real incident/).waitFor();
-  await picture(page, "incidents-score");
+  await screenshot(page, "incidents-score");
 });
 
 test("an incident answers both questions, is exported and is deleted", async ({ open }) => {
@@ -94,9 +94,9 @@ test("an incident answers both questions, is exported and is deleted", async ({ 
   await page.getByRole("button", { name: "Compare" }).click();
   await page.getByRole("row", { name: /^degraded-time .* better$/ }).waitFor();
   await page.getByText("Both outcomes", { exact: true }).scrollIntoViewIfNeeded();
-  await picture(page, "incidents-what-if");
+  await screenshot(page, "incidents-what-if");
   if (SOAK) {
-    expect(await barriers(page)).toEqual([]);
+    expect(await a11yViolations(page)).toEqual([]);
   }
 
   await page.getByRole("tab", { name: /^Would these rules/ }).click();
@@ -104,7 +104,7 @@ test("an incident answers both questions, is exported and is deleted", async ({ 
   await page.getByRole("button", { name: "Check the rules" }).click();
   await page.getByRole("heading", { name: /sooner than the recorded first page/ }).waitFor();
   await page.getByRole("row", { name: /^KafkaLag Cannot be exercised/ }).scrollIntoViewIfNeeded();
-  await picture(page, "incidents-rules");
+  await screenshot(page, "incidents-rules");
 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export report" }).click();
@@ -135,13 +135,13 @@ soakTest("dropped files are merged, and recorded samples are charted", async ({ 
 
   await page.getByLabel("Timeline", { exact: true }).dispatchEvent("drop", { dataTransfer });
   await page.getByLabel("Type of up.json").waitFor();
-  await picture(page, "incidents-files");
+  await screenshot(page, "incidents-files");
   await page.getByRole("button", { name: "Import" }).click();
 
   const chart = page.getByRole("img", { name: /^Chart of up\{/ });
   await chart.waitFor();
   expect(await chart.locator("path").count()).toBe(2);
-  await picture(page, "incidents-recorded");
+  await screenshot(page, "incidents-recorded");
 });
 
 soakTest("the faults in a real dump are changed and fitted", async ({ open }) => {
@@ -160,18 +160,18 @@ soakTest("the faults in a real dump are changed and fitted", async ({ open }) =>
 
   await page.getByText(/^Fitted in \d+ runs/).waitFor();
   await page.getByRole("img", { name: "Chart of etcd-1: up" }).waitFor();
-  await picture(page, "incidents-fit");
+  await screenshot(page, "incidents-fit");
 });
 
 soakTest("built-in incidents open, are accessible and fit a phone", async ({ open }) => {
   const page = await open("/incidents", { theme: "dark" });
-  await drawn(page);
-  expect(await barriers(page)).toEqual([]);
+  await waitForView(page);
+  expect(await a11yViolations(page)).toEqual([]);
   await page.getByRole("link", { name: /^GitHub/ }).click();
   await page.getByRole("img", { name: "Chart of Writable MySQL servers" }).scrollIntoViewIfNeeded();
-  await picture(page, "incidents-built-in");
-  expect(await barriers(page)).toEqual([]);
+  await screenshot(page, "incidents-built-in");
+  expect(await a11yViolations(page)).toEqual([]);
   await page.setViewportSize({ width: 390, height: 800 });
-  await picture(page, "incidents-phone");
+  await screenshot(page, "incidents-phone");
   expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(390);
 });

@@ -1,10 +1,10 @@
 import type { Page, Request } from "playwright-core";
 import { expect } from "vitest";
 import type { Schema } from "../src/api/client";
-import { barriers, picture, soakTest, test, TIMEOUT_MILLIS } from "./browser";
-import { ask, type Made, sandboxAt, SERVER } from "./server";
+import { a11yViolations, screenshot, soakTest, test, TIMEOUT_MILLIS } from "./browser";
+import { callApi, type CreatedSandbox, sandboxAt, SERVER } from "./server";
 
-const MOST_SCRIPT = 600_000;
+const MAX_SCRIPT_BYTES = 600_000;
 
 soakTest("one click starts the first scenario", async ({ open }) => {
   const page = await open("/scenarios");
@@ -13,11 +13,11 @@ soakTest("one click starts the first scenario", async ({ open }) => {
   await page.getByRole("navigation", { name: "Views" }).waitFor();
 
   const id = idOf(page);
-  const running = await ask<{ sandboxes: Schema<"Sandbox">[] }>("/api/sandboxes");
+  const running = await callApi<{ sandboxes: Schema<"Sandbox">[] }>("/api/sandboxes");
   expect(running.sandboxes.map((each) => each.id)).toContain(id);
 });
 
-soakTest("a search finds what a scenario is about", async ({ open }) => {
+soakTest("the search filters scenarios by keyword", async ({ open }) => {
   const page = await open("/scenarios");
   await page.getByRole("button", { name: "Start truth-crisis" }).waitFor();
 
@@ -28,7 +28,7 @@ soakTest("a search finds what a scenario is about", async ({ open }) => {
   expect(await page.getByRole("button", { name: "Start incidents/github-2018" }).count()).toBe(1);
 });
 
-test("little has to be loaded first", async ({ browser }) => {
+test("the initial script download is small", async ({ browser }) => {
   const page = await browser.newPage();
   page.setDefaultTimeout(TIMEOUT_MILLIS);
   const scripts: Request[] = [];
@@ -43,11 +43,11 @@ test("little has to be loaded first", async ({ browser }) => {
   const sizes = await Promise.all(scripts.map((script) => script.sizes()));
   const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);
   expect(bytes).toBeGreaterThan(50_000);
-  expect(bytes).toBeLessThan(MOST_SCRIPT);
+  expect(bytes).toBeLessThan(MAX_SCRIPT_BYTES);
   await page.close();
 });
 
-soakTest("what cannot be is refused beside its field", async ({ open }) => {
+soakTest("invalid input is reported next to its field", async ({ open }) => {
   const page = await open("/scenarios");
 
   await page.getByLabel("Speed").fill("0");
@@ -61,13 +61,13 @@ soakTest("what cannot be is refused beside its field", async ({ open }) => {
   expect(new URL(page.url()).pathname).toBe("/scenarios");
 });
 
-soakTest("sandboxes say where they stand, and as whom one sees them", async ({ open }) => {
+soakTest("the sandbox list shows each state and role", async ({ open }) => {
   const running = await sandboxAt("message-loss", 60);
   const over = await sandboxAt("message-loss", 180);
   const drill = await sandboxAt("truth-crisis", 5, true);
   const page = await open("/scenarios");
-  const line = (made: Made) =>
-    page.getByRole("listitem").filter({ has: page.locator(`a[href*="${made.id}"]`) });
+  const line = (created: CreatedSandbox) =>
+    page.getByRole("listitem").filter({ has: page.locator(`a[href*="${created.id}"]`) });
 
   await line(running).getByText("1:00, paused").waitFor();
   await line(over).getByText("ended at 3:00").waitFor();
@@ -77,11 +77,13 @@ soakTest("sandboxes say where they stand, and as whom one sees them", async ({ o
   expect(await line(drill).innerText()).not.toContain("truth-crisis");
 });
 
-test("a recording that was downloaded is opened again", async ({ open }) => {
-  const made = await sandboxAt("incidents/github-2018", 60);
+test("a downloaded recording can be replayed", async ({ open }) => {
+  const created = await sandboxAt("incidents/github-2018", 60);
   const page = await open("/scenarios");
 
-  await page.getByRole("button", { name: `Actions for incidents/github-2018 ${made.id}` }).click();
+  await page
+    .getByRole("button", { name: `Actions for incidents/github-2018 ${created.id}` })
+    .click();
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("menuitem", { name: "Download recording" }).click(),
@@ -91,13 +93,13 @@ test("a recording that was downloaded is opened again", async ({ open }) => {
 
   const id = idOf(page);
   await expect.poll(() => sandbox(id)).toMatchObject({ state: "paused" });
-  const again = await sandbox(id);
-  const before = await sandbox(made.id);
-  expect(id).not.toBe(made.id);
-  expect([again.virtualSeconds, again.traceHash]).toEqual([60, before.traceHash]);
+  const replayed = await sandbox(id);
+  const before = await sandbox(created.id);
+  expect(id).not.toBe(created.id);
+  expect([replayed.virtualSeconds, replayed.traceHash]).toEqual([60, before.traceHash]);
 });
 
-soakTest("a file that is no recording is refused in words", async ({ open }) => {
+soakTest("a file that is not a recording is rejected with a message", async ({ open }) => {
   const page = await open("/scenarios");
 
   await page.locator("#running input[type=file]").setInputFiles("package.json");
@@ -105,7 +107,7 @@ soakTest("a file that is no recording is refused in words", async ({ open }) => 
   await page.getByRole("alert").getByText("not a Skew recording").waitFor();
 });
 
-soakTest("a sandbox is deleted after a question", async ({ open }) => {
+soakTest("a sandbox is deleted after confirmation", async ({ open }) => {
   const { id } = await sandboxAt("message-loss", 0);
   const page = await open("/scenarios");
   const more = page.getByRole("button", { name: `Actions for message-loss ${id}` });
@@ -120,17 +122,17 @@ soakTest("a sandbox is deleted after a question", async ({ open }) => {
   await page.getByRole("button", { name: "Delete", exact: true }).click();
   await more.waitFor({ state: "detached" });
 
-  const { sandboxes } = await ask<{ sandboxes: Schema<"Sandbox">[] }>("/api/sandboxes");
+  const { sandboxes } = await callApi<{ sandboxes: Schema<"Sandbox">[] }>("/api/sandboxes");
   expect(sandboxes.map((each) => each.id)).not.toContain(id);
 });
 
-test("a sweep finds the seed that breaks a promise, and a click has it again", async ({ open }) => {
-  const made = await ask<{ id: string }>("/api/sweeps", "", {
-    scenario: await forgetfulVoters(),
+test("a sweep finds a failing seed, which one click reproduces", async ({ open }) => {
+  const created = await callApi<{ id: string }>("/api/sweeps", "", {
+    scenario: await unsafeVotesScenario(),
     firstSeed: 2,
     lastSeed: 4,
   });
-  const page = await open(`/?sweep=${made.id}`);
+  const page = await open(`/?sweep=${created.id}`);
   await page.getByText("1 seed failed, 2 seeds passed.").waitFor();
   await page.reload();
   await page.getByText("one-leader-per-term").waitFor();
@@ -142,7 +144,7 @@ test("a sweep finds the seed that breaks a promise, and a click has it again", a
   await expect.poll(() => sandbox(id)).toMatchObject({ state: "over", seed: 3 });
 });
 
-soakTest("a sweep is begun, and stopped", async ({ open }) => {
+soakTest("a sweep can be started and stopped", async ({ open }) => {
   const page = await open("/scenarios");
 
   await page.getByRole("link", { name: "Seed sweep" }).click();
@@ -158,7 +160,7 @@ soakTest("a sweep is begun, and stopped", async ({ open }) => {
   await page.getByText(/stopped with \d+ seeds remaining/).waitFor();
 });
 
-test("own alert rules watch what is started", async ({ open }) => {
+test("uploaded alert rules apply to a new sandbox", async ({ open }) => {
   const rules = "groups: [{ name: mine, rules: [{ alert: AlwaysThere, expr: vector(1) }] }]";
   const page = await open("/scenarios");
 
@@ -174,7 +176,7 @@ test("own alert rules watch what is started", async ({ open }) => {
   await page.getByText("AlwaysThere").first().waitFor();
 });
 
-soakTest("rules that cannot be read are refused in sight", async ({ open }) => {
+soakTest("the error for invalid rules is in the viewport", async ({ open }) => {
   const page = await open("/scenarios");
 
   await page
@@ -183,17 +185,17 @@ soakTest("rules that cannot be read are refused in sight", async ({ open }) => {
   await page.getByRole("button", { name: "mine.yaml" }).waitFor();
   await page.getByRole("button", { name: "Start unsafe/votes-not-persisted" }).click();
 
-  const refusal = page.getByText("invalid rules");
-  await refusal.waitFor();
-  const box = await refusal.boundingBox();
+  const error = page.getByText("invalid rules");
+  await error.waitFor();
+  const box = await error.boundingBox();
   expect(box?.y).toBeGreaterThan(0);
   expect(box?.y).toBeLessThan(800);
 });
 
-soakTest("everybody can read it, in both themes and on a phone", async ({ open }) => {
+soakTest("the catalog is accessible in both themes and fits a phone", async ({ open }) => {
   await sandboxAt("message-loss", 5);
-  const { id } = await ask<{ id: string }>("/api/sweeps", "", {
-    scenario: await forgetfulVoters(),
+  const { id } = await callApi<{ id: string }>("/api/sweeps", "", {
+    scenario: await unsafeVotesScenario(),
     firstSeed: 3,
     lastSeed: 3,
   });
@@ -207,29 +209,29 @@ soakTest("everybody can read it, in both themes and on a phone", async ({ open }
   await page.getByRole("menuitem", { name: "Delete…" }).click();
   await page.getByText("for all users?").waitFor();
 
-  await picture(page, "library-light");
-  expect(await barriers(page)).toEqual([]);
+  await screenshot(page, "library-light");
+  expect(await a11yViolations(page)).toEqual([]);
   await page.emulateMedia({ colorScheme: "dark" });
-  await picture(page, "library-dark");
-  expect(await barriers(page, "color-contrast")).toEqual([]);
+  await screenshot(page, "library-dark");
+  expect(await a11yViolations(page, "color-contrast")).toEqual([]);
 
   await page.setViewportSize({ width: 390, height: 800 });
-  await picture(page, "library-phone");
+  await screenshot(page, "library-phone");
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
-/** A scenario in which some seeds elect two leaders, and which does not expect that. */
-async function forgetfulVoters(): Promise<string> {
+/** A scenario in which some seeds elect two leaders, without its expectations. */
+async function unsafeVotesScenario(): Promise<string> {
   const response = await fetch(`${SERVER}/api/scenarios/unsafe%2Fvotes-not-persisted`);
   const text = await response.text();
   return text.slice(0, text.indexOf("\nexpect:") + 1);
 }
 
 async function sandbox(id: string): Promise<Schema<"Sandbox">> {
-  return ask(`/api/sandboxes/${id}`);
+  return callApi(`/api/sandboxes/${id}`);
 }
 
-/** Of the sandbox that a page shows. */
+/** The ID of the open sandbox. */
 function idOf(page: Page): string {
   return /sandboxes\/(\w+)/.exec(page.url())?.[1] ?? "";
 }

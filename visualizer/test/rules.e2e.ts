@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import type { Answer, Schema } from "../src/api/client";
-import { barriers, type Open, picture, SOAK, soakTest, test } from "./browser";
-import { ask } from "./server";
+import type { ApiResponse, Schema } from "../src/api/client";
+import { a11yViolations, type Open, screenshot, SOAK, soakTest, test } from "./browser";
+import { callApi } from "./server";
 
-/** Sees members that are down, and none that is cut off. */
+/** Detects members that are down, but not partitioned ones. */
 const UP_ONLY = `groups:
 - name: users
   interval: 15s
@@ -12,7 +12,7 @@ const UP_ONLY = `groups:
   - { alert: UsersServedBadly, expr: 'count(up{job="etcd"} == 0) > 0', labels: { severity: page } }
 `;
 
-test("rules are judged, and what they missed can be looked at", async ({ open }) => {
+test("rules are evaluated, and a missed fault can be reproduced", async ({ open }) => {
   const page = await open("/rules");
   await page.getByLabel("Built-in rules").selectOption("as-printed.yml");
   await choose(page, "time-jump");
@@ -23,8 +23,8 @@ test("rules are judged, and what they missed can be looked at", async ({ open })
   await page.getByText("Recall and time to detect").waitFor();
 
   const id = idIn(page, "tuning");
-  const told = await ask<Answer<"/api/tunings/{tuning}">>(`/api/tunings/${id}`);
-  const clocks = told.result?.all.faults["clock-skew"];
+  const job = await callApi<ApiResponse<"/api/tunings/{tuning}">>(`/api/tunings/${id}`);
+  const clocks = job.result?.all.faults["clock-skew"];
   const line = page
     .getByRole("region", { name: "Faults", exact: true })
     .getByRole("row")
@@ -33,22 +33,22 @@ test("rules are judged, and what they missed can be looked at", async ({ open })
   expect(clocks?.of).toBe(2);
   expect(await line.innerText()).toContain(`${clocks?.found ?? ""} of 2`);
   const result = page.getByRole("region", { name: "Results" });
-  for (const rule of told.result?.rules ?? []) {
+  for (const rule of job.result?.rules ?? []) {
     await result.getByText(rule.name, { exact: true }).filter({ visible: true }).first().waitFor();
   }
-  await everybodyCanUse(page, open, "judged");
+  await checkAccessibility(page, open, "judged");
 
   await page.reload();
   await page.getByRole("button", { name: "Reproduce seed 1, clock-skew" }).click();
   await page.getByRole("navigation", { name: "Views" }).waitFor();
 
   const sandbox = /sandboxes\/(\w+)\/alerts/.exec(page.url())?.[1] ?? "";
-  const run = await ask<Schema<"Sandbox">>(`/api/sandboxes/${sandbox}`);
+  const run = await callApi<Schema<"Sandbox">>(`/api/sandboxes/${sandbox}`);
   expect(run).toMatchObject({ scenario: "time-jump", seed: 1 });
   await page.getByText("14 rules").waitFor();
 });
 
-test("blind spots of somebody's own rules are found", async ({ open }) => {
+test("a search finds blind spots in uploaded rules", async ({ open }) => {
   const page = await open("/rules");
   const file = page.getByLabel("Alert rule files");
   await file.setInputFiles({
@@ -64,17 +64,19 @@ test("blind spots of somebody's own rules are found", async ({ open }) => {
   await page.getByText("1 blind spot").waitFor();
   await page.getByRole("button", { name: "Stop" }).waitFor({ state: "detached" });
 
-  const told = await ask<Answer<"/api/searches/{search}">>(`/api/searches/${idIn(page, "search")}`);
-  const find = told.result?.findings[0];
-  expect(told.order.rules).toEqual([{ name: "my.yml", text: UP_ONLY }]);
-  await page.getByRole("heading", { name: find?.kinds.join(" and ") ?? "?" }).waitFor();
-  await everybodyCanUse(page, open, "searched");
+  const job = await callApi<ApiResponse<"/api/searches/{search}">>(
+    `/api/searches/${idIn(page, "search")}`,
+  );
+  const finding = job.result?.findings[0];
+  expect(job.order.rules).toEqual([{ name: "my.yml", text: UP_ONLY }]);
+  await page.getByRole("heading", { name: finding?.kinds.join(" and ") ?? "?" }).waitFor();
+  await checkAccessibility(page, open, "searched");
 
   await page.getByRole("button", { name: "Open in editor" }).click();
-  await page.getByText(find?.scenario.split("\n")[0] ?? "?").waitFor();
+  await page.getByText(finding?.scenario.split("\n")[0] ?? "?").waitFor();
 });
 
-soakTest("mistakes in rules are shown where they are", async ({ open }) => {
+soakTest("errors in rules are marked in the editor", async ({ open }) => {
   const page = await open("/rules");
   await page.getByLabel("Alert rule files").setInputFiles({
     name: "my.yml",
@@ -89,7 +91,7 @@ soakTest("mistakes in rules are shown where they are", async ({ open }) => {
   await page.locator(".cm-lintRange-error").waitFor();
 });
 
-soakTest("own files are evaluated under the proposed profile", async ({ open }) => {
+soakTest("uploaded files are evaluated under the proposed profile", async ({ open }) => {
   const page = await open("/rules");
   await page
     .getByLabel("Alert rule files")
@@ -125,13 +127,15 @@ soakTest("own files are evaluated under the proposed profile", async ({ open }) 
   await page.getByRole("row", { name: /missed-scrape.*UsersServedBadly: 3/ }).waitFor();
   expect(await page.getByLabel("Monitoring profile").inputValue()).toBe("kube-prometheus");
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("hunter2");
-  await everybodyCanUse(page, open, "matrix");
+  await checkAccessibility(page, open, "matrix");
 
   await page.getByRole("button", { name: /Reproduce seed \d, missed-scrape/ }).click();
   await page.waitForURL(/sandboxes/);
   const alerts = `/api${new URL(page.url()).pathname}`;
   await expect
-    .poll(async () => (await ask<Answer<"/api/sandboxes/{id}/alerts">>(alerts)).alerts.length)
+    .poll(
+      async () => (await callApi<ApiResponse<"/api/sandboxes/{id}/alerts">>(alerts)).alerts.length,
+    )
     .toBe(1);
 });
 
@@ -149,7 +153,7 @@ soakTest("a result stored by an earlier version is shown and reproduced", async 
   await page.getByText("StoredRule").first().waitFor();
 });
 
-soakTest("a result that is gone says so", async ({ open }) => {
+soakTest("an expired result shows the retention period", async ({ open }) => {
   const page = await open("/rules?tuning=00000000");
 
   await page.getByText("Results are retained for 90 days").waitFor();
@@ -173,20 +177,20 @@ function idIn(page: Page, kind: string): string {
   return new URL(page.url()).searchParams.get(kind) ?? "";
 }
 
-/** In light and dark, and on a phone. Only in a soak run. */
-async function everybodyCanUse(page: Page, open: Open, name: string): Promise<void> {
+/** Checks accessibility in both themes and the phone layout. Only in a soak run. */
+async function checkAccessibility(page: Page, open: Open, name: string): Promise<void> {
   if (!SOAK) {
     return;
   }
-  await picture(page, `rules-${name}-light`);
-  expect(await barriers(page)).toEqual([]);
+  await screenshot(page, `rules-${name}-light`);
+  expect(await a11yViolations(page)).toEqual([]);
   await page.emulateMedia({ colorScheme: "dark" });
-  await picture(page, `rules-${name}-dark`);
-  expect(await barriers(page, "color-contrast")).toEqual([]);
+  await screenshot(page, `rules-${name}-dark`);
+  expect(await a11yViolations(page, "color-contrast")).toEqual([]);
 
   const { pathname, search } = new URL(page.url());
   const phone = await open(pathname + search, { width: 390 });
   await phone.locator("main h2").nth(2).waitFor();
-  await picture(phone, `rules-${name}-phone`);
+  await screenshot(phone, `rules-${name}-phone`);
   expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 }

@@ -1,4 +1,4 @@
-// Tries the page in a browser: `npm run look`, beside the server that SKEW_SERVER names.
+// Runs the browser tests (`npm run look`) against the server at SKEW_SERVER.
 import { startVitest } from "vitest/node";
 import { findChromium } from "./chromium.mjs";
 

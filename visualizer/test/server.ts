@@ -2,8 +2,8 @@ import type { Schema } from "../src/api/client";
 
 export const SERVER = process.env["SKEW_SERVER"] ?? "http://127.0.0.1:8321";
 
-/** What the server says, asked without the page. */
-export async function ask<Body>(path: string, token = "", body?: unknown): Promise<Body> {
+/** Calls the HTTP API directly. */
+export async function callApi<Body>(path: string, token = "", body?: unknown): Promise<Body> {
   const response = await fetch(SERVER + path, {
     method: body === undefined ? "GET" : "POST",
     headers: token === "" ? {} : { Authorization: `Bearer ${token}` },
@@ -15,22 +15,31 @@ export async function ask<Body>(path: string, token = "", body?: unknown): Promi
   return (await response.json()) as Body;
 }
 
-export type Made = Schema<"Founded">;
+export type CreatedSandbox = Schema<"Founded">;
 
-/** Makes a sandbox that stands still at an instant. */
-export async function sandboxAt(scenario: string, seconds: number, drill = false): Promise<Made> {
-  const made = await ask<Made>("/api/sandboxes", "", { scenario, seed: 42, speed: 0, drill });
-  await runTo(made, seconds);
-  return made;
+/** Creates a sandbox that is paused at a time. */
+export async function sandboxAt(
+  scenario: string,
+  seconds: number,
+  drill = false,
+): Promise<CreatedSandbox> {
+  const created = await callApi<CreatedSandbox>("/api/sandboxes", "", {
+    scenario,
+    seed: 42,
+    speed: 0,
+    drill,
+  });
+  await runTo(created, seconds);
+  return created;
 }
 
-/** Has a sandbox live on, as fast as it can, and stand still at an instant. */
-export async function runTo(made: Made, seconds: number): Promise<void> {
-  const path = `/api/sandboxes/${made.id}`;
-  const order = { action: "run-until", until: `${seconds}s` };
-  await ask(`${path}/clock`, made.tokens.trainer, order);
+/** Fast-forwards a sandbox to a time and waits until it gets there. */
+export async function runTo(created: CreatedSandbox, seconds: number): Promise<void> {
+  const path = `/api/sandboxes/${created.id}`;
+  const command = { action: "run-until", until: `${seconds}s` };
+  await callApi(`${path}/clock`, created.tokens.trainer, command);
   for (;;) {
-    const { virtualSeconds } = await ask<Schema<"Sandbox">>(path, made.tokens.trainer);
+    const { virtualSeconds } = await callApi<Schema<"Sandbox">>(path, created.tokens.trainer);
     if (virtualSeconds >= seconds) {
       return;
     }

@@ -1,6 +1,5 @@
-// How soon the page is there, how smoothly it moves, and whether it keeps what it need not:
-// `node test/speed.mjs MINUTES`, beside the server that SKEW_SERVER names. Each line says what was
-// measured, what it came to and what was aimed at, with tabs between them.
+// Measures load time, frame rate and memory growth against the server at SKEW_SERVER: `node
+// test/speed.mjs MINUTES`. Prints the metric, result and target, separated by tabs.
 /* global document, fetch, performance, requestAnimationFrame */
 import process from "node:process";
 import { chromium } from "playwright-core";
@@ -8,7 +7,7 @@ import { findChromium } from "./chromium.mjs";
 
 const SERVER = process.env.SKEW_SERVER ?? "http://127.0.0.1:8321";
 const MINUTES = Number(process.argv[2] ?? 10);
-const group = (stores) => `
+const scenarioWith = (stores) => `
 name: group
 duration: 12h
 topology:
@@ -28,18 +27,21 @@ if (executablePath === undefined) {
 }
 
 const browser = await chromium.launch({ executablePath });
-const made = await found(group(0), 10);
-await firstView("/scenarios", "the catalog");
-await firstView(`/sandboxes/${made.id}/cluster#token=${made.tokens.trainer}`, "a running cluster");
-const page = await open(made);
-say("5 nodes at 10x", await frames(page), "at least 50 frames/s");
-const crowd = await open(await found(group(994), 1));
-say("1,000 nodes at 1x", await frames(crowd), "at least 30 frames/s");
-await crowd.close();
-await memory(page);
+const created = await createSandbox(scenarioWith(0), 10);
+await measureLoad("/scenarios", "the catalog");
+await measureLoad(
+  `/sandboxes/${created.id}/cluster#token=${created.tokens.trainer}`,
+  "a running cluster",
+);
+const page = await open(created);
+report("5 nodes at 10x", await measureFrames(page), "at least 50 frames/s");
+const largePage = await open(await createSandbox(scenarioWith(994), 1));
+report("1,000 nodes at 1x", await measureFrames(largePage), "at least 30 frames/s");
+await largePage.close();
+await measureMemory(page);
 await browser.close();
 
-async function found(scenario, speed) {
+async function createSandbox(scenario, speed) {
   const response = await fetch(`${SERVER}/api/sandboxes`, {
     method: "POST",
     body: JSON.stringify({ scenario, seed: 42, speed }),
@@ -50,18 +52,18 @@ async function found(scenario, speed) {
   return response.json();
 }
 
-/** From the request until the heading and what it stands above are drawn; nothing is cached. */
-async function firstView(path, name) {
+/** Measures the time from the request until the view has rendered, with a cold cache. */
+async function measureLoad(path, name) {
   const millis = [];
   let bytes = 0;
   for (let i = 0; i < 11; i++) {
     const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
     const page = await context.newPage();
-    const began = performance.now();
+    const startMillis = performance.now();
     await page.goto(SERVER + path, { waitUntil: "commit" });
     await page.locator("main h2").first().waitFor();
     await page.waitForFunction(() => document.querySelector("main [aria-busy=true]") === null);
-    millis.push(performance.now() - began);
+    millis.push(performance.now() - startMillis);
     bytes = await page.evaluate(() =>
       performance
         .getEntriesByType("resource")
@@ -71,8 +73,12 @@ async function firstView(path, name) {
     await context.close();
   }
   millis.sort((a, b) => a - b);
-  say(`first load of ${name}, cold cache`, `median ${whole(millis[5])} ms`, "at most 1,500 ms");
-  say(`script for ${name}, compressed`, kilo(bytes), "at most 600 kB");
+  report(
+    `first load of ${name}, cold cache`,
+    `median ${rounded(millis[5])} ms`,
+    "at most 1,500 ms",
+  );
+  report(`script for ${name}, compressed`, kilobytes(bytes), "at most 600 kB");
 }
 
 async function open({ id, tokens }) {
@@ -82,19 +88,19 @@ async function open({ id, tokens }) {
   return page;
 }
 
-async function frames(page) {
+async function measureFrames(page) {
   await page.bringToFront();
   await page.waitForTimeout(5_000);
   const lengths = await page.evaluate(
     () =>
       new Promise((resolve) => {
         const lengths = [];
-        const began = performance.now();
-        let last = began;
+        const startMillis = performance.now();
+        let last = startMillis;
         const next = (now) => {
           lengths.push(now - last);
           last = now;
-          if (now - began < 20_000) {
+          if (now - startMillis < 20_000) {
             requestAnimationFrame(next);
           } else {
             resolve(lengths.slice(1));
@@ -104,36 +110,36 @@ async function frames(page) {
       }),
   );
   const seconds = lengths.reduce((sum, each) => sum + each, 0) / 1_000;
-  const slow = lengths.sort((a, b) => a - b)[Math.floor(lengths.length * 0.99)];
-  return `${(lengths.length / seconds).toFixed(0)} frames/s, p99 ${slow.toFixed(0)} ms`;
+  const p99 = lengths.sort((a, b) => a - b)[Math.floor(lengths.length * 0.99)];
+  return `${(lengths.length / seconds).toFixed(0)} frames/s, p99 ${p99.toFixed(0)} ms`;
 }
 
-/** What is left after collecting garbage, every minute. */
-async function memory(page) {
+/** Measures the heap after garbage collection, once a minute. */
+async function measureMemory(page) {
   await page.bringToFront();
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Performance.enable");
-  const kept = [];
+  const heapSizes = [];
   for (let minute = 0; minute <= MINUTES; minute++) {
     if (minute > 0) {
       await page.waitForTimeout(60_000);
     }
     await devtools.send("HeapProfiler.collectGarbage");
     const { metrics } = await devtools.send("Performance.getMetrics");
-    kept.push(metrics.find((each) => each.name === "JSHeapUsedSize").value);
+    heapSizes.push(metrics.find((each) => each.name === "JSHeapUsedSize").value);
   }
-  const some = kept.filter((_, i) => i % Math.ceil(MINUTES / 6) === 0 || i === MINUTES);
-  say(`memory over ${MINUTES} minutes`, some.map(kilo).join(", "), "no growth");
+  const some = heapSizes.filter((_, i) => i % Math.ceil(MINUTES / 6) === 0 || i === MINUTES);
+  report(`memory over ${MINUTES} minutes`, some.map(kilobytes).join(", "), "no growth");
 }
 
-function kilo(bytes) {
-  return `${whole(bytes / 1_000)} kB`;
+function kilobytes(bytes) {
+  return `${rounded(bytes / 1_000)} kB`;
 }
 
-function whole(number) {
+function rounded(number) {
   return number.toLocaleString("en", { maximumFractionDigits: 0 });
 }
 
-function say(...words) {
-  console.log(words.join("\t"));
+function report(...columns) {
+  console.log(columns.join("\t"));
 }

@@ -1,12 +1,12 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { drawn, picture, soakTest, test } from "./browser";
+import { waitForView, screenshot, soakTest, test } from "./browser";
 import { sandboxAt } from "./server";
 
 soakTest("lanes leave room for the log", async ({ open }) => {
   const { id, tokens } = await sandboxAt("truth-crisis", 300, true);
   const page = await open(`/sandboxes/${id}/timeline`, { token: tokens.trainer });
-  await drawn(page);
+  await waitForView(page);
   const log = page.getByRole("list", { name: "Log lines, newest first" });
   await log.getByRole("listitem").first().waitFor();
 
@@ -28,7 +28,7 @@ test("a branch is compared with the baseline", async ({ open }) => {
   await page.getByText("Branch: with network heal").waitFor();
 });
 
-soakTest("says how far it is with comparing two futures", async ({ open }) => {
+soakTest("a branch comparison shows its progress", async ({ open }) => {
   const { id, tokens } = await sandboxAt("truth-crisis", 20);
   const page = await open(`/sandboxes/${id}/timeline`, { token: tokens.trainer });
 
@@ -36,9 +36,9 @@ soakTest("says how far it is with comparing two futures", async ({ open }) => {
 
   const status = page.getByRole("status").filter({ hasText: "Running the baseline" });
   await status.getByText(/: [1-9]\d* %/).waitFor();
-  await picture(page, "timeline-comparing");
+  await screenshot(page, "timeline-comparing");
   await page.getByText("Branch: with network heal").waitFor();
-  await picture(page, "timeline-compared");
+  await screenshot(page, "timeline-compared");
   expect(await status.count()).toBe(0);
 });
 

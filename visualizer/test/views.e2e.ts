@@ -3,18 +3,18 @@ import { beforeAll, describe, expect } from "vitest";
 import type { Schema } from "../src/api/client";
 import { VIEWS } from "../src/app/views";
 import { quantity } from "../src/base/quantity";
-import { barriers, drawn, picture, SOAK, soakTest, test } from "./browser";
-import { ask, type Made, sandboxAt } from "./server";
+import { a11yViolations, waitForView, screenshot, SOAK, soakTest, test } from "./browser";
+import { callApi, type CreatedSandbox, sandboxAt } from "./server";
 
-/** In the middle of all four faults. */
+/** All four faults are active at this time. */
 const CRISIS_SECONDS = 300;
 
-let crisis: Made;
+let crisis: CreatedSandbox;
 let commands: string[];
 
 beforeAll(async () => {
   crisis = await sandboxAt("truth-crisis", CRISIS_SECONDS, true);
-  const { faults } = await ask<{ faults: { command: string }[] }>(
+  const { faults } = await callApi<{ faults: { command: string }[] }>(
     `/api/sandboxes/${crisis.id}/faults`,
     crisis.tokens.trainer,
   );
@@ -24,19 +24,16 @@ beforeAll(async () => {
 describe.each(VIEWS)("$title", ({ name }) => {
   const path = () => `/sandboxes/${crisis.id}/${name}`;
 
-  soakTest.for(["trainer", "onCall"] as const)(
-    "everybody can read it: %s",
-    async (role, { open }) => {
-      const page = await open(path(), { token: crisis.tokens[role] });
-      await drawn(page);
-      await picture(page, `${name}-${role}-light`);
-      expect(await barriers(page)).toEqual([]);
+  soakTest.for(["trainer", "onCall"] as const)("is accessible: %s", async (role, { open }) => {
+    const page = await open(path(), { token: crisis.tokens[role] });
+    await waitForView(page);
+    await screenshot(page, `${name}-${role}-light`);
+    expect(await a11yViolations(page)).toEqual([]);
 
-      await page.emulateMedia({ colorScheme: "dark" });
-      await picture(page, `${name}-${role}-dark`);
-      expect(await barriers(page, "color-contrast")).toEqual([]);
-    },
-  );
+    await page.emulateMedia({ colorScheme: "dark" });
+    await screenshot(page, `${name}-${role}-dark`);
+    expect(await a11yViolations(page, "color-contrast")).toEqual([]);
+  });
 });
 
 /** A page load takes most of a test's time, so only the soak profile loads each view separately. */
@@ -48,7 +45,7 @@ describe.each(TOURS)("$title", ({ first, others }) => {
   const path = () => `/sandboxes/${crisis.id}/${first.name}`;
 
   async function inEachView(page: Page, check: (name: string) => Promise<void>): Promise<void> {
-    await drawn(page);
+    await waitForView(page);
     await check(first.name);
     for (const { name, title } of others) {
       const link = page
@@ -56,29 +53,29 @@ describe.each(TOURS)("$title", ({ first, others }) => {
         .getByText(title, { exact: true });
       await link.click();
       await link.and(page.locator("[aria-current=page]")).waitFor();
-      await drawn(page);
+      await waitForView(page);
       await check(name);
     }
   }
 
-  test("it fits a phone", async ({ open }) => {
+  test("fits a phone", async ({ open }) => {
     const page = await open(path(), { width: 390, token: crisis.tokens.trainer });
 
     await inEachView(page, async (name) => {
-      await picture(page, `${name}-phone`);
+      await screenshot(page, `${name}-phone`);
       const width = await page.evaluate(() => document.documentElement.scrollWidth);
       expect(width, name).toBeLessThanOrEqual(390);
     });
   });
 
-  test("people on call find no truth behind it", async ({ open }) => {
+  test("reveals no injected faults to the on-call role", async ({ open }) => {
     expect(commands).not.toEqual([]);
     const page = await open("/healthz");
-    const heard: Promise<string>[] = [];
+    const responses: Promise<string>[] = [];
     page.on("response", (response) => {
-      // A stream of events never ends; what it tells to whom is the server's own test.
+      // Event streams never end; the server's tests cover their access control.
       if (response.headers()["content-type"] !== "text/event-stream") {
-        heard.push(response.text().catch(() => ""));
+        responses.push(response.text().catch(() => ""));
       }
     });
 
@@ -88,7 +85,9 @@ describe.each(TOURS)("$title", ({ first, others }) => {
       const stored = await page.evaluate(() =>
         [localStorage, sessionStorage].flatMap((each) => Object.entries(each)).join("\n"),
       );
-      const everything = [await page.content(), stored, ...(await Promise.all(heard))].join("\n");
+      const everything = [await page.content(), stored, ...(await Promise.all(responses))].join(
+        "\n",
+      );
       expect(everything, name).toContain(crisis.id);
       expect(everything, name).not.toContain(crisis.tokens.trainer);
       expect(
@@ -99,47 +98,44 @@ describe.each(TOURS)("$title", ({ first, others }) => {
   });
 });
 
-soakTest(
-  "a trainer sees how a write becomes safe, also while time stands still",
-  async ({ open }) => {
-    const { id, tokens } = await sandboxAt("truth-crisis", 40, true);
-    const path = `/sandboxes/${id}/cluster`;
-    const note = /writes .*; quorum after \d.*ms, acked by (store|etcd)-\d/;
+soakTest("a trainer sees a write reach its quorum, even while paused", async ({ open }) => {
+  const { id, tokens } = await sandboxAt("truth-crisis", 40, true);
+  const path = `/sandboxes/${id}/cluster`;
+  const note = /writes .*; quorum after \d.*ms, acked by (store|etcd)-\d/;
 
-    const page = await open(path, { token: tokens.trainer });
-    await page.getByText(note).waitFor();
-    await page.getByLabel("Selected node").selectOption("etcd-0");
-    await page.getByText(/etcd-0 writes entry \d+;/).waitFor();
-    await picture(page, "cluster-write");
+  const page = await open(path, { token: tokens.trainer });
+  await page.getByText(note).waitFor();
+  await page.getByLabel("Selected node").selectOption("etcd-0");
+  await page.getByText(/etcd-0 writes entry \d+;/).waitFor();
+  await screenshot(page, "cluster-write");
 
-    const other = await open(path, { token: tokens.onCall });
-    await drawn(other);
-    expect(await other.getByText("Write in slow motion").count()).toBe(0);
-  },
-);
+  const other = await open(path, { token: tokens.onCall });
+  await waitForView(other);
+  expect(await other.getByText("Write in slow motion").count()).toBe(0);
+});
 
-test("a trainer breaks the cluster and mends it, without a word to type", async ({ open }) => {
+test("a trainer injects and clears faults with the preset buttons", async ({ open }) => {
   const { id, tokens } = await sandboxAt("plain-cluster", 10);
   const page = await open(`/sandboxes/${id}/cluster`, { token: tokens.trainer });
-  await drawn(page);
+  await waitForView(page);
   const panel = page.locator("section", {
     has: page.getByRole("heading", { name: "Inject a fault" }),
   });
-  const deeds = await panel.locator("button[title]").all();
-  expect(deeds.length).toBeGreaterThan(1);
+  const presets = await panel.locator("button[title]").all();
+  expect(presets.length).toBeGreaterThan(1);
 
-  for (const deed of deeds) {
-    await deed.click();
-    const command = (await deed.getAttribute("title")) ?? "";
+  for (const preset of presets) {
+    await preset.click();
+    const command = (await preset.getAttribute("title")) ?? "";
     await panel.getByRole("status").getByText(command, { exact: true }).waitFor();
     expect(await panel.getByRole("status").textContent()).toMatch(/ on etcd-/);
   }
 
-  const { faults } = await ask<{ faults: { to: number | null }[] }>(
+  const { faults } = await callApi<{ faults: { to: number | null }[] }>(
     `/api/sandboxes/${id}/faults`,
     tokens.trainer,
   );
-  expect(faults.length).toBeGreaterThanOrEqual(deeds.length - 1);
+  expect(faults.length).toBeGreaterThanOrEqual(presets.length - 1);
   expect(faults.filter(({ to }) => to === null)).toEqual([]);
 });
 
@@ -149,7 +145,7 @@ test("dashboard charts have axes with units, and show values on hover and by key
   const page = await open(`/sandboxes/${crisis.id}/truth`, { token: crisis.tokens.onCall });
   const chart = page.locator("#truth-confidence-score figure");
   const labels = (axis: string) => chart.locator(`[data-axis=${axis}] span`).allInnerTexts();
-  const { panels } = await ask<Schema<"Dashboard">>(
+  const { panels } = await callApi<Schema<"Dashboard">>(
     `/api/sandboxes/${crisis.id}/dashboards/truth-health?at=90`,
     crisis.tokens.onCall,
   );
@@ -182,7 +178,7 @@ soakTest("the clock heatmap has a time axis and hover values", async ({ open }) 
 test("panel help, which is matched by position, belongs to the server's panels", async () => {
   const titles = async (name: string) => {
     const path = `/api/sandboxes/${crisis.id}/dashboards/${name}`;
-    const { panels } = await ask<Schema<"Dashboard">>(path, crisis.tokens.onCall);
+    const { panels } = await callApi<Schema<"Dashboard">>(path, crisis.tokens.onCall);
     return panels.map(({ title }) => title);
   };
   const about = (...topics: string[]) =>

@@ -1,7 +1,7 @@
 import type { components, paths } from "../../.build/schema";
 import { Problem, problemOf } from "./problem";
 
-/** A type of the server's description, by its name there. */
+/** A schema from the OpenAPI description, by name. */
 export type Schema<Name extends keyof components["schemas"]> = components["schemas"][Name];
 
 type Method = "get" | "post" | "put" | "delete";
@@ -10,51 +10,60 @@ type Json<Response> = Response extends { content: { "application/json": infer Bo
   ? Body
   : undefined;
 
-/** What a route answers when all is well. */
-export type Answer<Path extends keyof paths, M extends Method = "get"> = paths[Path][M] extends {
+/** The body of a route's successful response. */
+export type ApiResponse<
+  Path extends keyof paths,
+  M extends Method = "get",
+> = paths[Path][M] extends {
   responses: infer Responses;
 }
   ? Json<Responses[keyof Responses & (200 | 201 | 204)]>
   : never;
 
-/** What a route takes. */
-export type Order<Path extends keyof paths, M extends Method = "post"> = paths[Path][M] extends {
+/** The body of a route's request. */
+export type ApiRequest<
+  Path extends keyof paths,
+  M extends Method = "post",
+> = paths[Path][M] extends {
   requestBody?: { content: { "application/json": infer Body } };
 }
   ? Body
   : never;
 
-export interface Details {
-  /** Values for the braces of the path. */
+export interface RequestDetails {
   readonly path?: Readonly<Record<string, string>>;
   readonly query?: Readonly<Record<string, string>>;
   readonly body?: unknown;
-  /** Sent as it is, in place of a body. */
+  /** Sent unchanged instead of `body`. */
   readonly file?: Blob;
-  /** Sent URL-encoded, in place of a body. */
+  /** Sent URL-encoded instead of `body`. */
   readonly form?: Readonly<Record<string, string>>;
-  /** Sent as the bearer's; without one the caller is whoever the server takes strangers for. */
+  /** The bearer token; without one, the request is anonymous. */
   readonly token?: string | undefined;
   readonly signal?: AbortSignal;
 }
 
 /**
- * Asks the server.
+ * Sends a request and parses the JSON response.
  *
- * @throws Problem when it refuses, or does not answer (status 0)
+ * @throws Problem on an error response, or with status 0 if the server is unreachable
  */
-export async function ask<Path extends keyof paths, M extends Method = "get">(
+export async function callApi<Path extends keyof paths, M extends Method = "get">(
   route: Path,
-  details: Details = {},
+  details: RequestDetails = {},
   method?: M,
-): Promise<Answer<Path, M>> {
+): Promise<ApiResponse<Path, M>> {
   const response = await send(route, details, method ?? "get");
-  return (response.status === 204 ? undefined : await response.json()) as Answer<Path, M>;
+  return (response.status === 204 ? undefined : await response.json()) as ApiResponse<Path, M>;
 }
 
-/** The same for answers that are no JSON. */
-export async function send(route: string, details: Details, method = "get"): Promise<Response> {
-  const address =
+/** Sends a request and returns the raw response. */
+export async function send(
+  route: string,
+  details: RequestDetails,
+  method = "get",
+): Promise<Response> {
+  const url =
     route.replace(/\{(\w+)\}/g, (_, name: string) =>
       encodeURIComponent(details.path?.[name] ?? ""),
     ) + (details.query ? `?${new URLSearchParams(details.query).toString()}` : "");
@@ -65,7 +74,7 @@ export async function send(route: string, details: Details, method = "get"): Pro
   if (details.body !== undefined) {
     headers.set("Content-Type", "application/json");
   }
-  const response = await fetch(address, {
+  const response = await fetch(url, {
     method: method.toUpperCase(),
     headers,
     ...(details.body === undefined ? {} : { body: JSON.stringify(details.body) }),

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { parseMessages } from "./event-stream";
 
-it("reads whole messages, leaves heartbeats out and keeps what is not finished", () => {
+it("parses complete messages, skips heartbeats and keeps the remainder", () => {
   const text = ':\n\nid: 7\nevent: log\ndata: {"message":"a: b"}\n\nid: 8\nev';
 
   expect(parseMessages(text)).toEqual({

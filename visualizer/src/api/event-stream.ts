@@ -1,7 +1,7 @@
 import { send } from "./client";
 import { Problem } from "./problem";
 
-/** A line that a server, a service or a tool wrote. */
+/** A log line from a server, service or tool. */
 export interface LogEvent {
   readonly type: "log";
   readonly id: string;
@@ -15,7 +15,7 @@ export interface LogEvent {
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-/** What breaks or ends; trainers get it. */
+/** A fault starting or ending; sent only to trainers. */
 export interface FaultEvent {
   readonly type: "fault";
   readonly id: string;
@@ -26,7 +26,7 @@ export interface FaultEvent {
 
 export type SandboxEvent = LogEvent | FaultEvent;
 
-/** Who wrote it, or whom a fault hit. */
+/** The node that logged the event, or the targets of a fault. */
 export function nodesOf(event: SandboxEvent): readonly string[] {
   if (event.type === "log") {
     return [event.node];
@@ -37,18 +37,17 @@ export function nodesOf(event: SandboxEvent): readonly string[] {
 
 export interface Listener {
   onEvents: (events: readonly SandboxEvent[]) => void;
-  /** Older events are gone. */
+  /** Called when older events were dropped. */
   onGap: () => void;
 }
 
-const FIRST_WAIT = 500;
-const LONGEST_WAIT = 10_000;
+const MIN_BACKOFF_MILLIS = 500;
+const MAX_BACKOFF_MILLIS = 10_000;
 
 /**
- * Listens until `signal` ends it or the run is over. A stream that is cut goes on after the last
- * event that came.
+ * Streams events until `signal` aborts or the run ends, resuming after a disconnect.
  *
- * @throws Problem when the sandbox is gone or the token is not good enough
+ * @throws Problem if the sandbox is gone or the token is rejected
  */
 export async function followEvents(
   sandbox: string,
@@ -56,14 +55,14 @@ export async function followEvents(
   listener: Listener,
   signal: AbortSignal,
 ): Promise<void> {
-  const isOver = () => signal.aborted;
-  let last = "";
-  let wait = FIRST_WAIT;
-  while (!isOver()) {
+  const isAborted = () => signal.aborted;
+  let lastId = "";
+  let backoff = MIN_BACKOFF_MILLIS;
+  while (!isAborted()) {
     try {
       const response = await send("/api/sandboxes/{id}/events", {
         path: { id: sandbox },
-        ...(last ? { query: { after: last } } : {}),
+        ...(lastId ? { query: { after: lastId } } : {}),
         token,
         signal,
       });
@@ -71,23 +70,23 @@ export async function followEvents(
         return;
       }
       for await (const messages of readMessages(response.body)) {
-        wait = FIRST_WAIT;
-        last = messages.findLast((message) => message.id)?.id ?? last;
+        backoff = MIN_BACKOFF_MILLIS;
+        lastId = messages.findLast((message) => message.id)?.id ?? lastId;
         if (messages.some((message) => message.event === "gap")) {
           listener.onGap();
         }
         listener.onEvents(messages.filter((message) => message.id).map(eventOf));
       }
     } catch (failure) {
-      if (isOver()) {
+      if (isAborted()) {
         return;
       }
       if (failure instanceof Problem && failure.status >= 400 && failure.status < 429) {
         throw failure;
       }
     }
-    await new Promise((resolve) => setTimeout(resolve, wait));
-    wait = Math.min(wait * 2, LONGEST_WAIT);
+    await new Promise((resolve) => setTimeout(resolve, backoff));
+    backoff = Math.min(backoff * 2, MAX_BACKOFF_MILLIS);
   }
 }
 
@@ -105,7 +104,7 @@ function eventOf(message: Message): SandboxEvent {
   } as SandboxEvent;
 }
 
-/** Splits a body into server-sent events, as many at a time as came at once. */
+/** Parses a body into server-sent events, one batch per chunk. */
 async function* readMessages(body: ReadableStream<Uint8Array>): AsyncGenerator<Message[]> {
   const reader = body
     .pipeThrough(new TextDecoderStream() as ReadableWritablePair<string, Uint8Array>)
@@ -124,7 +123,7 @@ async function* readMessages(body: ReadableStream<Uint8Array>): AsyncGenerator<M
   }
 }
 
-/** The whole messages of a text, and what comes after them. */
+/** Splits text into complete messages and the remainder. */
 export function parseMessages(text: string): { messages: Message[]; remainder: string } {
   const blocks = text.split("\n\n");
   const remainder = blocks.pop() ?? "";

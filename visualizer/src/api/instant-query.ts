@@ -1,22 +1,21 @@
-import { ask, type Answer, type Details } from "./client";
+import { callApi, type ApiResponse, type RequestDetails } from "./client";
 
 /** One series at one instant; a range selector has several samples. */
 export interface Sample {
   readonly labels: Readonly<Record<string, string>>;
-  /** As Prometheus writes it: `12.5`, `NaN`, `+Inf`. */
+  /** In Prometheus format: `12.5`, `NaN`, `+Inf`. */
   readonly value: string;
 }
 
-export interface InstantAnswer {
+export interface InstantResult {
   readonly samples: readonly Sample[];
-  /** What the server remarks on the query. */
   readonly notes: readonly string[];
 }
 
 type Labels = Readonly<Record<string, string>>;
 type Point = readonly [date: number, value: string];
 
-/** What `query` answers, by the type of the expression. */
+/** The result of `query`, by expression type. */
 export type Result =
   | { readonly resultType: "vector"; readonly result: readonly { metric: Labels; value: Point }[] }
   | {
@@ -26,25 +25,25 @@ export type Result =
   | { readonly resultType: "scalar" | "string"; readonly result: Point };
 
 /**
- * Asks for a PromQL query at one instant.
+ * Runs a PromQL instant query.
  *
- * @param epochSeconds by the sandbox's clock
- * @throws Problem with the parser's words when the query is wrong
+ * @param epochSeconds on the sandbox's clock
+ * @throws Problem with the parser's message if the query is invalid
  */
 export async function queryInstant(
-  details: Details,
+  details: RequestDetails,
   query: string,
   epochSeconds: number,
-): Promise<InstantAnswer> {
-  const answer = await ask("/api/sandboxes/{id}/prometheus-virtual/api/v1/{path}", {
+): Promise<InstantResult> {
+  const response = await callApi("/api/sandboxes/{id}/prometheus-virtual/api/v1/{path}", {
     ...details,
     path: { ...details.path, path: "query" },
     query: { query, time: String(epochSeconds) },
   });
-  return { samples: samplesOf(answer.data as Result), notes: notesOf(answer) };
+  return { samples: samplesOf(response.data as Result), notes: notesOf(response) };
 }
 
-/** One for each series, or for each sample that a range selector has. */
+/** One entry per series; the values of a range selector are joined. */
 export function samplesOf(result: Result): readonly Sample[] {
   switch (result.resultType) {
     case "vector":
@@ -60,9 +59,9 @@ export function samplesOf(result: Result): readonly Sample[] {
   }
 }
 
-type PrometheusAnswer = Answer<"/api/sandboxes/{id}/prometheus-virtual/api/v1/{path}">;
+type PrometheusResponse = ApiResponse<"/api/sandboxes/{id}/prometheus-virtual/api/v1/{path}">;
 
-/** Warnings first: what is left out matters more than what may be meant otherwise. */
-export function notesOf(answer: PrometheusAnswer): readonly string[] {
-  return [...(answer.warnings ?? []), ...(answer.infos ?? [])];
+/** The warnings, then the less important infos. */
+export function notesOf(response: PrometheusResponse): readonly string[] {
+  return [...(response.warnings ?? []), ...(response.infos ?? [])];
 }

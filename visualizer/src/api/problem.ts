@@ -1,9 +1,8 @@
-/** Why a request was not answered, as the server says it (RFC 9457). */
+/** A failed request (RFC 9457). */
 export class Problem extends Error {
-  /** The HTTP status; 0 where no answer came. */
+  /** The HTTP status; 0 if there was no response. */
   readonly status: number;
 
-  /** Everything that is wrong with a file, where one was sent. */
   readonly problems: readonly string[];
 
   constructor(status: number, detail: string, problems: readonly string[] = []) {
@@ -14,11 +13,11 @@ export class Problem extends Error {
   }
 }
 
-/** What an answer says of itself, or the best that can be said of it. */
+/** Parses an error response, falling back to its status text. */
 export async function problemOf(response: Response): Promise<Problem> {
   const text = await response.text();
   try {
-    // Prometheus's interface says `error` where all others say `detail`.
+    // The Prometheus API uses `error` instead of `detail`.
     const { detail, error, problems } = JSON.parse(text) as {
       detail?: string;
       error?: string;

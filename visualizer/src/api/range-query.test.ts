@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { tableOf } from "./range-query";
 
-it("leaves a gap where nothing was scraped and where a value is no number", () => {
+it("leaves gaps for missing samples and NaN", () => {
   const start = Date.parse("2026-11-01T09:00:00Z");
   const values = [
     [start / 1000 + 30, "1.5"],

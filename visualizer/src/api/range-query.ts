@@ -1,8 +1,8 @@
 import type { Seconds } from "../base/time";
-import { ask, type Details } from "./client";
+import { callApi, type RequestDetails } from "./client";
 import { notesOf } from "./instant-query";
 
-/** One line of a chart: a value for each instant of its table, null where nothing was scraped. */
+/** One line of a chart: a value per timestamp of its table, null for a missing sample. */
 export interface Series {
   readonly labels: Readonly<Record<string, string>>;
   readonly values: readonly (number | null)[];
@@ -11,7 +11,6 @@ export interface Series {
 export interface SeriesTable {
   readonly at: readonly Seconds[];
   readonly series: readonly Series[];
-  /** What the server remarks on the query. */
   readonly notes?: readonly string[];
 }
 
@@ -22,30 +21,29 @@ interface Matrix {
   }[];
 }
 
-/** As many as a chart has room for. */
-export const MOST_STEPS = 240;
+/** The number of points that fit a chart. */
+export const MAX_STEPS = 240;
 
 /**
- * Asks for a PromQL query at evenly spaced instants.
+ * Runs a PromQL range query.
  *
- * @param startMillis the date in the sandbox when it began
- * @param most how many instants at most
- * @throws Problem with the parser's words when the query is wrong
+ * @param startMillis the simulated date at which the sandbox started
+ * @throws Problem with the parser's message if the query is invalid
  */
 export async function queryRange(
-  details: Details,
+  details: RequestDetails,
   query: string,
   startMillis: number,
   from: Seconds,
   to: Seconds,
-  most = MOST_STEPS,
+  maxSteps = MAX_STEPS,
 ): Promise<SeriesTable> {
-  const step = Math.max(1, Math.ceil((to - from) / most));
-  // Whole steps since the beginning, so that a window that moves shows the same points again.
+  const step = Math.max(1, Math.ceil((to - from) / maxSteps));
+  // Aligning to the step keeps the points stable while the window moves.
   const first = Math.ceil(Math.max(from, 0) / step);
   const count = Math.max(Math.floor(to / step) - first + 1, 1);
   const epoch = (seconds: Seconds) => String(startMillis / 1000 + seconds);
-  const answer = await ask("/api/sandboxes/{id}/prometheus-virtual/api/v1/{path}", {
+  const response = await callApi("/api/sandboxes/{id}/prometheus-virtual/api/v1/{path}", {
     ...details,
     path: { ...details.path, path: "query_range" },
     query: {
@@ -56,12 +54,12 @@ export async function queryRange(
     },
   });
   return {
-    ...tableOf(answer.data as Matrix, startMillis, first, count, step),
-    notes: notesOf(answer),
+    ...tableOf(response.data as Matrix, startMillis, first, count, step),
+    notes: notesOf(response),
   };
 }
 
-/** Puts samples where they belong; a series has none where it was not there. */
+/** Aligns samples to the steps, with null for missing ones. */
 export function tableOf(
   matrix: Matrix,
   startMillis: number,

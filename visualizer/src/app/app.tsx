@@ -14,9 +14,9 @@ export function App() {
     <>
       <KeyHelp />
       <Switch>
-        {PAGES.map(({ address, component: View }) => (
-          <Route key={address} path={address}>
-            <Frame navigation={<LibraryNavigation current={address} />}>
+        {PAGES.map(({ path, component: View }) => (
+          <Route key={path} path={path}>
+            <Frame navigation={<LibraryNavigation current={path} />}>
               <Boundary>
                 <Suspense>
                   <View />

@@ -3,19 +3,19 @@ import { useEffect, useRef, useState } from "react";
 import { date, speed as speedText, stopwatch } from "../base/time";
 import { virtualTime } from "../state/clock";
 import { useKeys } from "../state/keys";
-import { useClockOrder } from "../state/orders";
+import { useClockControl } from "../state/mutations";
 import { useClock, useSandbox } from "../state/sandbox";
 import styles from "./clock-control.module.css";
 
 const SPEEDS = [0.01, 0.1, 1, 10, 60, 1000] as const;
 
-/** The sandbox's clock; trainers move it. */
+/** The sandbox's clock, with controls for trainers. */
 export function ClockControl() {
   const { isTrainer } = useSandbox();
   const reading = useClock();
   return (
     <div className={styles.clock} role="group" aria-label="Sandbox clock">
-      {isTrainer && reading.state !== "over" && <Motion />}
+      {isTrainer && reading.state !== "over" && <PlaybackButtons />}
       <Time />
       {reading.state === "over" ? (
         <span className={styles.state}>ended</span>
@@ -33,7 +33,7 @@ export function ClockControl() {
   );
 }
 
-/** Written into the page directly: ten times a second, and nothing else is drawn again. */
+/** Updates the DOM directly ten times a second, to avoid rerendering. */
 function Time() {
   const reading = useClock();
   const time = useRef<HTMLSpanElement>(null);
@@ -59,37 +59,37 @@ function Time() {
   );
 }
 
-function Motion() {
+function PlaybackButtons() {
   const reading = useClock();
-  const order = useClockOrder();
+  const control = useClockControl();
   const isPaused = reading.state === "paused";
   const toggle = () => {
-    order({ action: isPaused ? "resume" : "pause" });
+    control({ action: isPaused ? "resume" : "pause" });
   };
   const step = () => {
-    order({ action: "step", by: "1s" });
+    control({ action: "step", by: "1s" });
   };
   const change = (up: boolean) => {
     const next = up
       ? SPEEDS.find((each) => each > reading.speed)
       : SPEEDS.findLast((each) => each < reading.speed);
     if (next !== undefined) {
-      order({ speed: next });
+      control({ speed: next });
     }
   };
   useKeys("Time", [
-    { key: " ", does: "Pause or resume", run: toggle },
-    { key: ".", does: "Step one second", run: step },
+    { key: " ", label: "Pause or resume", run: toggle },
+    { key: ".", label: "Step one second", run: step },
     {
       key: "+",
-      does: "Faster",
+      label: "Faster",
       run: () => {
         change(true);
       },
     },
     {
       key: "-",
-      does: "Slower",
+      label: "Slower",
       run: () => {
         change(false);
       },
@@ -118,8 +118,8 @@ function Motion() {
 
 function Speed() {
   const { speed } = useClock();
-  const order = useClockOrder();
-  const [own, setOwn] = useState("");
+  const control = useClockControl();
+  const [custom, setCustom] = useState("");
   const [opened, setOpened] = useState(false);
   return (
     <Menu opened={opened} onChange={setOpened} position="bottom-end" width={176}>
@@ -136,7 +136,7 @@ function Speed() {
             aria-current={each === speed ? "true" : undefined}
             rightSection={each === speed ? "✓" : undefined}
             onClick={() => {
-              order({ speed: each });
+              control({ speed: each });
             }}
           >
             {speedText(each)}
@@ -146,7 +146,7 @@ function Speed() {
           className={styles.own}
           onSubmit={(event) => {
             event.preventDefault();
-            order({ speed: Number(own) });
+            control({ speed: Number(custom) });
             setOpened(false);
           }}
         >
@@ -155,14 +155,14 @@ function Speed() {
             aria-label="Custom speed"
             placeholder="Custom, such as 2.5"
             inputMode="decimal"
-            value={own}
+            value={custom}
             error={
-              own !== "" &&
-              !(Number(own) > 0 && Number(own) <= 1e6) &&
+              custom !== "" &&
+              !(Number(custom) > 0 && Number(custom) <= 1e6) &&
               "Must be above 0 and at most 1,000,000"
             }
             onChange={(event) => {
-              setOwn(event.currentTarget.value);
+              setCustom(event.currentTarget.value);
             }}
           />
         </form>

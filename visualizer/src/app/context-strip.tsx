@@ -1,44 +1,44 @@
 import { useElementSize } from "@mantine/hooks";
 import { type PointerEvent, useMemo, useState } from "react";
 import { type Seconds, stopwatch } from "../base/time";
-import { timeScale, wholeRun } from "../base/time-scale";
-import { useInstant } from "../state/instant";
+import { timeScale, runSpan } from "../base/time-scale";
+import { useSelectedTime } from "../state/selected-time";
 import { marksAt } from "../state/marks";
 import { useClock, useSandbox } from "../state/sandbox";
-import { useGo, useScrub } from "../state/scrub";
+import { useSeek, useScrub } from "../state/scrub";
 import { type Timeline, useTimeline } from "../state/timeline";
 import styles from "./context-strip.module.css";
 import { STRIP_HEIGHT, StripDrawing } from "./strip-drawing";
 import { StripKeys } from "./strip-keys";
-import { StripNote } from "./strip-note";
+import { StripTooltip } from "./strip-tooltip";
 import { StripSide } from "./strip-side";
 import { StripWindow } from "./strip-window";
 
-/** Above every view: the whole run, which instant the page shows, and how far its charts look back. */
+/** The strip above every view: the whole run, the selected time and the chart window. */
 export function ContextStrip() {
   const { endSeconds } = useSandbox();
   const now = useClock().virtualSeconds;
   const { timeline } = useTimeline();
-  const [at, setAt] = useInstant();
+  const [at, setAt] = useSelectedTime();
   const { ref: box, width } = useElementSize<HTMLDivElement>();
   const [hovered, setHovered] = useState<Seconds>();
   const [isFocused, setIsFocused] = useState(false);
-  const end = wholeRun(now, endSeconds)[1];
+  const end = runSpan(now, endSeconds)[1];
   const scale = useMemo(() => timeScale([0, end], width), [end, width]);
 
-  const atOf = ({ clientX, currentTarget }: PointerEvent) => {
+  const timeAt = ({ clientX, currentTarget }: PointerEvent) => {
     const left = currentTarget.closest("div")?.getBoundingClientRect().left ?? 0;
     return Math.max(scale.at(clientX - left), 0);
   };
-  const go = useGo();
-  const playhead = useScrub((event) => Math.min(atOf(event), now), go);
+  const seek = useSeek();
+  const playhead = useScrub((event) => Math.min(timeAt(event), now), seek);
   const shown = Math.min(playhead.dragged ?? at ?? now, now);
-  const noted = playhead.dragged ?? hovered ?? (isFocused ? shown : undefined);
+  const tooltipTime = playhead.dragged ?? hovered ?? (isFocused ? shown : undefined);
   const isLive = (at === undefined || at > now) && playhead.dragged === undefined;
 
   return (
     <section className={styles.strip} data-live={isLive} aria-label="Time">
-      <StripKeys marks={timeline?.marks ?? []} shown={shown} now={now} go={go} scale={scale} />
+      <StripKeys marks={timeline?.marks ?? []} shown={shown} now={now} seek={seek} scale={scale} />
       <div
         ref={box}
         className={styles.run}
@@ -46,7 +46,7 @@ export function ContextStrip() {
           setHovered(undefined);
         }}
         onPointerMove={(event) => {
-          setHovered(Math.min(atOf(event), now));
+          setHovered(Math.min(timeAt(event), now));
         }}
       >
         <svg width={width} height={STRIP_HEIGHT} {...playhead.handlers}>
@@ -66,7 +66,7 @@ export function ContextStrip() {
             aria-valuemin={0}
             aria-valuemax={Math.round(now)}
             aria-valuenow={Math.round(shown)}
-            aria-valuetext={spoken(timeline, shown, isLive)}
+            aria-valuetext={ariaText(timeline, shown, isLive)}
             onFocus={(event) => {
               setIsFocused(event.target.matches(":focus-visible"));
             }}
@@ -76,10 +76,10 @@ export function ContextStrip() {
           >
             <path d={`M-5 0h10l-4 5v${STRIP_HEIGHT - 5}h-2v-${STRIP_HEIGHT - 5}z`} />
           </g>
-          <StripWindow scale={scale} shown={shown} atOf={atOf} />
+          <StripWindow scale={scale} shown={shown} timeAt={timeAt} />
         </svg>
-        {timeline && noted !== undefined && (
-          <StripNote timeline={timeline} scale={scale} at={noted} />
+        {timeline && tooltipTime !== undefined && (
+          <StripTooltip timeline={timeline} scale={scale} at={tooltipTime} />
         )}
       </div>
       <StripSide
@@ -93,10 +93,10 @@ export function ContextStrip() {
   );
 }
 
-/** The instant, and what happened then, for those who hear it. */
-function spoken(timeline: Timeline | undefined, shown: Seconds, isLive: boolean): string {
-  const { began } = marksAt(timeline?.marks ?? [], shown, 1);
-  return [stopwatch(shown, 0) + (isLive ? ", now" : ""), ...began.map(({ text }) => text)].join(
+/** Describes the selected time and its events for screen readers. */
+function ariaText(timeline: Timeline | undefined, shown: Seconds, isLive: boolean): string {
+  const { started } = marksAt(timeline?.marks ?? [], shown, 1);
+  return [stopwatch(shown, 0) + (isLive ? ", now" : ""), ...started.map(({ text }) => text)].join(
     ". ",
   );
 }

@@ -1,10 +1,10 @@
-import { counted } from "../base/counted";
+import { formatCounts } from "../base/name-counts";
 import { useAlerts } from "../state/pager";
 import { silenceOf } from "../state/silences";
 import { Severity } from "../widgets/severity";
 import styles from "./role-badge.module.css";
 
-/** How many alerts fire now, and how many of them nobody hears. */
+/** The number of firing alerts and of silenced ones. */
 export function FiringAlerts() {
   const { data } = useAlerts();
   if (!data) {
@@ -14,19 +14,19 @@ export function FiringAlerts() {
   const silenced = firing.filter(({ labels }) =>
     silenceOf(labels, data.silences, data.virtualSeconds),
   ).length;
-  const heard = firing.length - silenced;
-  const words = [
-    ...(heard > 0 ? [`${heard} firing`] : []),
+  const unsilenced = firing.length - silenced;
+  const parts = [
+    ...(unsilenced > 0 ? [`${unsilenced} firing`] : []),
     ...(silenced > 0 ? [`${silenced} silenced`] : []),
   ];
   return (
     <span
       className={styles.badge}
-      title={counted(firing.map(({ alertname }) => alertname)) || "No alerts are firing"}
+      title={formatCounts(firing.map(({ alertname }) => alertname)) || "No alerts are firing"}
     >
       <Severity
-        level={heard > 0 ? "alert" : silenced > 0 ? "none" : "ok"}
-        word={words.join(", ") || "no alerts"}
+        level={unsilenced > 0 ? "alert" : silenced > 0 ? "none" : "ok"}
+        word={parts.join(", ") || "no alerts"}
       />
     </span>
   );

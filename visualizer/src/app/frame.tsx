@@ -5,13 +5,12 @@ import iconUrl from "./icon.svg";
 import { KeyHelpButton } from "./key-help";
 import { ThemeButton } from "./theme-button";
 
-/** What stands around every view. */
+/** The layout around every view. */
 export function Frame(props: {
-  /** Beside the name of the program. */
+  /** Shown next to the logo. */
   navigation?: ReactNode;
-  /** At the right end of the head. */
-  instruments?: ReactNode;
-  /** Above the view: the context that all views share. */
+  /** Shown at the right end of the header. */
+  controls?: ReactNode;
   strip?: ReactNode;
   children: ReactNode;
 }) {
@@ -26,7 +25,7 @@ export function Frame(props: {
           <b>Skew</b>
         </Link>
         {props.navigation}
-        {props.instruments && <div className={styles.instruments}>{props.instruments}</div>}
+        {props.controls && <div className={styles.controls}>{props.controls}</div>}
         <div className={styles.tools}>
           <ThemeButton />
           <KeyHelpButton />

@@ -4,18 +4,18 @@ import { useKeyGroups, useKeys } from "../state/keys";
 import styles from "./key-help.module.css";
 
 let isOpen = false;
-const readers = new Set<() => void>();
+const listeners = new Set<() => void>();
 
 function show(open: boolean): void {
   isOpen = open;
-  readers.forEach((reader) => {
-    reader();
+  listeners.forEach((listener) => {
+    listener();
   });
 }
 
-function subscribe(reader: () => void) {
-  readers.add(reader);
-  return () => readers.delete(reader);
+function subscribe(listener: () => void) {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
 }
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -27,14 +27,14 @@ const NAMES: Readonly<Record<string, string>> = {
   Escape: "Esc",
 };
 
-/** Lists every key that does something just now. */
+/** Lists the active keyboard shortcuts. */
 export function KeyHelp() {
   const opened = useSyncExternalStore(subscribe, () => isOpen);
   const groups = useKeyGroups();
   useKeys("General", [
     {
       key: "?",
-      does: "Show keyboard shortcuts",
+      label: "Show keyboard shortcuts",
       run: () => {
         show(true);
       },
@@ -62,7 +62,7 @@ export function KeyHelp() {
                   <dt>
                     <kbd>{NAMES[binding.key] ?? binding.key}</kbd>
                   </dt>
-                  <dd>{binding.does}</dd>
+                  <dd>{binding.label}</dd>
                 </div>
               ))}
           </dl>

@@ -6,16 +6,16 @@ import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { styleNonce } from "../base/style-nonce";
 import { listenToKeys } from "../state/keys";
-import { takeTokenFromAddress } from "../state/tokens";
+import { takeTokenFromUrl } from "../state/tokens";
 import { App } from "./app";
 import { theme } from "./theme";
 
-takeTokenFromAddress();
+takeTokenFromUrl();
 listenToKeys();
 
 const queries = new QueryClient({
   defaultOptions: {
-    // A server on one's own machine is there without a network, and live questions come again anyway.
+    // A local server works offline, and polling makes retries unnecessary.
     queries: { networkMode: "always", retry: false, staleTime: 500 },
     mutations: { networkMode: "always" },
   },

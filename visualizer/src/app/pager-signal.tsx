@@ -2,22 +2,22 @@ import { useEffect, useRef } from "react";
 import { useKeys } from "../state/keys";
 import { usePager, useSound } from "../state/pager";
 
-/** Says in the tab's title what pages, whichever view is open, and lets it be heard. */
+/** Shows unacknowledged pages in the tab title and beeps for new ones. */
 export function PagerSignal(props: { title: string }) {
   const pager = usePager();
   const [sound, setSound] = useSound();
   const last = pager?.last;
-  const heard = useRef(last);
+  const announced = useRef(last);
   useEffect(() => {
-    if (sound && heard.current !== last && last !== undefined) {
+    if (sound && announced.current !== last && last !== undefined) {
       beep();
     }
-    heard.current = last;
+    announced.current = last;
   }, [sound, last]);
   useKeys("Pager", [
     {
       key: "s",
-      does: sound ? "Mute the pager" : "Unmute the pager",
+      label: sound ? "Mute the pager" : "Unmute the pager",
       run: () => {
         if (!sound) {
           beep();
@@ -27,12 +27,11 @@ export function PagerSignal(props: { title: string }) {
     },
   ]);
   const open =
-    pager?.paging.filter(({ by, silence }) => by === undefined && silence === undefined) ?? [];
+    pager?.active.filter(({ by, silence }) => by === undefined && silence === undefined) ?? [];
   const names = [...new Set(open.map((each) => each.name))].join(", ");
   return <title>{`${names && `■ ${names} · `}${props.title} · Skew`}</title>;
 }
 
-/** Two short tones, as pagers have them. */
 function beep(): void {
   const audio = new AudioContext();
   const volume = new GainNode(audio, { gain: 0.1 });

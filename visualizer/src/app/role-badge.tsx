@@ -4,7 +4,7 @@ import { useSandbox } from "../state/sandbox";
 import { invitation, tokenFor } from "../state/tokens";
 import styles from "./role-badge.module.css";
 
-/** As whom one looks. A trainer gets the link for whoever is on call here. */
+/** Shows the current role, and offers trainers the trainee link. */
 export function RoleBadge() {
   const { id, isTrainer } = useSandbox();
   const token = tokenFor(`invitation ${id}`);

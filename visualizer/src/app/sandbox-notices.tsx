@@ -1,17 +1,17 @@
 import type { ReactNode } from "react";
 import type { Problem } from "../api/problem";
 import { stopwatch } from "../base/time";
-import { useInstant } from "../state/instant";
+import { useSelectedTime } from "../state/selected-time";
 import { useClock } from "../state/sandbox";
-import { useSetback } from "../state/setback";
+import { useRollback } from "../state/rollback";
 import styles from "./sandbox-notices.module.css";
 
-/** Why the page does not show what one would expect. */
+/** Banners that explain stale or unexpected data. */
 export function SandboxNotices(props: { problem: Problem | null }) {
   const { problem } = props;
   const { virtualSeconds: now, state, limit, divergence } = useClock();
-  const setback = useSetback(now);
-  const [at, setAt] = useInstant();
+  const rolledBackFrom = useRollback(now);
+  const [at, setAt] = useSelectedTime();
   return (
     <>
       {problem && <Notice>{reason(problem)} Showing the last known state.</Notice>}
@@ -19,10 +19,10 @@ export function SandboxNotices(props: { problem: Problem | null }) {
       {divergence !== undefined && (
         <Notice>This run diverged from its stored history: {divergence}.</Notice>
       )}
-      {setback !== undefined && (
+      {rolledBackFrom !== undefined && (
         <Notice>
-          The clock moved back from {stopwatch(setback, 0)}: the server restarted and resumed from
-          the last stored state.
+          The clock moved back from {stopwatch(rolledBackFrom, 0)}: the server restarted and resumed
+          from the last stored state.
         </Notice>
       )}
       {at !== undefined && at > now && (

@@ -1,11 +1,11 @@
 import { Suspense } from "react";
 import { Link, useLocation, useSearchParams } from "wouter";
-import { timeOf } from "../state/instant";
+import { timeQuery } from "../state/selected-time";
 import { useKeys } from "../state/keys";
-import { SandboxProvider, useReading } from "../state/sandbox";
+import { SandboxProvider, useClockReading } from "../state/sandbox";
 import { Empty } from "../widgets/empty";
 import { TokenForm } from "../widgets/token-form";
-import { Trouble } from "../widgets/trouble";
+import { ErrorMessage } from "../widgets/error-message";
 import { Boundary } from "./boundary";
 import { ClockControl } from "./clock-control";
 import { ContextStrip } from "./context-strip";
@@ -17,10 +17,10 @@ import { SandboxNotices } from "./sandbox-notices";
 import styles from "./sandbox-page.module.css";
 import { VIEWS } from "./views";
 
-/** One sandbox, seen in one way. */
+/** One view of a sandbox. */
 export function SandboxPage(props: { id: string; view: string }) {
   const { id } = props;
-  const { data: reading, error, refetch } = useReading(id);
+  const { data: reading, error, refetch } = useClockReading(id);
   if (!reading) {
     return (
       <Frame>
@@ -32,11 +32,11 @@ export function SandboxPage(props: { id: string; view: string }) {
           </div>
         )}
         {error && (
-          <Trouble problem={error} retry={refetch}>
-            {error.status === 401 && <TokenForm holder={`sandbox ${id}`} />}
+          <ErrorMessage problem={error} retry={refetch}>
+            {error.status === 401 && <TokenForm scope={`sandbox ${id}`} />}
             {error.status === 404 && <p>Sandbox {id} does not exist or was deleted.</p>}
             <Link href="/">Go to the home page</Link>
-          </Trouble>
+          </ErrorMessage>
         )}
       </Frame>
     );
@@ -55,7 +55,7 @@ export function SandboxPage(props: { id: string; view: string }) {
             <Navigation id={id} current={props.view} />
           </>
         }
-        instruments={
+        controls={
           <>
             <FiringAlerts />
             <ClockControl />
@@ -84,18 +84,18 @@ export function SandboxPage(props: { id: string; view: string }) {
 function Navigation(props: { id: string; current: string }) {
   const [, navigate] = useLocation();
   const [search] = useSearchParams();
-  const address = (name: string) => `/sandboxes/${props.id}/${name}${timeOf(search)}`;
+  const path = (name: string) => `/sandboxes/${props.id}/${name}${timeQuery(search)}`;
   useKeys("Views", [
     ...VIEWS.map((view, i) => ({
       key: String(i + 1),
-      does: view.title,
+      label: view.title,
       run: () => {
-        navigate(address(view.name));
+        navigate(path(view.name));
       },
     })),
     {
       key: "l",
-      does: "Home",
+      label: "Home",
       run: () => {
         navigate("/");
       },
@@ -106,7 +106,7 @@ function Navigation(props: { id: string; current: string }) {
       {VIEWS.map((view) => (
         <Link
           key={view.name}
-          href={address(view.name)}
+          href={path(view.name)}
           aria-current={view.name === props.current ? "page" : undefined}
         >
           {view.title}

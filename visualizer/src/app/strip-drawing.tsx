@@ -6,21 +6,21 @@ import type { Mark } from "../state/marks";
 import type { Timeline } from "../state/timeline";
 import { Glyph, GLYPH_SIZE } from "../widgets/glyph";
 import styles from "./context-strip.module.css";
-import { lastingPath, signsOf } from "./strip-marks";
+import { durationsPath, iconsOf } from "./strip-marks";
 
 export const STRIP_HEIGHT = 56;
 
-const SIGNS_TOP = 4;
+const ICONS_TOP = 4;
 const ALERTS_TOP = 17;
 const BARS_TOP = 23;
 const BARS_HEIGHT = 19;
 const LABEL_BASE = 53;
 const LABEL_WIDTH = 72;
 
-/** A thicker line is a worse alert. */
+/** Line thickness by severity. */
 const ALERT_HEIGHTS = { warn: 1.5, alert: 3, page: 4.5 } as const;
 
-/** The whole run as far as it has come: marks, alerts that fired, how much was logged. */
+/** The run so far: event marks, fired alerts and log volume. */
 export const StripDrawing = memo(function StripDrawing(props: {
   timeline: Timeline;
   scale: TimeScale;
@@ -28,31 +28,31 @@ export const StripDrawing = memo(function StripDrawing(props: {
   const { timeline, scale } = props;
   const { binSeconds, lines, virtualSeconds: now } = timeline.run;
   const all = sum(binSeconds, lines.debug, lines.info, lines.warn, lines.error);
-  const most = Math.max(...all.values);
-  const bars = (counts: typeof all) => barsPath(counts, scale, BARS_HEIGHT, most);
-  const lasting = (marks: readonly Mark[], height: number) =>
-    lastingPath(marks, scale, now, height);
+  const max = Math.max(...all.values);
+  const bars = (counts: typeof all) => barsPath(counts, scale, BARS_HEIGHT, max);
+  const durations = (marks: readonly Mark[], height: number) =>
+    durationsPath(marks, scale, now, height);
   return (
     <>
       <g transform={`translate(0 ${BARS_TOP})`}>
         <path className={styles.lines} d={bars(all)} />
         <path className={styles.warnings} d={bars(sum(binSeconds, lines.warn, lines.error))} />
       </g>
-      <path className={styles.faults} d={lasting(ofKind(timeline.marks, "fault"), 2)} />
+      <path className={styles.faults} d={durations(ofKind(timeline.marks, "fault"), 2)} />
       <g transform={`translate(0 ${ALERTS_TOP})`}>
         {(["warn", "alert", "page"] as const).map((severity) => (
           <path
             key={severity}
             className={styles[severity]}
-            d={lasting(
+            d={durations(
               timeline.marks.filter((mark) => mark.severity === severity),
               ALERT_HEIGHTS[severity],
             )}
           />
         ))}
       </g>
-      {signsOf(timeline.marks, scale, GLYPH_SIZE).map(({ x, kind, severity }) => (
-        <g key={`${kind} ${x}`} transform={`translate(${x - GLYPH_SIZE / 2} ${SIGNS_TOP})`}>
+      {iconsOf(timeline.marks, scale, GLYPH_SIZE).map(({ x, kind, severity }) => (
+        <g key={`${kind} ${x}`} transform={`translate(${x - GLYPH_SIZE / 2} ${ICONS_TOP})`}>
           <Glyph kind={kind} severity={severity} />
         </g>
       ))}

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { timeScale } from "../base/time-scale";
 import type { Mark, MarkKind } from "../state/marks";
-import { lastingPath, signsOf } from "./strip-marks";
+import { durationsPath, iconsOf } from "./strip-marks";
 
 const mark = (kind: MarkKind, at: number, until: number | null = at): Mark => ({
   kind,
@@ -12,17 +12,17 @@ const mark = (kind: MarkKind, at: number, until: number | null = at): Mark => ({
 
 const scale = timeScale([0, 100], 100);
 
-it("shows what matters most where there is no room for all", () => {
+it("prefers the most important mark when icons overlap", () => {
   const marks = [mark("election", 10), mark("fault", 12), mark("act", 40), mark("act", 45)];
 
-  expect(signsOf(marks, scale, 10)).toEqual([
+  expect(iconsOf(marks, scale, 10)).toEqual([
     { x: 12, kind: "fault" },
     { x: 40, kind: "act" },
   ]);
 });
 
-it("joins what overlaps, and ends at now what lasts", () => {
+it("merges overlapping marks and ends ongoing ones at the current time", () => {
   const marks = [mark("alert", 10, 30), mark("alert", 20, 25), mark("alert", 28, null)];
 
-  expect(lastingPath(marks, scale, 50, 4)).toBe("M10 0h20v4h-20zM30 0h20v4h-20z");
+  expect(durationsPath(marks, scale, 50, 4)).toBe("M10 0h20v4h-20zM30 0h20v4h-20z");
 });

@@ -1,31 +1,31 @@
 import type { TimeScale } from "../base/time-scale";
 import type { Mark, MarkKind } from "../state/marks";
 
-/** Of those that have no room beside each other, the first kind is shown. */
-const WEIGHT: readonly MarkKind[] = ["fault", "claim", "act", "alert", "election"];
+/** When icons overlap, the earlier kind wins. */
+const PRIORITY: readonly MarkKind[] = ["fault", "claim", "act", "alert", "election"];
 
-export interface Sign {
+export interface Icon {
   readonly x: number;
   readonly kind: MarkKind;
   readonly severity?: Mark["severity"];
 }
 
-/** Signs of what began, that do not cover each other. */
-export function signsOf(marks: readonly Mark[], scale: TimeScale, size: number): readonly Sign[] {
-  const signs: Sign[] = [];
-  for (const kind of WEIGHT) {
+/** Non-overlapping icons for the start of each mark. */
+export function iconsOf(marks: readonly Mark[], scale: TimeScale, size: number): readonly Icon[] {
+  const icons: Icon[] = [];
+  for (const kind of PRIORITY) {
     for (const mark of marks) {
       const x = Math.round(scale.x(mark.at));
-      if (mark.kind === kind && signs.every((sign) => Math.abs(sign.x - x) > size)) {
-        signs.push({ x, kind, severity: mark.severity });
+      if (mark.kind === kind && icons.every((icon) => Math.abs(icon.x - x) > size)) {
+        icons.push({ x, kind, severity: mark.severity });
       }
     }
   }
-  return signs.sort((a, b) => a.x - b.x);
+  return icons.sort((a, b) => a.x - b.x);
 }
 
-/** Where marks last, as the path of a drawing; those that touch are one. */
-export function lastingPath(
+/** An SVG path of the marks' durations, with overlaps merged. */
+export function durationsPath(
   marks: readonly Mark[],
   scale: TimeScale,
   now: number,

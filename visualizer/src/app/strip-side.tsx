@@ -1,9 +1,9 @@
 import { duration, type Seconds, stopwatch } from "../base/time";
-import { useWindowLength } from "../state/instant";
+import { useWindowLength } from "../state/selected-time";
 import { useClock } from "../state/sandbox";
 import styles from "./context-strip.module.css";
 
-/** Which time the page shows, and the way back to now. */
+/** Shows the selected time and a button to return to live. */
 export function StripSide(props: { shown: Seconds; isLive: boolean; goToNow: () => void }) {
   const { shown, isLive, goToNow } = props;
   const [length] = useWindowLength();

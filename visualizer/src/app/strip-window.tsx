@@ -1,26 +1,25 @@
 import type { PointerEvent } from "react";
 import { duration, type Seconds } from "../base/time";
 import type { TimeScale } from "../base/time-scale";
-import { useWindowLength } from "../state/instant";
+import { useWindowLength } from "../state/selected-time";
 import { useScrub } from "../state/scrub";
 import styles from "./context-strip.module.css";
 import { STRIP_HEIGHT } from "./strip-drawing";
 
-const SHORTEST = 10;
+const MIN_SECONDS = 10;
 
-/** The window that charts show, up to the instant that the page shows; its start is to be dragged. */
+/** The chart window that ends at the selected time, with a draggable start. */
 export function StripWindow(props: {
   scale: TimeScale;
   shown: Seconds;
-  /** The instant under a pointer. */
-  atOf: (event: PointerEvent) => Seconds;
+  timeAt: (event: PointerEvent) => Seconds;
 }) {
-  const { scale, shown, atOf } = props;
+  const { scale, shown, timeAt } = props;
   const [length, setLength] = useWindowLength();
   const { dragged, handlers } = useScrub(
-    (event) => Math.max(shown - atOf(event), SHORTEST),
+    (event) => Math.max(shown - timeAt(event), MIN_SECONDS),
     (next) => {
-      setLength(Math.round(next), { isPassing: true });
+      setLength(Math.round(next), { isTransient: true });
     },
   );
   const from = scale.x(Math.max(shown - (dragged ?? length), 0));
@@ -38,7 +37,7 @@ export function StripWindow(props: {
         tabIndex={0}
         role="slider"
         aria-label="Chart time range"
-        aria-valuemin={SHORTEST}
+        aria-valuemin={MIN_SECONDS}
         aria-valuemax={Math.round(Math.max(shown, length))}
         aria-valuenow={length}
         aria-valuetext={duration(length)}
@@ -46,7 +45,7 @@ export function StripWindow(props: {
           const factor = { ArrowLeft: 2, ArrowRight: 0.5 }[event.key];
           if (factor !== undefined) {
             event.preventDefault();
-            setLength(Math.max(Math.round(length * factor), SHORTEST));
+            setLength(Math.max(Math.round(length * factor), MIN_SECONDS));
           }
         }}
         {...handlers}

@@ -1,6 +1,6 @@
 import { createTheme, Modal, Tooltip } from "@mantine/core";
 
-/** What Mantine's own parts look like; colours come from page.css. */
+/** The Mantine theme; colors come from page.css. */
 export const theme = createTheme({
   fontFamily: 'system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", sans-serif',
   fontFamilyMonospace: "var(--mono)",
@@ -36,7 +36,7 @@ export const theme = createTheme({
     ],
   },
   components: {
-    // Nothing scrolls behind it, and what would stop that adds styles without a nonce.
+    // The body never scrolls, and the scroll lock would add styles without a nonce.
     Modal: Modal.extend({ defaultProps: { lockScroll: false } }),
     Tooltip: Tooltip.extend({ defaultProps: { openDelay: 400, withArrow: true } }),
   },

@@ -1,14 +1,14 @@
 import { type ComponentType, lazy, type LazyExoticComponent } from "react";
 
-/** One way to look at a sandbox. */
+/** A view of a sandbox. */
 export interface View {
-  /** Its place in the address: `/sandboxes/ID/NAME`. */
+  /** The last segment of `/sandboxes/ID/NAME`. */
   readonly name: string;
   readonly title: string;
   readonly component: LazyExoticComponent<ComponentType>;
 }
 
-/** In the order of the navigation; the keys 1, 2, 3 ... open them. */
+/** In navigation order, which also assigns the keys 1, 2, 3 and so on. */
 export const VIEWS: readonly [View, ...View[]] = [
   {
     name: "cluster",

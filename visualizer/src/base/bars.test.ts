@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { barsPath, sum } from "./bars";
 import { timeScale } from "./time-scale";
 
-it("draws what lies in the span, and one of those that share a pixel", () => {
+it("draws only bars in the span, one per pixel", () => {
   const counts = sum(1, [0, 4, 0, 1], [0, 0, 0, 0, 4]);
 
   expect(barsPath(counts, timeScale([0, 10], 100), 20, 4)).toBe(

@@ -1,7 +1,7 @@
 import type { Seconds } from "./time";
 import type { TimeScale } from "./time-scale";
 
-/** How often something happened in each stretch of a run, from the start. */
+/** Event counts per time bin, from the start of a run. */
 export interface Counts {
   readonly binSeconds: Seconds;
   readonly values: readonly number[];
@@ -16,12 +16,11 @@ export function sum(binSeconds: Seconds, ...rows: readonly (readonly number[])[]
 }
 
 /**
- * The outline of bars, at least a pixel wide, as the path of a drawing. Heights are square roots:
- * a few are seen beside many.
+ * An SVG path of bars at least a pixel wide. Square-root heights keep small counts visible.
  *
- * @param height of `most` in pixels
+ * @param height the height of `max` in pixels
  */
-export function barsPath(counts: Counts, scale: TimeScale, height: number, most: number): string {
+export function barsPath(counts: Counts, scale: TimeScale, height: number, max: number): string {
   const { binSeconds, values } = counts;
   const heights = new Map<number, number>();
   const first = Math.max(Math.floor(scale.span[0] / binSeconds), 0);
@@ -37,7 +36,7 @@ export function barsPath(counts: Counts, scale: TimeScale, height: number, most:
   const round = (value: number) => Math.round(value * 10) / 10;
   return [...heights]
     .map(([x, count]) => {
-      const top = round(height * Math.sqrt(count / Math.max(most, 1)));
+      const top = round(height * Math.sqrt(count / Math.max(max, 1)));
       return `M${x} ${height}v${-top}h${round(width)}v${top}z`;
     })
     .join("");

@@ -1,4 +1,4 @@
-/** Puts text where people paste from. Pages that came without TLS may only do it the old way. */
+/** Copies text to the clipboard. Pages served without TLS need the legacy API. */
 export async function copyText(text: string): Promise<void> {
   if (isSecureContext) {
     await navigator.clipboard.writeText(text);
@@ -9,7 +9,7 @@ export async function copyText(text: string): Promise<void> {
   area.value = text;
   document.body.append(area);
   area.select();
-  // oxlint-disable-next-line typescript/no-deprecated -- there is no other
+  // oxlint-disable-next-line typescript/no-deprecated -- the only option without TLS
   document.execCommand("copy");
   area.remove();
   if (before instanceof HTMLElement) {

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { heat } from "./palette";
+import { heatColor } from "./palette";
 
-it("runs through its colours and stays within them", () => {
-  expect(heat(0.25, "light")).toBe("rgb(251 211 138)");
-  expect(heat(0.125, "light")).toBe("rgb(245 226 191)");
-  expect(heat(7, "dark")).toBe("rgb(255 224 138)");
-  expect(heat(-1, "dark")).toBe("rgb(35 41 53)");
+it("interpolates between stops and clamps at both ends", () => {
+  expect(heatColor(0.25, "light")).toBe("rgb(251 211 138)");
+  expect(heatColor(0.125, "light")).toBe("rgb(245 226 191)");
+  expect(heatColor(7, "dark")).toBe("rgb(255 224 138)");
+  expect(heatColor(-1, "dark")).toBe("rgb(35 41 53)");
 });

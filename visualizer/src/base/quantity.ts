@@ -1,13 +1,13 @@
 import { duration } from "./time";
 
-/** What a figure counts, as the server names it; values are in the base unit. */
+/** The unit of a value, as named by the server; values are in the base unit. */
 export type Unit =
   "count" | "share" | "seconds" | "offset-seconds" | "per-second" | "factor" | "rate";
 
 const round = (value: number, digits: number) =>
   value.toLocaleString("en", { maximumFractionDigits: digits });
 
-/** A value with its unit, in so many digits as can be compared at a glance. */
+/** Formats a value with its unit and a readable precision. */
 export function quantity(value: number | null, unit: string): string {
   if (value === null) {
     return "–";
@@ -16,7 +16,7 @@ export function quantity(value: number | null, unit: string): string {
     case "count":
       return round(value, Math.abs(value) < 10 ? 1 : 0);
     case "share":
-      // At both ends small differences matter.
+      // Small differences matter near 0 % and 100 %.
       return `${round(100 * value, value < 0.1 || (value > 0.98 && value < 1) ? 2 : 1)} %`;
     case "seconds":
       return time(value);
@@ -41,7 +41,7 @@ function signed(value: number, text: string): string {
   return /[1-9]/.test(text) ? `${value < 0 ? "−" : "+"}${text}` : text;
 }
 
-/** Nobody counts millionths where a clock runs at twice its speed. */
+/** Formats clock drift in ppm, or in percent from 1 %. */
 function rate(value: number): string {
   return value < 0.01 ? `${round(1e6 * value, 1)} ppm` : `${round(100 * value, 0)} %`;
 }

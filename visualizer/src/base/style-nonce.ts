@@ -1,4 +1,4 @@
-/** The server lets styles in that are made in the browser and show the document's nonce. */
+/** The nonce that the content security policy requires on generated styles. */
 export function styleNonce(): string {
   return document.querySelector<HTMLMetaElement>("meta[property=csp-nonce]")?.nonce ?? "";
 }

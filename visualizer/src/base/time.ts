@@ -1,9 +1,9 @@
-/** Seconds of virtual time since a sandbox began. */
+/** Virtual seconds since the start of a sandbox. */
 export type Seconds = number;
 
 const pad = (value: number) => String(value).padStart(2, "0");
 
-/** A point in virtual time as a stopwatch shows it: `4:05.2`, `1:04:05.2`. */
+/** Formats a virtual time: `4:05.2`, `1:04:05.2`. */
 export function stopwatch(at: Seconds, decimals = 1): string {
   const scale = 10 ** decimals;
   const whole = Math.floor(Math.abs(at) * scale + 1e-6);
@@ -22,7 +22,7 @@ const UNITS: readonly (readonly [string, number])[] = [
   ["s", 1],
 ];
 
-/** How long something takes, in at most two units: `8m`, `1h 30m`, `250ms`. */
+/** Formats a duration in at most two units: `8m`, `1h 30m`, `250ms`. */
 export function duration(seconds: Seconds): string {
   if (seconds !== 0 && Math.abs(seconds) < 1) {
     const micros = Math.round(seconds * 1e6);
@@ -40,12 +40,12 @@ export function duration(seconds: Seconds): string {
   return parts.slice(0, 2).join(" ") || "0s";
 }
 
-/** Date and time in UTC, as operators write them: `2026-11-01 09:02:00`. */
+/** Formats a UTC timestamp: `2026-11-01 09:02:00`. */
 export function date(iso: string): string {
   return iso.slice(0, 19).replace("T", " ");
 }
 
-/** Virtual seconds a second: `10×`, `0.1×`. */
+/** Formats virtual seconds per second: `10×`, `0.1×`. */
 export function speed(value: number): string {
   return `${Number(value.toPrecision(3)).toLocaleString("en", { maximumFractionDigits: 6 })}×`;
 }

@@ -1,44 +1,43 @@
 import type { Schema } from "../api/client";
 import type { Seconds } from "../base/time";
 
-/** What the server said of a sandbox's time, and when. */
-export interface Reading extends Schema<"Time"> {
-  /** In the sandbox, at that time. */
+/** A sandbox's clock, as last reported by the server. */
+export interface ClockReading extends Schema<"Time"> {
+  /** The simulated date. */
   readonly date: string;
-  /** By the browser's clock that only goes forward, in milliseconds. */
-  readonly heardAt: number;
+  /** Milliseconds on the browser's monotonic clock. */
+  readonly receivedAt: number;
   /** The memory limit at which the server paused the sandbox. */
   readonly limit?: string;
   /** Where the run differs from its stored history. */
   readonly divergence?: string;
 }
 
-/** Without news for so long the clock waits for some. */
-const TRUST_MILLIS = 3000;
+const MAX_EXTRAPOLATION_MILLIS = 3000;
 
-/** The virtual time at an instant of the browser's clock, going on from the last reading. */
-export function virtualTime(reading: Reading, nowMillis: number): Seconds {
+/** Extrapolates virtual time from the last reading to a browser time. */
+export function virtualTime(reading: ClockReading, nowMillis: number): Seconds {
   if (reading.state !== "running") {
     return reading.virtualSeconds;
   }
-  const passed = Math.min(Math.max(nowMillis - reading.heardAt, 0), TRUST_MILLIS);
-  return reading.virtualSeconds + (passed / 1000) * reading.speed;
+  const elapsed = Math.min(Math.max(nowMillis - reading.receivedAt, 0), MAX_EXTRAPOLATION_MILLIS);
+  return reading.virtualSeconds + (elapsed / 1000) * reading.speed;
 }
 
-const SHORTEST_MILLIS = 500;
-const LONGEST_MILLIS = 5000;
+const MIN_POLL_MILLIS = 500;
+const MAX_POLL_MILLIS = 5000;
 
 /**
- * How long to wait before asking again for something that is old after so much virtual time. What
- * stands still is asked for too, now and then: somebody may have touched it.
+ * The poll interval for data that is stale after `maxAge` of virtual time. A paused sandbox is
+ * polled slowly, because another user may change it.
  */
-export function askAgainMillis(reading: Reading, every: Seconds): number {
-  const millis = reading.state === "running" ? (every / reading.speed) * 1000 : 0;
-  return isMoving(reading)
-    ? Math.min(Math.max(millis, SHORTEST_MILLIS), LONGEST_MILLIS)
-    : LONGEST_MILLIS;
+export function pollMillis(reading: ClockReading, maxAge: Seconds): number {
+  const millis = reading.state === "running" ? (maxAge / reading.speed) * 1000 : 0;
+  return isAdvancing(reading)
+    ? Math.min(Math.max(millis, MIN_POLL_MILLIS), MAX_POLL_MILLIS)
+    : MAX_POLL_MILLIS;
 }
 
-function isMoving(reading: Reading): boolean {
+function isAdvancing(reading: ClockReading): boolean {
   return reading.state === "running" || reading.state === "rushing";
 }

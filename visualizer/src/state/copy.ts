@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { copyText } from "../base/copy-text";
 
-/** Copies a text when it is told to, and says afterwards that it did. */
+/** Returns whether the text has been copied, and a function that copies it. */
 export function useCopy(text: string): readonly [isCopied: boolean, copy: () => void] {
   const [copied, setCopied] = useState<string>();
   return [

@@ -1,81 +1,80 @@
 import { followEvents, type SandboxEvent } from "../api/event-stream";
 import type { Problem } from "../api/problem";
-import { gather, type Happening } from "./happenings";
+import { groupEvents, type EventGroup } from "./event-groups";
 
-/** What was heard of a sandbox's events. */
-export interface Heard {
-  /** In the order in which they began. */
-  readonly happenings: readonly Happening[];
-  /** Whether older ones are missing. */
+/** The events received from a sandbox. */
+export interface EventLogState {
+  /** Ordered by first event. */
+  readonly eventGroups: readonly EventGroup[];
   readonly hasGap: boolean;
-  /** Why nothing more will come. */
+  /** The error that ended the stream. */
   readonly problem?: Problem;
 }
 
-const MOST_HAPPENINGS = 2000;
+const MAX_GROUPS = 2000;
 
-/** A fast sandbox writes thousands of lines a second, and nobody reads more often than this. */
-const PATIENCE_MILLIS = 200;
+/** Batches updates, because a fast sandbox logs thousands of lines per second. */
+const FLUSH_MILLIS = 200;
 
-/** Listens to a sandbox for as long as anybody is interested. */
+/** Streams a sandbox's events while there are subscribers. */
 export function createEventLog(sandbox: string, token: string | undefined) {
-  const readers = new Set<() => void>();
-  let heard: Heard = { happenings: [], hasGap: false };
-  let waiting: SandboxEvent[] = [];
+  const listeners = new Set<() => void>();
+  let snapshot: EventLogState = { eventGroups: [], hasGap: false };
+  let pending: SandboxEvent[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let stop: AbortController | undefined;
+  let controller: AbortController | undefined;
 
-  const publish = (next: Heard) => {
-    heard = next;
-    readers.forEach((reader) => {
-      reader();
+  const publish = (next: EventLogState) => {
+    snapshot = next;
+    listeners.forEach((listener) => {
+      listener();
     });
   };
   const flush = () => {
     timer = undefined;
-    const happenings = gather(heard.happenings, waiting);
-    waiting = [];
+    const eventGroups = groupEvents(snapshot.eventGroups, pending);
+    pending = [];
     publish({
-      ...heard,
-      happenings: happenings.slice(-MOST_HAPPENINGS),
-      hasGap: heard.hasGap || happenings.length > MOST_HAPPENINGS,
+      ...snapshot,
+      eventGroups: eventGroups.slice(-MAX_GROUPS),
+      hasGap: snapshot.hasGap || eventGroups.length > MAX_GROUPS,
     });
   };
   const listen = () => {
-    stop = new AbortController();
-    heard = { happenings: [], hasGap: false };
+    controller = new AbortController();
+    snapshot = { eventGroups: [], hasGap: false };
     followEvents(
       sandbox,
       token,
       {
         onEvents: (events) => {
-          waiting.push(...events);
-          timer ??= setTimeout(flush, PATIENCE_MILLIS);
+          pending.push(...events);
+          timer ??= setTimeout(flush, FLUSH_MILLIS);
         },
         onGap: () => {
-          publish({ ...heard, hasGap: true });
+          publish({ ...snapshot, hasGap: true });
         },
       },
-      stop.signal,
+      controller.signal,
     ).catch((problem: unknown) => {
-      publish({ ...heard, problem: problem as Problem });
+      publish({ ...snapshot, problem: problem as Problem });
     });
   };
 
   return {
-    heard: () => heard,
-    subscribe: (reader: () => void) => {
-      readers.add(reader);
-      if (readers.size === 1) {
+    snapshot: () => snapshot,
+    subscribe: (listener: () => void) => {
+      listeners.add(listener);
+      if (listeners.size === 1) {
         listen();
       }
       return () => {
-        readers.delete(reader);
-        if (readers.size === 0) {
-          stop?.abort();
+        listeners.delete(listener);
+        if (listeners.size === 0) {
+          controller?.abort();
           clearTimeout(timer);
           timer = undefined;
-          waiting = [];
+          pending = [];
         }
       };
     },

@@ -1,10 +1,9 @@
 import { useEffect, useEffectEvent, useSyncExternalStore } from "react";
 
-/** What a key does while a part of the page is there. */
 export interface KeyBinding {
-  /** As `KeyboardEvent.key` names it. */
+  /** A `KeyboardEvent.key` value. */
   readonly key: string;
-  readonly does: string;
+  readonly label: string;
   readonly run: () => void;
 }
 
@@ -14,24 +13,24 @@ interface Group {
 }
 
 let groups: readonly Group[] = [];
-const readers = new Set<() => void>();
+const listeners = new Set<() => void>();
 
-function change(next: readonly Group[]): void {
+function setGroups(next: readonly Group[]): void {
   groups = next;
-  readers.forEach((reader) => {
-    reader();
+  listeners.forEach((listener) => {
+    listener();
   });
 }
 
 /**
- * Gives keys a meaning, which `?` lists under the title. The latest to ask for a key gets it.
- * Nothing happens while somebody types.
+ * Binds keys and lists them under `title` in the help. The latest binding of a key wins. Shortcuts
+ * are ignored in text inputs.
  */
 export function useKeys(title: string, bindings: readonly KeyBinding[]): void {
   const run = useEffectEvent((key: string) => {
     bindings.find((binding) => binding.key === key)?.run();
   });
-  const names = bindings.map((binding) => `${binding.key}\t${binding.does}`).join("\n");
+  const names = bindings.map((binding) => `${binding.key}\t${binding.label}`).join("\n");
   useEffect(() => {
     if (names === "") {
       return undefined;
@@ -39,36 +38,35 @@ export function useKeys(title: string, bindings: readonly KeyBinding[]): void {
     const group: Group = {
       title,
       bindings: names.split("\n").map((line) => {
-        const [key = "", does = ""] = line.split("\t");
+        const [key = "", label = ""] = line.split("\t");
         return {
           key,
-          does,
+          label,
           run: () => {
             run(key);
           },
         };
       }),
     };
-    change([...groups, group]);
+    setGroups([...groups, group]);
     return () => {
-      change(groups.filter((each) => each !== group));
+      setGroups(groups.filter((each) => each !== group));
     };
   }, [title, names]);
 }
 
-/** All keys that mean something now. */
 export function useKeyGroups(): readonly Group[] {
   return useSyncExternalStore(
-    (reader) => {
-      readers.add(reader);
-      return () => readers.delete(reader);
+    (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
     },
     () => groups,
   );
 }
 
-/** Whether a key belongs to what has the focus rather than to the page. */
-function isTaken(event: KeyboardEvent): boolean {
+/** Whether the browser or the focused element handles the key. */
+function isReserved(event: KeyboardEvent): boolean {
   const target = event.target instanceof HTMLElement ? event.target : null;
   return (
     event.ctrlKey ||
@@ -82,10 +80,10 @@ function isTaken(event: KeyboardEvent): boolean {
   );
 }
 
-/** Hears keys for the whole page. */
+/** Installs the global key listener. */
 export function listenToKeys(): void {
   addEventListener("keydown", (event) => {
-    if (isTaken(event)) {
+    if (isReserved(event)) {
       return;
     }
     const binding = groups

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type Alerts, type Mark, marksAt, marksOf, neighbour, type Run } from "./marks";
+import { type Alerts, type Mark, marksAt, marksOf, adjacentMark, type Run } from "./marks";
 
 const run: Run = {
   virtualSeconds: 400,
@@ -57,7 +57,7 @@ const fault = {
 
 const texts = (marks: readonly Mark[]) => marks.map((mark) => mark.text);
 
-it("tells in order what people look for, and not what never fired", () => {
+it("lists marks in time order and omits alerts that never fired", () => {
   expect(texts(marksOf(run, alerts, [fault]))).toEqual([
     "network partition on a, b, c, d and 2 more",
     "etcd-2 became leader in term 3",
@@ -70,19 +70,19 @@ it("tells in order what people look for, and not what never fired", () => {
   ]);
 });
 
-it("knows what began around an instant and what was going on", () => {
-  const { began, lasting } = marksAt(marksOf(run, alerts, [fault]), 141, 2);
+it("finds the marks that start near a time and those in progress", () => {
+  const { started, ongoing } = marksAt(marksOf(run, alerts, [fault]), 141, 2);
 
-  expect(texts(began)).toEqual(["ada acknowledged NoLeader"]);
-  expect(texts(lasting)).toEqual([
+  expect(texts(started)).toEqual(["ada acknowledged NoLeader"]);
+  expect(texts(ongoing)).toEqual([
     "network partition on a, b, c, d and 2 more",
     "NoLeader: no leader",
   ]);
 });
 
-it("goes from mark to mark", () => {
+it("finds the next and previous mark", () => {
   const marks = marksOf(run, alerts, []);
-  expect(neighbour(marks, 130, true)?.at).toBe(140);
-  expect(neighbour(marks, 130, false)?.at).toBe(88);
-  expect(neighbour(marks, 200, true)).toBeUndefined();
+  expect(adjacentMark(marks, 130, true)?.at).toBe(140);
+  expect(adjacentMark(marks, 130, false)?.at).toBe(88);
+  expect(adjacentMark(marks, 200, true)).toBeUndefined();
 });

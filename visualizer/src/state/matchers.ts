@@ -2,18 +2,18 @@ import type { Schema } from "../api/client";
 
 type Matcher = Schema<"Matcher">;
 
-const FORM = /^\s*([a-zA-Z_]\w*)\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^",\s]+))\s*(?:,|$)/;
+const MATCHER = /^\s*([a-zA-Z_]\w*)\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^",\s]+))\s*(?:,|$)/;
 
 /**
- * Reads conditions on labels as `amtool` takes them: `severity=warn, instance=~"store-.*"`.
+ * Parses label matchers in `amtool` syntax: `severity=warn, instance=~"store-.*"`.
  *
- * @throws Error which says what is wrong
+ * @throws Error if the text is invalid
  */
 export function parseMatchers(text: string): Matcher[] {
   const matchers: Matcher[] = [];
   let rest = text.trim().replace(/^\{(.*)\}$/, "$1");
   while (rest.trim() !== "") {
-    const found = FORM.exec(rest);
+    const found = MATCHER.exec(rest);
     if (!found) {
       throw new Error(`Invalid matcher “${rest.trim()}”; expected a form such as severity=warn`);
     }
@@ -41,23 +41,23 @@ export function formatMatchers(matchers: readonly Matcher[]): string {
     .join(", ");
 }
 
-/** Whether an alert has what all matchers ask for. */
+/** Whether the labels satisfy all matchers. */
 export function isMatched(
   labels: Readonly<Record<string, string>>,
   matchers: readonly Matcher[],
 ): boolean {
   return matchers.every(({ name, value, isRegex = false, isEqual = true }) => {
     const label = labels[name] ?? "";
-    const isSame = isRegex ? isWhole(value, label) : label === value;
+    const isSame = isRegex ? matchesFully(value, label) : label === value;
     return isSame === isEqual;
   });
 }
 
-function isWhole(pattern: string, text: string): boolean {
+function matchesFully(pattern: string, text: string): boolean {
   try {
     return new RegExp(`^(?:${pattern})$`).test(text);
   } catch {
-    // The server's expressions are RE2's, of which browsers do not know all.
+    // The server uses RE2, whose syntax browsers support only in part.
     return false;
   }
 }

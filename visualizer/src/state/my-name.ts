@@ -1,6 +1,6 @@
 import { useLocalStorage } from "@mantine/hooks";
 
-/** What one is called when one takes an alert or says something; this browser remembers it. */
+/** The user's name for acknowledgments and diagnoses, stored in the browser. */
 export function useMyName() {
   return useLocalStorage({ key: "skew name", defaultValue: "", getInitialValueInEffect: false });
 }

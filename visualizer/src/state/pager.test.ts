@@ -20,9 +20,9 @@ const page = (at: number, ...alerts: string[]) => ({
   alerts,
 });
 
-it("shows what has woken somebody and still fires, the first page first", () => {
+it("lists alerts that paged and still fire, oldest page first", () => {
   const skew = '{alertname="Skew", instance="a", severity="page"}';
-  const { paging, last } = pagerOf({
+  const { active, last } = pagerOf({
     virtualSeconds: 200,
     alerts: [
       alert("Skew", "page", 100, "a"),
@@ -31,7 +31,7 @@ it("shows what has woken somebody and still fires, the first page first", () => 
       alert("Late", "page", 190, "d"),
     ],
     pages: [
-      // The first is of an earlier time that the same alert fired.
+      // The first page is from an earlier firing of the same alert.
       page(30, skew),
       page(90, '{alertname="Fork", instance="b", severity="page"}'),
       page(130, skew),
@@ -41,31 +41,31 @@ it("shows what has woken somebody and still fires, the first page first", () => 
     silences: [],
   });
 
-  expect(paging.map(({ name, at, by }) => [name, at, by])).toEqual([
+  expect(active.map(({ name, at, by }) => [name, at, by])).toEqual([
     ["Fork", 90, undefined],
     ["Skew", 130, "ada"],
   ]);
   expect(last).toBe(130);
 });
 
-it("has one matter for alerts of one name, taken when all of them are", () => {
+it("groups alerts by name and acknowledges a group once all its alerts are", () => {
   const names = ["a", "b"].map((node) => `{alertname="Skew", instance="${node}", severity="page"}`);
-  const told = {
+  const alerts = {
     virtualSeconds: 200,
     alerts: [alert("Skew", "page", 100, "a"), alert("Skew", "page", 110, "b")],
     pages: [page(130, ...names)],
     acknowledged: { "Skew a": { at: 140, by: "ada" } },
     silences: [],
   };
-  const taken = { ...told.acknowledged, "Skew b": { at: 150, by: "ada" } };
+  const acknowledged = { ...alerts.acknowledged, "Skew b": { at: 150, by: "ada" } };
 
-  expect(pagerOf(told).paging).toMatchObject([
+  expect(pagerOf(alerts).active).toMatchObject([
     { name: "Skew", alerts: [{ summary: "about a" }, { summary: "about b" }], by: undefined },
   ]);
-  expect(pagerOf({ ...told, acknowledged: taken }).paging[0]?.by).toBe("ada");
+  expect(pagerOf({ ...alerts, acknowledged }).active[0]?.by).toBe("ada");
 });
 
-it("is silenced where nobody hears any of its alerts", () => {
+it("silences a group only if all its alerts are silenced", () => {
   const silence = (instance: string, until: number) => ({
     id: instance,
     matchers: [{ name: "instance", value: instance }],
@@ -74,7 +74,7 @@ it("is silenced where nobody hears any of its alerts", () => {
     createdBy: "ada",
     comment: "",
   });
-  const told = {
+  const alerts = {
     virtualSeconds: 200,
     alerts: [alert("Skew", "page", 100, "a"), alert("Skew", "page", 110, "b")],
     pages: [
@@ -86,7 +86,7 @@ it("is silenced where nobody hears any of its alerts", () => {
     acknowledged: {},
   };
   const silencesOf = (...silences: ReturnType<typeof silence>[]) =>
-    pagerOf({ ...told, silences }).paging.map((each) => each.silence?.until);
+    pagerOf({ ...alerts, silences }).active.map((each) => each.silence?.until);
 
   expect(silencesOf(silence("a", 300))).toEqual([undefined]);
   expect(silencesOf(silence("a", 300), silence("b", 250))).toEqual([250]);

@@ -1,37 +1,37 @@
 import { useLocalStorage } from "@mantine/hooks";
-import { type Answer, ask, type Schema } from "../api/client";
+import { type ApiResponse, callApi, type Schema } from "../api/client";
 import type { Seconds } from "../base/time";
-import { useNow } from "./questions";
+import { useLive } from "./queries";
 import { silenceOf } from "./silences";
 
-type Told = Answer<"/api/sandboxes/{id}/alerts">;
+type AlertsResponse = ApiResponse<"/api/sandboxes/{id}/alerts">;
 
-/** What has woken somebody and still fires; alerts of one name are one matter. */
-export interface Paging {
+/** The firing alerts of one name that have paged. */
+export interface ActivePage {
   readonly name: string;
   readonly alerts: readonly { readonly fingerprint: string; readonly summary: string }[];
-  /** When the first page went out. */
+  /** The time of the first page. */
   readonly at: Seconds;
-  /** Who takes it; undefined while nobody has taken all of its alerts. */
+  /** Who acknowledged; undefined until all alerts are acknowledged. */
   readonly by: string | undefined;
-  /** Who does not want it to be heard, and until when; undefined while one of its alerts is heard. */
+  /** The silence that expires first; undefined unless all alerts are silenced. */
   readonly silence: Schema<"Silence"> | undefined;
 }
 
 export interface Pager {
-  /** The first page first, so that nothing moves away under a hand. */
-  readonly paging: readonly Paging[];
-  /** When the last page went out, if any did. */
+  /** Oldest first, so that rows do not move under the pointer. */
+  readonly active: readonly ActivePage[];
+  /** The time of the last page, if any. */
   readonly last: Seconds | undefined;
 }
 
-/** Reads what a pager shows out of all alerts and pages so far. */
-export function pagerOf(told: Told): Pager {
-  const pages = told.pages.filter(
-    (page) => page.status === "firing" && page.alerts.some((text) => WAKES.test(text)),
+/** Derives the pager state from all alerts and notifications so far. */
+export function pagerOf(response: AlertsResponse): Pager {
+  const pages = response.pages.filter(
+    (page) => page.status === "firing" && page.alerts.some((text) => PAGE_SEVERITY.test(text)),
   );
-  const sent = told.alerts
-    .filter((alert) => alert.state === "firing" && WAKES.test(textOf(alert.labels)))
+  const sent = response.alerts
+    .filter((alert) => alert.state === "firing" && PAGE_SEVERITY.test(textOf(alert.labels)))
     .flatMap((alert) => {
       const text = textOf(alert.labels);
       const page = pages.find(
@@ -41,33 +41,33 @@ export function pagerOf(told: Told): Pager {
     })
     .sort((a, b) => a.at - b.at);
   const names = [...new Set(sent.map(({ alert }) => alert.alertname))];
-  const paging = names.map((name) => {
-    const own = sent.filter(({ alert }) => alert.alertname === name);
-    const alerts = own.map(({ alert }) => ({
+  const active = names.map((name) => {
+    const group = sent.filter(({ alert }) => alert.alertname === name);
+    const alerts = group.map(({ alert }) => ({
       fingerprint: alert.fingerprint ?? "",
       summary: alert.annotations["summary"] ?? "",
     }));
-    const silences = own.map(({ alert }) =>
-      silenceOf(alert.labels, told.silences, told.virtualSeconds),
+    const silences = group.map(({ alert }) =>
+      silenceOf(alert.labels, response.silences, response.virtualSeconds),
     );
-    const takers = alerts.map(({ fingerprint }) => told.acknowledged[fingerprint]?.by);
+    const acknowledgers = alerts.map(({ fingerprint }) => response.acknowledged[fingerprint]?.by);
     return {
       name,
       alerts,
-      at: own[0]?.at ?? 0,
-      by: takers.includes(undefined) ? undefined : takers[0],
+      at: group[0]?.at ?? 0,
+      by: acknowledgers.includes(undefined) ? undefined : acknowledgers[0],
       silence: silences.includes(undefined)
         ? undefined
         : silences.toSorted((a, b) => (a?.until ?? 0) - (b?.until ?? 0))[0],
     };
   });
-  return { paging, last: pages.at(-1)?.at };
+  return { active, last: pages.at(-1)?.at };
 }
 
-/** Of the alerts in a page, those that wake somebody; others are told to a team in its own time. */
-const WAKES = /\bseverity="(page|critical)"/;
+/** Matches alerts that page; other notifications are not urgent. */
+const PAGE_SEVERITY = /\bseverity="(page|critical)"/;
 
-/** An alert's labels as a page has them. */
+/** Formats labels as they appear in a notification. */
 function textOf(labels: Readonly<Record<string, string>>): string {
   const parts = Object.entries(labels).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   return `{${parts.join(", ")}}`;
@@ -75,16 +75,14 @@ function textOf(labels: Readonly<Record<string, string>>): string {
 
 /** All alerts and pages of the sandbox so far. */
 export function useAlerts() {
-  return useNow(["alerts"], (details) => ask("/api/sandboxes/{id}/alerts", details), 2);
+  return useLive(["alerts"], (details) => callApi("/api/sandboxes/{id}/alerts", details), 2);
 }
 
-/** What the pager shows now. */
 export function usePager(): Pager | undefined {
   const { data } = useAlerts();
   return data && pagerOf(data);
 }
 
-/** Whether pages are heard. */
 export function useSound() {
   return useLocalStorage({ key: "skew sound", defaultValue: false });
 }

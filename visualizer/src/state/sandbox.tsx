@@ -1,53 +1,52 @@
 import { keepPreviousData, useQuery, type UseQueryResult } from "@tanstack/react-query";
 import { createContext, type ReactNode, use, useMemo, useSyncExternalStore } from "react";
-import { ask, type Details, type Schema } from "../api/client";
+import { callApi, type RequestDetails, type Schema } from "../api/client";
 import type { Problem } from "../api/problem";
-import type { Reading } from "./clock";
-import { createEventLog, type Heard } from "./event-log";
+import type { ClockReading } from "./clock";
+import { createEventLog, type EventLogState } from "./event-log";
 import { tokenOfSandbox } from "./tokens";
 
-/** The sandbox that the page shows; `useInstant` says when, `useClock` what time it is there. */
+/** The open sandbox; see also `useSelectedTime` and `useClock`. */
 export interface OpenSandbox {
   readonly id: string;
   readonly isTrainer: boolean;
-  /** What it is made from and how long it lasts; trainers know. */
+  /** The scenario, seed and end are visible only to trainers. */
   readonly scenario: string | undefined;
   readonly seed: number | undefined;
   readonly endSeconds: number | undefined;
-  /** What a request to it needs. */
-  readonly details: Details;
+  /** The path parameter and token for requests to the sandbox. */
+  readonly details: RequestDetails;
   readonly log: ReturnType<typeof createEventLog>;
 }
 
 const SandboxContext = createContext<OpenSandbox | null>(null);
-const ReadingContext = createContext<Reading | null>(null);
+const ReadingContext = createContext<ClockReading | null>(null);
 
 const READ_CLOCK_MILLIS = 1000;
 
-/** Asks where a sandbox stands, again and again, every so many milliseconds. */
-export function useReading(
+/** Polls a sandbox's state and clock. */
+export function useClockReading(
   id: string,
-  every = READ_CLOCK_MILLIS,
-): UseQueryResult<Schema<"Sandbox"> & Reading, Problem> {
+  intervalMillis = READ_CLOCK_MILLIS,
+): UseQueryResult<Schema<"Sandbox"> & ClockReading, Problem> {
   return useQuery({
     queryKey: [id, "clock"],
     queryFn: async ({ signal }) => {
-      const asked = performance.now();
-      const answer = await ask("/api/sandboxes/{id}", {
+      const sentAt = performance.now();
+      const response = await callApi("/api/sandboxes/{id}", {
         path: { id },
         token: tokenOfSandbox(id),
         signal,
       });
-      return { ...answer, heardAt: (asked + performance.now()) / 2 };
+      return { ...response, receivedAt: (sentAt + performance.now()) / 2 };
     },
-    refetchInterval: every,
+    refetchInterval: intervalMillis,
     placeholderData: keepPreviousData,
   });
 }
 
-/** Gives a sandbox to everything inside. */
 export function SandboxProvider(props: {
-  reading: Schema<"Sandbox"> & Reading;
+  reading: Schema<"Sandbox"> & ClockReading;
   children: ReactNode;
 }) {
   const { id, scenario, seed, endSeconds } = props.reading;
@@ -78,8 +77,8 @@ export function useSandbox(): OpenSandbox {
   return sandbox;
 }
 
-/** The last reading of the sandbox's clock; whoever uses it is drawn again with each. */
-export function useClock(): Reading {
+/** The latest clock reading; callers rerender with each one. */
+export function useClock(): ClockReading {
   const reading = use(ReadingContext);
   if (reading === null) {
     throw new Error("no sandbox is open");
@@ -87,8 +86,8 @@ export function useClock(): Reading {
   return reading;
 }
 
-/** The events of the sandbox so far, a few times a second. */
-export function useEvents(): Heard {
+/** The sandbox's events so far, updated a few times per second. */
+export function useEvents(): EventLogState {
   const { log } = useSandbox();
-  return useSyncExternalStore(log.subscribe, log.heard);
+  return useSyncExternalStore(log.subscribe, log.snapshot);
 }

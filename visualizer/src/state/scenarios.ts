@@ -1,9 +1,9 @@
 import { useQuery } from "@tanstack/react-query";
-import { ask } from "../api/client";
+import { callApi } from "../api/client";
 import type { Problem } from "../api/problem";
 import { tokenFor } from "./tokens";
 
-/** The scenarios that the server has by name. */
+/** The server's named scenarios. */
 export function useScenarios() {
   return useQuery<Awaited<ReturnType<typeof listScenarios>>, Problem>({
     queryKey: ["scenarios"],
@@ -13,5 +13,5 @@ export function useScenarios() {
 }
 
 function listScenarios() {
-  return ask("/api/scenarios", { token: tokenFor("server") });
+  return callApi("/api/scenarios", { token: tokenFor("server") });
 }

@@ -1,39 +1,38 @@
 import { type PointerEvent, useRef, useState } from "react";
 import type { Seconds } from "../base/time";
-import { useInstant } from "./instant";
+import { useSelectedTime } from "./selected-time";
 import { useClock } from "./sandbox";
 
-/** The views ask for so many instants on the way at most; browsers refuse faster changes of address. */
-const PATIENCE_MILLIS = 350;
+/** Throttles updates while dragging, because browsers rate-limit URL changes. */
+const THROTTLE_MILLIS = 350;
 
-/** Has the page show an instant; whoever goes as far as now stays there. */
-export function useGo(): (at: Seconds, passing?: { isPassing: boolean }) => void {
+/** Selects a time; the current time or later selects live. */
+export function useSeek(): (at: Seconds, options?: { isTransient: boolean }) => void {
   const now = useClock().virtualSeconds;
-  const [, setAt] = useInstant();
-  return (at, passing) => {
-    setAt(at >= now ? undefined : Math.max(at, 0), passing);
+  const [, setAt] = useSelectedTime();
+  return (at, options) => {
+    setAt(at >= now ? undefined : Math.max(at, 0), options);
   };
 }
 
 /**
- * Follows a pointer that drags something along time.
+ * Tracks a drag along the time axis.
  *
- * @param atOf the instant under a pointer
- * @param go shows a value; those on the way are passed through
- * @return where it is while it is dragged, and what hears the pointer
+ * @param seek selects a value; intermediate values are transient
+ * @return the dragged value and the pointer handlers
  */
 export function useScrub(
-  atOf: (event: PointerEvent) => Seconds,
-  go: (at: Seconds, passing: { isPassing: boolean }) => void,
+  timeAt: (event: PointerEvent) => Seconds,
+  seek: (at: Seconds, options: { isTransient: boolean }) => void,
 ) {
   const [dragged, setDragged] = useState<Seconds>();
   const lastMillis = useRef(0);
   const move = (event: PointerEvent, isFirst: boolean) => {
-    const at = atOf(event);
+    const at = timeAt(event);
     setDragged(at);
-    if (isFirst || event.timeStamp - lastMillis.current > PATIENCE_MILLIS) {
+    if (isFirst || event.timeStamp - lastMillis.current > THROTTLE_MILLIS) {
       lastMillis.current = event.timeStamp;
-      go(at, { isPassing: !isFirst });
+      seek(at, { isTransient: !isFirst });
     }
   };
   return {
@@ -53,7 +52,7 @@ export function useScrub(
       },
       onPointerUp: (event: PointerEvent) => {
         if (dragged !== undefined) {
-          go(atOf(event), { isPassing: true });
+          seek(timeAt(event), { isTransient: true });
           setDragged(undefined);
         }
       },

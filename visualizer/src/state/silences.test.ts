@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { parseMatchers } from "./matchers";
-import { silenceOf, stageAt } from "./silences";
+import { silenceOf, silenceStateAt } from "./silences";
 
 const silence = (matchers: string, from: number, until: number) => ({
   id: `${matchers} ${from}`,
@@ -11,10 +11,10 @@ const silence = (matchers: string, from: number, until: number) => ({
   comment: "",
 });
 
-it("holds from its first instant until its last, which it leaves out", () => {
+it("is active from its start, inclusive, to its end, exclusive", () => {
   const one = silence("severity=warn", 10, 20);
 
-  expect([9, 10, 19, 20].map((at) => stageAt(one, at))).toEqual([
+  expect([9, 10, 19, 20].map((at) => silenceStateAt(one, at))).toEqual([
     "pending",
     "active",
     "active",
@@ -22,7 +22,7 @@ it("holds from its first instant until its last, which it leaves out", () => {
   ]);
 });
 
-it("names the silence that lasts longest", () => {
+it("finds the matching silence that ends last", () => {
   const silences = [
     silence("severity=warn", 0, 50),
     silence('alertname=~"Sk.*"', 0, 90),

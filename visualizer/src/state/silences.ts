@@ -4,18 +4,19 @@ import { isMatched } from "./matchers";
 
 type Silence = Schema<"Silence">;
 
-/** How a silence stands at an instant. */
-export function stageAt(silence: Silence, at: Seconds): "active" | "pending" | "over" {
+export function silenceStateAt(silence: Silence, at: Seconds): "active" | "pending" | "over" {
   return silence.until <= at ? "over" : silence.from <= at ? "active" : "pending";
 }
 
-/** Of the silences that keep an alert from being told at an instant, the one that lasts longest. */
+/** The active silence that matches the labels and ends last. */
 export function silenceOf(
   labels: Readonly<Record<string, string>>,
   silences: readonly Silence[],
   at: Seconds,
 ): Silence | undefined {
   return silences
-    .filter((silence) => stageAt(silence, at) === "active" && isMatched(labels, silence.matchers))
+    .filter(
+      (silence) => silenceStateAt(silence, at) === "active" && isMatched(labels, silence.matchers),
+    )
     .sort((a, b) => b.until - a.until)[0];
 }

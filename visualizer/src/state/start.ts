@@ -1,50 +1,49 @@
 import { useMutation } from "@tanstack/react-query";
 import { useLocation } from "wouter";
-import { ask, type Schema } from "../api/client";
+import { callApi, type Schema } from "../api/client";
 import type { Problem } from "../api/problem";
 import type { Seconds } from "../base/time";
 import { DEFAULT_MONITORING, type Monitoring, requestFields } from "./monitoring";
-import { keepToken, tokenFor } from "./tokens";
+import { saveToken, tokenFor } from "./tokens";
 
-/** Virtual seconds a second, unless somebody wants another speed. */
-export const USUAL_SPEED = 10;
+/** Virtual seconds per second. */
+export const DEFAULT_SPEED = 10;
 
-export interface Start {
+export interface StartOptions {
   /** A name, or the text of a scenario file. */
   readonly scenario: string;
   readonly seed: number;
   /** Overrides the scenario's model version. */
   readonly model?: number;
-  /** Virtual seconds a second; the usual unless given. */
+  /** Virtual seconds per second (default: `DEFAULT_SPEED`). */
   readonly speed?: number;
   readonly drill?: boolean;
   readonly missedScrape?: Schema<"MissedScrape">;
   readonly monitoring?: Monitoring;
-  /** The only kind of fault in it, or `none`; all unless given. */
+  /** The only fault class to inject, or `none` (default: all). */
   readonly fault?: string | undefined;
-  /** Whether to be on call oneself: nobody waits, and nothing of the truth is kept. */
-  readonly alone?: boolean;
+  /** Solo practice: starts at once and keeps only the on-call token. */
+  readonly solo?: boolean;
   /** A drill at 1x in which `wait` and `finish` skip ahead. */
   readonly selfPaced?: boolean;
-  /** Where to look first. */
   readonly view?: string;
-  /** Goes there at once and waits, in virtual seconds, with all that was before at hand. */
+  /** Fast-forwards to this time and pauses. */
   readonly until?: Seconds;
 }
 
-function keepTokens({ id, tokens }: Schema<"Founded">): void {
-  keepToken(`sandbox ${id}`, tokens.trainer);
-  keepToken(`invitation ${id}`, tokens.onCall);
+function saveTokens({ id, tokens }: Schema<"Founded">): void {
+  saveToken(`sandbox ${id}`, tokens.trainer);
+  saveToken(`invitation ${id}`, tokens.onCall);
 }
 
-/** Makes a sandbox and goes there; a drill waits for its trainer. */
+/** Creates and opens a sandbox; a hosted drill starts paused. */
 export function useStart() {
   const [, navigate] = useLocation();
-  return useMutation<{ id: string }, Problem, Start>({
+  return useMutation<{ id: string }, Problem, StartOptions>({
     mutationFn: async (start) => {
-      const { scenario, seed, drill = false, fault, until, alone = false } = start;
-      const waits = (drill && !alone) || until !== undefined;
-      const speed = waits ? 0 : (start.speed ?? USUAL_SPEED);
+      const { scenario, seed, drill = false, fault, until, solo = false } = start;
+      const isPaused = (drill && !solo) || until !== undefined;
+      const speed = isPaused ? 0 : (start.speed ?? DEFAULT_SPEED);
       const files = requestFields(start.monitoring ?? DEFAULT_MONITORING);
       const body = {
         scenario,
@@ -56,40 +55,40 @@ export function useStart() {
         model: start.model,
         missedScrape: start.missedScrape,
       };
-      const founded = await ask("/api/sandboxes", { body, token: tokenFor("server") }, "post");
-      if (alone) {
-        keepToken(`sandbox ${founded.id}`, founded.tokens.onCall);
+      const created = await callApi("/api/sandboxes", { body, token: tokenFor("server") }, "post");
+      if (solo) {
+        saveToken(`sandbox ${created.id}`, created.tokens.onCall);
       } else {
-        keepTokens(founded);
+        saveTokens(created);
       }
       if (until !== undefined) {
-        const { id, tokens } = founded;
-        const order = { action: "run-until", until: `${Math.max(until, 1)}s` };
-        const details = { path: { id }, body: order, token: tokens.trainer };
-        await ask("/api/sandboxes/{id}/clock", details, "post");
+        const { id, tokens } = created;
+        const command = { action: "run-until", until: `${Math.max(until, 1)}s` };
+        const details = { path: { id }, body: command, token: tokens.trainer };
+        await callApi("/api/sandboxes/{id}/clock", details, "post");
       }
-      return founded;
+      return created;
     },
     onSuccess: ({ id }, { drill, until, view }) => {
-      const usual = drill ? "drill" : until === undefined ? "cluster" : "timeline";
-      navigate(`/sandboxes/${id}/${view ?? usual}`);
+      const defaultView = drill ? "drill" : until === undefined ? "cluster" : "timeline";
+      navigate(`/sandboxes/${id}/${view ?? defaultView}`);
     },
   });
 }
 
-/** Has the history of a recording again, stands where it ends, and goes there. */
+/** Replays a recording to its end and opens the sandbox. */
 export function useReplay() {
   const [, navigate] = useLocation();
   return useMutation<{ id: string }, Problem, File>({
     mutationFn: async (file) => {
       const details = {
         file,
-        query: { rush: "true", speed: String(USUAL_SPEED) },
+        query: { rush: "true", speed: String(DEFAULT_SPEED) },
         token: tokenFor("server"),
       };
-      const founded = await ask("/api/recordings", details, "post");
-      keepTokens(founded);
-      return founded;
+      const created = await callApi("/api/recordings", details, "post");
+      saveTokens(created);
+      return created;
     },
     onSuccess: ({ id }) => {
       navigate(`/sandboxes/${id}/timeline`);

@@ -1,27 +1,36 @@
 import { useMemo } from "react";
-import { ask } from "../api/client";
+import { callApi } from "../api/client";
 import type { Problem } from "../api/problem";
 import { type Alerts, type Fault, type Mark, marksOf, type Run } from "./marks";
-import { useNow } from "./questions";
+import { useLive } from "./queries";
 import { useSandbox } from "./sandbox";
 
-/** A whole run, as far as it has come. */
+/** The history of a run so far. */
 export interface Timeline {
   readonly run: Run;
   readonly alerts: Alerts;
-  /** The truth; none for whoever is on call. */
+  /** The injected faults; empty for the on-call role. */
   readonly faults: readonly Fault[];
   readonly marks: readonly Mark[];
 }
 
-/** The whole run at a glance; undefined until it is known. */
+/** Polls the run's history; undefined while loading. */
 export function useTimeline(): { timeline: Timeline | undefined; problem: Problem | null } {
   const { isTrainer } = useSandbox();
-  const run = useNow(["timeline"], (details) => ask("/api/sandboxes/{id}/timeline", details), 5);
-  const alerts = useNow(["alerts"], (details) => ask("/api/sandboxes/{id}/alerts", details), 15);
-  const faults = useNow(
+  const run = useLive(
+    ["timeline"],
+    (details) => callApi("/api/sandboxes/{id}/timeline", details),
+    5,
+  );
+  const alerts = useLive(
+    ["alerts"],
+    (details) => callApi("/api/sandboxes/{id}/alerts", details),
+    15,
+  );
+  const faults = useLive(
     ["faults", isTrainer],
-    async (details) => (isTrainer ? (await ask("/api/sandboxes/{id}/faults", details)).faults : []),
+    async (details) =>
+      isTrainer ? (await callApi("/api/sandboxes/{id}/faults", details)).faults : [],
     5,
   );
   const timeline = useMemo(

@@ -1,37 +1,37 @@
 /**
- * Tokens live as long as the tab. One is for the server, one for each sandbox; trainers also keep
- * the one that they hand to whoever is on call.
+ * Tokens are stored per tab: one for the server, one per sandbox and, for trainers, the on-call
+ * token of the trainee link.
  */
-type Holder = "server" | `sandbox ${string}` | `invitation ${string}`;
+type TokenScope = "server" | `sandbox ${string}` | `invitation ${string}`;
 
-const key = (holder: Holder) => `skew token ${holder}`;
+const key = (scope: TokenScope) => `skew token ${scope}`;
 
-export function tokenFor(holder: Holder): string | undefined {
-  return sessionStorage.getItem(key(holder)) ?? undefined;
+export function tokenFor(scope: TokenScope): string | undefined {
+  return sessionStorage.getItem(key(scope)) ?? undefined;
 }
 
-export function keepToken(holder: Holder, token: string): void {
-  sessionStorage.setItem(key(holder), token);
+export function saveToken(scope: TokenScope, token: string): void {
+  sessionStorage.setItem(key(scope), token);
 }
 
-/** The token to show to a sandbox: its own, or the server's, which opens everything. */
+/** The sandbox's own token, or else the server token, which grants full access. */
 export function tokenOfSandbox(id: string): string | undefined {
   return tokenFor(`sandbox ${id}`) ?? tokenFor("server");
 }
 
-/** Takes `#token=...` out of the address, so that nobody copies it with the link. */
-export function takeTokenFromAddress(): void {
+/** Stores `#token=...` and removes it from the URL, so that it is not copied with the link. */
+export function takeTokenFromUrl(): void {
   const fragment = new URLSearchParams(location.hash.slice(1));
   const token = fragment.get("token");
   if (token === null) {
     return;
   }
   const id = /^\/sandboxes\/([^/]+)/.exec(location.pathname)?.[1];
-  keepToken(id === undefined ? "server" : `sandbox ${id}`, token);
+  saveToken(id === undefined ? "server" : `sandbox ${id}`, token);
   history.replaceState(history.state, "", location.pathname + location.search);
 }
 
-/** A link that lets its reader into a sandbox as whoever the token is for. */
+/** A link to a sandbox's drill that includes a token. */
 export function invitation(id: string, token: string): string {
   return `${location.origin}/sandboxes/${id}/drill#token=${encodeURIComponent(token)}`;
 }

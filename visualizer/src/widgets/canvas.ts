@@ -1,4 +1,4 @@
-/** A cleared canvas of a size in CSS pixels, as sharp as the screen. */
+/** Clears a canvas and sizes it in CSS pixels, at the device's resolution. */
 export function prepareCanvas(
   element: HTMLCanvasElement | null,
   width: number,

@@ -8,10 +8,10 @@ import { tags } from "@lezer/highlight";
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { styleNonce } from "../base/style-nonce";
 
-/** Says that there is something else to say than before. */
-const remarked = StateEffect.define();
+/** Triggers a new lint run. */
+const relint = StateEffect.define();
 
-const LOOKS: Extension = [
+const THEME: Extension = [
   syntaxHighlighting(
     HighlightStyle.define([
       { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], color: "var(--page)" },
@@ -45,38 +45,38 @@ const LOOKS: Extension = [
   }),
 ];
 
-/** Where code is written. Ctrl or Cmd with Enter runs it; Tab leaves. */
+/** A code editor. Ctrl+Enter or Cmd+Enter runs the code; Tab moves the focus. */
 export function CodeEditor(props: {
   label: string;
   hint: string;
   text: string;
-  /** Colours and completion; what stays the same should be the same object. */
+  /** Highlighting and completion; should be memoized. */
   language: Extension;
-  /** Says what is wrong with a text; another function means that there is something else to say. */
+  /** Returns the diagnostics of a text; a new function triggers a new lint run. */
   diagnose: (text: string) => readonly Diagnostic[];
   className?: string | undefined;
   onChange: (text: string) => void;
   onRun: () => void;
 }) {
   const { label, hint, text, language, diagnose } = props;
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);
-  const [changeable] = useState(() => new Compartment());
+  const [compartment] = useState(() => new Compartment());
 
   const change = useEffectEvent(props.onChange);
   const run = useEffectEvent(props.onRun);
-  const begin = useEffectEvent(() => ({ text, language }));
-  const findings = useEffectEvent(diagnose);
+  const initial = useEffectEvent(() => ({ text, language }));
+  const lint = useEffectEvent(diagnose);
 
   useEffect(() => {
-    const start = begin();
+    const start = initial();
     const view = new EditorView({
-      ...(place.current ? { parent: place.current } : {}),
+      ...(container.current ? { parent: container.current } : {}),
       state: EditorState.create({
         doc: start.text,
         extensions: [
           EditorView.cspNonce.of(styleNonce()),
-          // It has the focus without a tabindex as well, but not everything that reads pages knows.
+          // Focusable without a tabindex too, but some accessibility tools miss that.
           EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
           EditorView.lineWrapping,
           EditorView.updateListener.of((update) => {
@@ -89,10 +89,10 @@ export function CodeEditor(props: {
           bracketMatching(),
           closeBrackets(),
           autocompletion({ icons: false }),
-          linter((shown) => findings(shown.state.doc.toString()), {
+          linter((shown) => lint(shown.state.doc.toString()), {
             delay: 200,
             needsRefresh: ({ transactions }) =>
-              transactions.some(({ effects }) => effects.some((effect) => effect.is(remarked))),
+              transactions.some(({ effects }) => effects.some((effect) => effect.is(relint))),
           }),
           Prec.highest(
             keymap.of([
@@ -106,8 +106,8 @@ export function CodeEditor(props: {
             ]),
           ),
           keymap.of([...closeBracketsKeymap, ...historyKeymap, ...defaultKeymap]),
-          LOOKS,
-          changeable.of(start.language),
+          THEME,
+          compartment.of(start.language),
         ],
       }),
     });
@@ -116,11 +116,11 @@ export function CodeEditor(props: {
       view.destroy();
       editor.current = null;
     };
-  }, [label, hint, changeable]);
+  }, [label, hint, compartment]);
 
   useEffect(() => {
-    editor.current?.dispatch({ effects: changeable.reconfigure(language) });
-  }, [language, changeable]);
+    editor.current?.dispatch({ effects: compartment.reconfigure(language) });
+  }, [language, compartment]);
 
   useEffect(() => {
     const view = editor.current;
@@ -133,8 +133,8 @@ export function CodeEditor(props: {
   }, [text]);
 
   useEffect(() => {
-    editor.current?.dispatch({ effects: remarked.of(null) });
+    editor.current?.dispatch({ effects: relint.of(null) });
   }, [diagnose]);
 
-  return <div ref={place} className={props.className} />;
+  return <div ref={container} className={props.className} />;
 }

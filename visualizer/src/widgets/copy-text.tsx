@@ -1,7 +1,7 @@
 import { Button } from "@mantine/core";
 import { useCopy } from "../state/copy";
 
-/** A button that copies a text, and says that it did. */
+/** A button that copies text and confirms it. */
 export function CopyText(props: { text: string; children: string }) {
   const [isCopied, copy] = useCopy(props.text);
   return (

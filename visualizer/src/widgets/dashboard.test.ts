@@ -11,17 +11,17 @@ function panel(title: string, ...readings: Reading[]): DashboardPanel {
   return { title, form: "figures", target: "", severity, columns: [], rows };
 }
 
-it("looks at the worst first", () => {
+it("picks the most severe value", () => {
   const found = worst(panel("a", reading(0.1, "ok"), reading(0.3, "warn"), reading(0.9, "page")));
   expect(found?.row.label).toBe("row 2");
 });
 
-it("looks at what is known where nothing is bad", () => {
+it("picks a known value if all are healthy", () => {
   expect(worst(panel("a", reading(null, "none"), reading(0, "ok")))?.row.label).toBe("row 1");
   expect(worst(panel("a"))).toBeUndefined();
 });
 
-it("tells of topics with trouble only, the worst before the rest", () => {
+it("lists only unhealthy topics, most severe first", () => {
   const topics = [
     { title: "fine", panels: [panel("a", reading(0, "ok")), panel("b", reading(null, "none"))] },
     { title: "later", panels: [panel("c", reading(0.02, "warn"))] },
@@ -33,7 +33,7 @@ it("tells of topics with trouble only, the worst before the rest", () => {
   ]);
 });
 
-it("names the machine in a table, and what is wrong with it", () => {
+it("names the row and the problem in a table", () => {
   const table: DashboardPanel = {
     ...panel("Calls", reading(0.1, "page")),
     form: "table",
@@ -47,6 +47,6 @@ it("names the machine in a table, and what is wrong with it", () => {
   expect(findings([{ title: "Timeouts", panels: [noted] }])[0]?.of).toBe("shop → api, too short");
 });
 
-it("makes an anchor of a title", () => {
+it("derives an anchor from a title", () => {
   expect(anchor("Largest replica staleness?")).toBe("largest-replica-staleness");
 });

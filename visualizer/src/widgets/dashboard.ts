@@ -8,26 +8,24 @@ export type Reading = Row["figures"][number];
 
 const ORDER: readonly Schema<"Severity">[] = ["none", "ok", "warn", "alert", "page"];
 
-export function isTrouble(level: Schema<"Severity">): boolean {
+export function isUnhealthy(level: Schema<"Severity">): boolean {
   return ORDER.indexOf(level) > ORDER.indexOf("ok");
 }
 
-/** Whether anything is known of what a panel shows. */
-export function isMeasured(panel: DashboardPanel): boolean {
+export function hasData(panel: DashboardPanel): boolean {
   return panel.rows.some(
     (row) => row.note !== "" || row.figures.some((reading) => reading.value !== null),
   );
 }
 
-/** What the page says of a panel beyond its figures. */
-export interface Words {
-  /** Why its bounds are where they are, or how it is read. */
+/** The help text of a panel. */
+export interface PanelHelp {
+  /** The rationale of its thresholds, or how to read it. */
   readonly why: string;
-  /** What it means that there are no figures. */
-  readonly silent: string;
+  readonly noData: string;
 }
 
-/** The reading to look at first: the worst, or else the first that is known. */
+/** The most severe reading, or else the first with a value. */
 export function worst(
   panel: Pick<DashboardPanel, "rows">,
 ): { row: Row; reading: Reading } | undefined {
@@ -40,14 +38,14 @@ export function worst(
 
 function isWorse(reading: Reading, other: Reading): boolean {
   const rank = ({ severity, value }: Reading) =>
-    isTrouble(severity) ? ORDER.indexOf(severity) : value === null ? -1 : 0;
+    isUnhealthy(severity) ? ORDER.indexOf(severity) : value === null ? -1 : 0;
   const difference = rank(reading) - rank(other);
-  return difference === 0 && isTrouble(reading.severity)
+  return difference === 0 && isUnhealthy(reading.severity)
     ? excess(reading) > excess(other)
     : difference > 0;
 }
 
-/** How many times a figure is beyond the first of its bounds, to tell bad from worse. */
+/** The factor by which a value exceeds its first threshold, to rank equal severities. */
 export function excess({ value, limits }: Reading): number {
   if (value === null || !limits) {
     return 0;
@@ -55,35 +53,34 @@ export function excess({ value, limits }: Reading): number {
   return limits.side === "below" ? limits.warn / value : Math.abs(value) / (limits.warn || 1);
 }
 
-/** What a row is about; calls have an arrow between who asks and who is asked. */
+/** A row's label, with an arrow between caller and callee. */
 export function nameOf(row: Row): string {
   return row.label.replace(" -> ", " → ");
 }
 
-/** Panels that tell of one thing. */
 export interface Topic {
   readonly title: string;
   readonly panels: readonly DashboardPanel[];
 }
 
-/** What somebody has to know of a topic. */
+/** The worst threshold breach of a topic. */
 export interface Finding {
   readonly level: Schema<"Severity">;
   readonly title: string;
   readonly value: string;
-  /** Which machine or call is meant, and what of it; empty where the title says so. */
+  /** The affected node or call and its column; empty if the title suffices. */
   readonly of: string;
-  /** The panel that tells more. */
+  /** The title of the panel with the details. */
   readonly panel: string;
 }
 
-/** One finding for each topic with trouble, the worst first. */
+/** One finding per unhealthy topic, most severe first. */
 export function findings(topics: readonly Topic[]): Finding[] {
   return topics
     .flatMap(({ title, panels }) => {
-      const panel = byBadness(panels)[0];
+      const panel = bySeverity(panels)[0];
       const found = panel && worst(panel);
-      if (!panel || !found || !isTrouble(panel.severity)) {
+      if (!panel || !found || !isUnhealthy(panel.severity)) {
         return [];
       }
       const { row, reading } = found;
@@ -91,14 +88,14 @@ export function findings(topics: readonly Topic[]): Finding[] {
         level: panel.severity,
         title,
         value: quantity(reading.value, reading.unit),
-        of: about(panel, row, reading),
+        of: subjectOf(panel, row, reading),
         panel: panel.title,
       };
     })
     .sort((a, b) => ORDER.indexOf(b.level) - ORDER.indexOf(a.level));
 }
 
-function about(panel: DashboardPanel, row: Row, reading: Reading): string {
+function subjectOf(panel: DashboardPanel, row: Row, reading: Reading): string {
   switch (panel.form) {
     case "heatmap":
       return nameOf(row);
@@ -111,11 +108,11 @@ function about(panel: DashboardPanel, row: Row, reading: Reading): string {
   }
 }
 
-function byBadness(panels: readonly DashboardPanel[]): DashboardPanel[] {
+function bySeverity(panels: readonly DashboardPanel[]): DashboardPanel[] {
   return panels.toSorted((a, b) => ORDER.indexOf(b.severity) - ORDER.indexOf(a.severity));
 }
 
-/** Where in the page a panel is. */
+/** The element ID of a panel. */
 export function anchor(title: string): string {
   return title
     .toLowerCase()

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import styles from "./empty.module.css";
 
-/** There is nothing, why that is so, and what one can do. */
+/** An empty state with an explanation. */
 export function Empty(props: { title: string; children?: ReactNode }) {
   return (
     <div className={styles.empty}>

@@ -1,9 +1,9 @@
 import type { SandboxEvent } from "../api/event-stream";
-import { listed } from "../state/marks";
+import { listNames } from "../state/marks";
 import { Severity, severityOfLog } from "./severity";
 import styles from "./event-text.module.css";
 
-/** What an event says, behind a sign where it is worth a look: two cells of a grid. */
+/** Two grid cells: an event's severity icon, if any, and its text. */
 export function EventText(props: { event: SandboxEvent }) {
   const { event } = props;
   if (event.type === "fault") {
@@ -29,11 +29,13 @@ export function EventText(props: { event: SandboxEvent }) {
 
 function faultText(event: Extract<SandboxEvent, { type: "fault" }>): string {
   const { command, nodes, reason } = event.fields;
-  const what = { "fault-injected": "", "fault-cleared": "ended: ", "fault-refused": "rejected: " }[
-    event.kind
-  ];
-  const parts = [text(command) || event.kind, listed(text(nodes).split(",")), text(reason)];
-  return (what ?? "") + parts.filter(Boolean).join(" · ");
+  const prefix = {
+    "fault-injected": "",
+    "fault-cleared": "ended: ",
+    "fault-refused": "rejected: ",
+  }[event.kind];
+  const parts = [text(command) || event.kind, listNames(text(nodes).split(",")), text(reason)];
+  return (prefix ?? "") + parts.filter(Boolean).join(" · ");
 }
 
 function text(value: unknown): string {

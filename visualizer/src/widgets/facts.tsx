@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import styles from "./facts.module.css";
 
-/** Names and values, one pair a line. */
+/** A list of names and values. */
 export function Facts(props: { children: ReactNode }) {
   return <dl className={styles.facts}>{props.children}</dl>;
 }

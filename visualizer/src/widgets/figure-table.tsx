@@ -1,21 +1,20 @@
 import type { ReactNode } from "react";
 import { quantity } from "../base/quantity";
-import { type DashboardPanel, isTrouble, nameOf, type Reading, type Row } from "./dashboard";
+import { type DashboardPanel, isUnhealthy, nameOf, type Reading, type Row } from "./dashboard";
 import styles from "./figure-table.module.css";
 import { QueryLink } from "./query-link";
 import { Severity } from "./severity";
 
-/** Rows and columns of figures; each column's title leads to its query. */
+/** A table of values whose column titles link to their queries. */
 export function FigureTable(props: {
   panel: DashboardPanel;
-  /** What the rows are. */
+  /** The heading of the first column. */
   of: string;
-  /** How to write the figures of some columns, by their titles. */
-  words?: Readonly<Record<string, (value: number) => string>>;
-  /** What stands at the end of each row. */
+  formats?: Readonly<Record<string, (value: number) => string>>;
+  /** Renders an extra cell at the end of each row. */
   last?: (row: Row) => ReactNode;
 }) {
-  const { panel, words = {}, last } = props;
+  const { panel, formats = {}, last } = props;
   const hasNotes = panel.rows.some((row) => row.note !== "");
   return (
     <table className={styles.table}>
@@ -41,7 +40,7 @@ export function FigureTable(props: {
             <th scope="row">{nameOf(row)}</th>
             {row.figures.map((reading, i) => (
               <td key={panel.columns[i]} className={styles.number}>
-                <Cell reading={reading} words={words[panel.columns[i] ?? ""]} />
+                <Cell reading={reading} format={formats[panel.columns[i] ?? ""]} />
               </td>
             ))}
             {hasNotes && (
@@ -57,17 +56,17 @@ export function FigureTable(props: {
   );
 }
 
-function Cell(props: { reading: Reading; words: ((value: number) => string) | undefined }) {
+function Cell(props: { reading: Reading; format: ((value: number) => string) | undefined }) {
   const { value, unit, severity } = props.reading;
   return (
     <>
-      {isTrouble(severity) && <Severity level={severity} iconOnly />}{" "}
-      {value !== null && props.words ? props.words(value) : quantity(value, unit)}
+      {isUnhealthy(severity) && <Severity level={severity} iconOnly />}{" "}
+      {value !== null && props.format ? props.format(value) : quantity(value, unit)}
     </>
   );
 }
 
-/** What is so, and what comes of it where there is room for that. */
+/** A note whose explanation, after the colon, is shown only if there is space. */
 function Note(props: { text: string }) {
   const [what, ...more] = props.text.split(":");
   return (
@@ -78,7 +77,7 @@ function Note(props: { text: string }) {
   );
 }
 
-/** All figures of a column come from one query, but for those that are not known. */
+/** The query of a column; missing values may have none. */
 function queryOf(panel: DashboardPanel, column: number): string {
   return panel.rows.map((row) => row.figures[column]?.query).find(Boolean) ?? "";
 }

@@ -4,15 +4,15 @@ import { quantity } from "../base/quantity";
 import styles from "./figure.module.css";
 import { Severity } from "./severity";
 
-/** A number that one looks at first, how bad it is, and what it should be. */
+/** A headline value with its severity and target. */
 export function Figure(props: {
   label: ReactNode;
-  /** In the base unit; null where it is not known. */
+  /** In the base unit; null if unknown. */
   value: number | null;
   unit: string;
   severity: Schema<"Severity">;
   target?: string;
-  /** The query behind it, for whoever doubts. */
+  /** Shown as a tooltip. */
   query?: string;
 }) {
   return (

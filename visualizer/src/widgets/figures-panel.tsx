@@ -1,20 +1,20 @@
 import { quantity } from "../base/quantity";
-import { type DashboardPanel, isTrouble, type Words, worst } from "./dashboard";
+import { type DashboardPanel, isUnhealthy, type PanelHelp, worst } from "./dashboard";
 import styles from "./figures-panel.module.css";
 import { History } from "./history";
 import { MeasuredPanel } from "./measured-panel";
 import { Severity } from "./severity";
 
-/** A few figures with what they should be, and how the one that matters most came about. */
+/** A few values with their target, and the history of the worst one. */
 export function FiguresPanel(props: {
   panel: DashboardPanel;
 
-  words: Words | undefined;
+  help: PanelHelp | undefined;
 }) {
   const { panel } = props;
   const main = worst(panel);
   return (
-    <MeasuredPanel panel={panel} words={props.words}>
+    <MeasuredPanel panel={panel} help={props.help}>
       <div className={styles.figures}>
         <dl>
           {panel.rows.map(({ label, figures: [reading] }) => (
@@ -22,7 +22,7 @@ export function FiguresPanel(props: {
               <dt>{label}</dt>
               <dd>
                 {quantity(reading?.value ?? null, reading?.unit ?? "")}{" "}
-                {reading && isTrouble(reading.severity) && (
+                {reading && isUnhealthy(reading.severity) && (
                   <Severity level={reading.severity} iconOnly />
                 )}
               </dd>

@@ -1,19 +1,15 @@
-import { useInstant } from "../state/instant";
-import { SCRAPE_SECONDS } from "../state/questions";
+import { useSelectedTime } from "../state/selected-time";
+import { SCRAPE_SECONDS } from "../state/queries";
 import { useClock } from "../state/sandbox";
-import { anchor, findings, isMeasured, type Topic } from "./dashboard";
+import { anchor, findings, hasData, type Topic } from "./dashboard";
 import styles from "./findings.module.css";
 import { Severity } from "./severity";
 
-/** The first line of a view: what is worse than it should be, or that nothing is. */
-export function Findings(props: {
-  topics: readonly Topic[];
-  /** What is so when nothing is found. */
-  calm: string;
-}) {
+/** A view's summary line of threshold breaches. */
+export function Findings(props: { topics: readonly Topic[]; healthyText: string }) {
   const found = findings(props.topics);
   if (found.length === 0) {
-    return <Calm {...props} />;
+    return <NoFindings {...props} />;
   }
   return (
     <ul className={styles.line} aria-label="Threshold breaches">
@@ -29,23 +25,27 @@ export function Findings(props: {
   );
 }
 
-/** Nothing found is good news only where something was looked at. */
-function Calm(props: { topics: readonly Topic[]; calm: string }) {
+/** Reports no breaches, and lists the topics without data. */
+function NoFindings(props: { topics: readonly Topic[]; healthyText: string }) {
   const { virtualSeconds } = useClock();
-  const [at = Infinity] = useInstant();
+  const [at = Infinity] = useSelectedTime();
   const isEarly = Math.min(at, virtualSeconds) < SCRAPE_SECONDS;
-  const silent = props.topics
-    .filter((topic) => !topic.panels.some(isMeasured))
+  const withoutData = props.topics
+    .filter((topic) => !topic.panels.some(hasData))
     .map((topic) => topic.title);
   return (
     <p className={styles.line}>
       <span>
         <Severity level={isEarly ? "none" : "ok"} iconOnly />{" "}
         <b>
-          {isEarly ? `No data yet: metrics are scraped every ${SCRAPE_SECONDS} s.` : props.calm}
+          {isEarly
+            ? `No data yet: metrics are scraped every ${SCRAPE_SECONDS} s.`
+            : props.healthyText}
         </b>
       </span>
-      {!isEarly && silent.length > 0 && <span className="dim">No data: {silent.join(", ")}</span>}
+      {!isEarly && withoutData.length > 0 && (
+        <span className="dim">No data: {withoutData.join(", ")}</span>
+      )}
     </p>
   );
 }

@@ -1,7 +1,7 @@
 import { useComputedColorScheme } from "@mantine/core";
 import { useElementSize } from "@mantine/hooks";
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
-import { heat } from "../base/palette";
+import { heatColor } from "../base/palette";
 import { type Seconds, stopwatch } from "../base/time";
 import { prepareCanvas } from "./canvas";
 import styles from "./heatmap.module.css";
@@ -9,7 +9,7 @@ import { TimeAxis } from "./time-axis";
 
 export interface HeatRow {
   readonly name: string;
-  /** One for each instant, null for what is not known. */
+  /** One per timestamp; null if unknown. */
   readonly values: readonly (number | null)[];
 }
 
@@ -18,26 +18,25 @@ interface Cell {
   readonly column: number;
 }
 
-/** As heatmap.module.css has it. */
+/** Must match heatmap.module.css. */
 const ROW_HEIGHT = 20;
 
-/** Rows over virtual time, each cell as glaring as its value is bad. Arrow keys read cell by cell. */
+/** A heatmap over virtual time. Arrow keys move between cells. */
 export function Heatmap(props: {
-  /** What it shows, for those who hear it. */
   label: string;
   at: readonly Seconds[];
   rows: readonly HeatRow[];
-  /** From 0, which is as it should be, to 1. */
+  /** Maps a value to an intensity from 0 (healthy) to 1. */
   shade: (value: number) => number;
   text: (value: number | null) => string;
-  /** Called with the instant that was clicked on, or chosen with Enter. */
+  /** Called with the time selected by a click or Enter. */
   onChoose?: (at: Seconds) => void;
 }) {
   const { at, rows, shade, text } = props;
   const { ref: box, width } = useElementSize<HTMLDivElement>();
   const canvas = useRef<HTMLCanvasElement>(null);
   const scheme = useComputedColorScheme();
-  const [read, setRead] = useState<Cell>();
+  const [cursor, setCursor] = useState<Cell>();
   const cellWidth = width / Math.max(at.length, 1);
 
   useEffect(() => {
@@ -45,7 +44,7 @@ export function Heatmap(props: {
     rows.forEach((row, y) => {
       row.values.forEach((value, x) => {
         if (context && value !== null) {
-          context.fillStyle = heat(shade(value), scheme);
+          context.fillStyle = heatColor(shade(value), scheme);
           // Whole pixels leave no seams.
           const left = Math.round(x * cellWidth);
           const right = Math.round((x + 1) * cellWidth);
@@ -56,9 +55,9 @@ export function Heatmap(props: {
   }, [rows, shade, cellWidth, width, scheme]);
 
   const choose = () => {
-    const instant = read && at[read.column];
-    if (instant !== undefined) {
-      props.onChoose?.(instant);
+    const time = cursor && at[cursor.column];
+    if (time !== undefined) {
+      props.onChoose?.(time);
     }
   };
   const move = (event: KeyboardEvent) => {
@@ -68,15 +67,15 @@ export function Heatmap(props: {
     const step = STEPS[event.key];
     if (step) {
       event.preventDefault();
-      const old = read ?? { row: 0, column: at.length - 1 };
-      setRead({
+      const old = cursor ?? { row: 0, column: at.length - 1 };
+      setCursor({
         row: clamp(old.row + step.row, rows.length),
         column: clamp(old.column + step.column, at.length),
       });
     }
   };
-  const row = read && rows[read.row];
-  const instant = read && at[read.column];
+  const row = cursor && rows[cursor.row];
+  const time = cursor && at[cursor.column];
   const [first = 0, second = first] = at;
   // Each cell starts at its sample's time.
   const end = first + at.length * (second - first);
@@ -98,21 +97,21 @@ export function Heatmap(props: {
           onKeyDown={move}
           onClick={choose}
           onPointerMove={({ nativeEvent: { offsetX, offsetY } }) => {
-            setRead({
+            setCursor({
               row: clamp(Math.floor(offsetY / ROW_HEIGHT), rows.length),
               column: clamp(Math.floor(offsetX / cellWidth), at.length),
             });
           }}
           onPointerLeave={() => {
-            setRead(undefined);
+            setCursor(undefined);
           }}
         />
       </div>
       <TimeAxis span={[first, end]} format={(time) => stopwatch(time, 0)} />
       <figcaption className={styles.read} aria-live="polite">
-        {row && instant !== undefined ? (
+        {row && time !== undefined ? (
           <span>
-            {row.name} at {stopwatch(instant, 0)}: <b>{text(row.values[read.column] ?? null)}</b>
+            {row.name} at {stopwatch(time, 0)}: <b>{text(row.values[cursor.column] ?? null)}</b>
           </span>
         ) : (
           "Hover over a cell for its value; click to select its time."

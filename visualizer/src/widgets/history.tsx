@@ -1,5 +1,5 @@
 import { stopwatch } from "../base/time";
-import { useSeries, useWindow } from "../state/questions";
+import { useSeries, useWindow } from "../state/queries";
 import type { Reading } from "./dashboard";
 import { bounds } from "./limits";
 import { LineChart } from "./line-chart";
@@ -17,7 +17,7 @@ export function History(props: { reading: Reading; label: string }) {
   return (
     <LineChart
       label={props.label}
-      // The figure is newer than the last of the evenly spaced samples.
+      // The current value is newer than the last of the evenly spaced samples.
       points={[...samples, { at: now, value }]}
       unit={unit}
       formatTime={(at) => stopwatch(at, 0)}

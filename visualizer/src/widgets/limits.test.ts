@@ -10,12 +10,12 @@ function reading(value: number | null, unit: string, limits?: Reading["limits"])
   return { value, unit, severity: "none", query: "", ...(limits && { limits }) };
 }
 
-it("names each bound once, by the worst that it means", () => {
+it("lists each threshold once, at its highest severity", () => {
   expect(bounds(late).map(({ level }) => level)).toEqual(["warn", "page"]);
   expect(bounds(drifting).map(({ level }) => level)).toEqual(["warn", "alert"]);
 });
 
-it("tells how far beyond its bound a figure is", () => {
+it("computes how far a value exceeds its threshold", () => {
   expect(excess(reading(9, "seconds", late))).toBe(3);
   expect(excess(reading(-0.0001, "rate", drifting))).toBe(2);
   expect(excess(reading(0.35, "share", answered))).toBe(2);
@@ -23,7 +23,7 @@ it("tells how far beyond its bound a figure is", () => {
   expect(excess(reading(2, "count"))).toBe(0);
 });
 
-it("says by which rules a panel judges", () => {
+it("lists the distinct thresholds of a panel", () => {
   const panel: DashboardPanel = {
     title: "",
     form: "table",
@@ -40,15 +40,15 @@ it("says by which rules a panel judges", () => {
     {
       of: "lag",
       bounds: [
-        { level: "warn", words: "above 3s" },
-        { level: "page", words: "above 5s" },
+        { level: "warn", text: "above 3s" },
+        { level: "page", text: "above 5s" },
       ],
     },
     {
       of: "drift",
       bounds: [
-        { level: "warn", words: "above 50 ppm" },
-        { level: "alert", words: "above 500 ppm" },
+        { level: "warn", text: "above 50 ppm" },
+        { level: "alert", text: "above 500 ppm" },
       ],
     },
   ]);

@@ -4,13 +4,13 @@ import type { DashboardPanel, Reading } from "./dashboard";
 
 type Limits = NonNullable<Reading["limits"]>;
 
-/** One severity and from where on a figure has it. */
+/** The threshold of a severity. */
 export interface Bound {
   readonly level: Schema<"Severity">;
   readonly value: number;
 }
 
-/** The bounds of a figure, the mildest first; where two are the same, the worse one counts. */
+/** A value's thresholds, mildest first; of two equal ones, the more severe is kept. */
 export function bounds(limits: Limits): Bound[] {
   const all = [
     { level: "warn", value: limits.warn },
@@ -22,30 +22,30 @@ export function bounds(limits: Limits): Bound[] {
   );
 }
 
-/** What the bounds of some figures of a panel are. */
+/** The thresholds of some of a panel's values. */
 export interface Rule {
-  /** Which figures; empty where all of the panel have the same bounds. */
+  /** The affected values; empty if the whole panel has the same thresholds. */
   readonly of: string;
-  readonly bounds: readonly { level: Bound["level"]; words: string }[];
+  readonly bounds: readonly { level: Bound["level"]; text: string }[];
 }
 
-function beyond(side: Limits["side"], bound: string): string {
-  // Less than one of something is none.
+function conditionText(side: Limits["side"], bound: string): string {
+  // A count below 1 is 0.
   return side === "below" ? (bound === "1" ? "at 0" : `below ${bound}`) : `above ${bound}`;
 }
 
-/** The rules by which a panel judges its figures, each once. */
+/** The distinct thresholds of a panel. */
 export function rules(panel: DashboardPanel): Rule[] {
   const found = new Map<string, { of: Set<string>; bounds: Rule["bounds"] }>();
   for (const row of panel.rows) {
     row.figures.forEach(({ limits, unit }, i) => {
       if (limits) {
-        const words = bounds(limits).map(({ level, value }) => ({
+        const conditions = bounds(limits).map(({ level, value }) => ({
           level,
-          words: beyond(limits.side, quantity(value, unit).replace("+", "")),
+          text: conditionText(limits.side, quantity(value, unit).replace("+", "")),
         }));
-        const key = JSON.stringify(words);
-        const rule = found.get(key) ?? { of: new Set(), bounds: words };
+        const key = JSON.stringify(conditions);
+        const rule = found.get(key) ?? { of: new Set(), bounds: conditions };
         found.set(key, rule);
         rule.of.add(panel.columns[i] ?? row.label);
       }

@@ -1,33 +1,32 @@
 import type { ReactNode } from "react";
-import { anchor, type DashboardPanel, isMeasured, type Words } from "./dashboard";
+import { anchor, type DashboardPanel, hasData, type PanelHelp } from "./dashboard";
 import { Panel } from "./panel";
 import { PanelTools } from "./panel-tools";
 
-/** A panel of a dashboard: how bad it is, why that is so bad, and the query behind it; or why it is silent. */
+/** A dashboard panel with its severity, help and query link, or a no-data message. */
 export function MeasuredPanel(props: {
   panel: DashboardPanel;
-  /** Instead of the dashboard's own. */
   title?: string;
-  words: Words | undefined;
+  help: PanelHelp | undefined;
   flush?: boolean;
   className?: string | undefined;
   children: ReactNode;
 }) {
-  const { panel, words } = props;
-  const isSilent = !isMeasured(panel);
+  const { panel, help } = props;
+  const isEmpty = !hasData(panel);
   const title = props.title ?? panel.title;
-  // Without a threshold, what is measured is neither good nor bad.
-  const hasLevel = panel.severity !== "none" || isSilent;
+  // A value without a threshold has no severity.
+  const hasLevel = panel.severity !== "none" || isEmpty;
   return (
     <Panel
       id={anchor(panel.title)}
       title={title}
       {...(hasLevel && { level: panel.severity })}
-      flush={props.flush === true && !isSilent}
+      flush={props.flush === true && !isEmpty}
       className={props.className}
-      side={<PanelTools panel={panel} title={title} why={words?.why} />}
+      side={<PanelTools panel={panel} title={title} why={help?.why} />}
     >
-      {isSilent ? <p className="dim">{words?.silent}</p> : props.children}
+      {isEmpty ? <p className="dim">{help?.noData}</p> : props.children}
     </Panel>
   );
 }

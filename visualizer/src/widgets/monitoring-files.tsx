@@ -80,7 +80,7 @@ export function MonitoringFiles(props: {
       </NativeSelect>
       <div className={styles.chosen}>
         {routing !== "" && (
-          <Chosen
+          <FileChip
             name="custom routing"
             onRemove={() => {
               change({ routing: "" });
@@ -88,7 +88,7 @@ export function MonitoringFiles(props: {
           />
         )}
         {rules.map((file) => (
-          <Chosen
+          <FileChip
             key={file.name}
             name={file.name}
             onRemove={() => {
@@ -106,7 +106,7 @@ export function MonitoringFiles(props: {
   );
 }
 
-function Chosen(props: { name: string; onRemove: () => void }) {
+function FileChip(props: { name: string; onRemove: () => void }) {
   return (
     <Button
       size="compact-xs"

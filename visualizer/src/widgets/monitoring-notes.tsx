@@ -4,7 +4,7 @@ import styles from "./monitoring-files.module.css";
 
 const MAX_EXPANDED = 4;
 
-/** What the server skipped or ignored in the user's files. */
+/** Lists the parts of the user's files that the server skipped or ignored. */
 export function MonitoringNotes(props: {
   of: Pick<Schema<"JobStarted">, "notes" | "skippedRules">;
 }) {

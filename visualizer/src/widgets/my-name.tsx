@@ -1,7 +1,7 @@
 import { TextInput } from "@mantine/core";
 import { useMyName } from "../state/my-name";
 
-/** Asks by which name others know who did something. */
+/** An input for the user's display name. */
 export function MyName(props: { label?: string; className?: string | undefined }) {
   const [name, setName] = useMyName();
   return (

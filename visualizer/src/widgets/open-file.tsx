@@ -1,36 +1,36 @@
 import { Button, type ButtonProps, FileButton } from "@mantine/core";
 import { type ReactNode, useRef } from "react";
 
-/** A button that takes a file from whoever looks at the page. */
+/** A file picker button. */
 export function OpenFile(props: {
   onFile: (file: File, ...others: File[]) => void;
   multiple?: boolean;
-  /** Endings of names, as `.yaml,.yml`; any unless given. */
+  /** File extensions, such as `.yaml,.yml` (default: any). */
   accept?: string;
-  /** What the file is, for those who do not see the button. */
+  /** The accessible name of the input. */
   label?: string;
   size: NonNullable<ButtonProps["size"]>;
   title?: string;
   loading?: boolean;
   children: ReactNode;
 }) {
-  const { onFile, accept, label, multiple = false, ...look } = props;
-  const forget = useRef<() => void>(null);
+  const { onFile, accept, label, multiple = false, ...buttonProps } = props;
+  const reset = useRef<() => void>(null);
   return (
     <FileButton
-      resetRef={forget}
+      resetRef={reset}
       multiple={multiple}
       {...(accept === undefined ? {} : { accept })}
       {...(label === undefined ? {} : { inputProps: { "aria-label": label } })}
       onChange={(chosen) => {
         const [file, ...others] = [chosen ?? []].flat();
-        forget.current?.(); // so that the same file can be chosen again
+        reset.current?.(); // so that the same file can be chosen again
         if (file) {
           onFile(file, ...others);
         }
       }}
     >
-      {(button) => <Button variant="default" {...look} {...button} />}
+      {(button) => <Button variant="default" {...buttonProps} {...button} />}
     </FileButton>
   );
 }

@@ -3,9 +3,9 @@ import { rules } from "./limits";
 import styles from "./panel-tools.module.css";
 import { QueryLink } from "./query-link";
 import { Severity } from "./severity";
-import { Why } from "./why";
+import { InfoPopover } from "./info-popover";
 
-/** For whoever doubts a panel: its query, its bounds, and why they are where they are. */
+/** A panel's query link, thresholds and their rationale. */
 export function PanelTools(props: {
   panel: DashboardPanel;
   title: string;
@@ -16,19 +16,19 @@ export function PanelTools(props: {
   return (
     <span className={styles.tools}>
       {query && <QueryLink query={query} about={title} />}
-      <Why about={title}>
+      <InfoPopover about={title}>
         {rules(panel).map(({ of, bounds }) => (
           <p key={of} className={styles.rule}>
-            {bounds.map(({ level, words }) => (
+            {bounds.map(({ level, text }) => (
               <span key={level}>
-                <Severity level={level} iconOnly /> {words}
+                <Severity level={level} iconOnly /> {text}
               </span>
             ))}
             {of && <span className="dim">{of}</span>}
           </p>
         ))}
         <p>{why}</p>
-      </Why>
+      </InfoPopover>
     </span>
   );
 }

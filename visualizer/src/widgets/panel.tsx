@@ -3,15 +3,14 @@ import type { Schema } from "../api/client";
 import styles from "./panel.module.css";
 import { Severity } from "./severity";
 
-/** A part of a view under a title; what stands at its right end belongs to all of it. */
+/** A titled section of a view, with optional controls in `side`. */
 export function Panel(props: {
   title: ReactNode;
   side?: ReactNode;
-  /** How bad what is inside is; trouble stands out among many panels. */
+  /** Highlights the panel by severity. */
   level?: Schema<"Severity">;
-  /** So that a link can lead here. */
   id?: string;
-  /** Leaves out the space around what is inside: for tables and canvases. */
+  /** Removes the padding, for tables and canvases. */
   flush?: boolean;
   className?: string | undefined;
   children: ReactNode;

@@ -2,7 +2,7 @@ import { Link, useSearchParams } from "wouter";
 import { useSandbox } from "../state/sandbox";
 import styles from "./query-link.module.css";
 
-/** Leads to where a query can be looked into, at the instant that the page shows. */
+/** Opens a query in the Explore view at the selected time. */
 export function QueryLink(props: { query: string; about?: string; children?: string }) {
   const { id } = useSandbox();
   const [search] = useSearchParams();

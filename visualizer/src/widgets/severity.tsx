@@ -3,8 +3,8 @@ import styles from "./severity.module.css";
 
 type Level = Schema<"Severity">;
 
-/** Each level has a shape of its own, for whoever does not see its colour. */
-const SIGNS: Readonly<Record<Level, { shape: string; word: string }>> = {
+/** Each level has its own shape, for color-blind users. */
+const ICONS: Readonly<Record<Level, { shape: string; word: string }>> = {
   none: { shape: "○", word: "no data" },
   ok: { shape: "●", word: "ok" },
   warn: { shape: "▲", word: "warning" },
@@ -12,19 +12,18 @@ const SIGNS: Readonly<Record<Level, { shape: string; word: string }>> = {
   page: { shape: "■", word: "page" },
 };
 
-/** How bad something is. The word is read aloud where only the shape is shown. */
+/** A severity icon and label. With `iconOnly`, the label is for screen readers. */
 export function Severity(props: { level: Level; word?: string; iconOnly?: boolean }) {
-  const sign = SIGNS[props.level];
-  const word = props.word ?? sign.word;
+  const icon = ICONS[props.level];
+  const word = props.word ?? icon.word;
   return (
     <span className={styles[props.level]} title={props.iconOnly ? word : undefined}>
-      <span aria-hidden>{sign.shape}</span>
+      <span aria-hidden>{icon.shape}</span>
       <span className={props.iconOnly ? "sr-only" : styles.word}>{word}</span>
     </span>
   );
 }
 
-/** What a line of a log is worth, as a severity. */
 export function severityOfLog(level: string): Level {
   switch (level.toLowerCase()) {
     case "warn":

@@ -15,10 +15,10 @@ export function TimeAxis(props: {
 }) {
   const { span, resolution = 1 } = props;
   const { ref, width } = useElementSize<HTMLDivElement>();
-  const most = Math.min(width / LABEL_WIDTH, (span[1] - span[0]) / resolution);
+  const maxTicks = Math.min(width / LABEL_WIDTH, (span[1] - span[0]) / resolution);
   return (
     <div ref={ref} className={styles.times} data-axis="time" aria-hidden>
-      {ticks(span, most).map((at) => (
+      {ticks(span, maxTicks).map((at) => (
         <span key={at} style={{ left: `${percent(at, span)}%` }}>
           {props.format(at)}
         </span>

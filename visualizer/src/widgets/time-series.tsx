@@ -3,7 +3,7 @@ import { useComputedColorScheme } from "@mantine/core";
 import { useElementSize } from "@mantine/hooks";
 import { useEffect, useEffectEvent, useRef } from "react";
 import uPlot from "uplot";
-import { inks as readInks, SERIES, seriesColour } from "../base/palette";
+import { readColors, SERIES, seriesColor } from "../base/palette";
 import { quantity } from "../base/quantity";
 import { type Seconds, stopwatch } from "../base/time";
 import { type Span, STEPS } from "../base/time-scale";
@@ -11,33 +11,27 @@ import styles from "./time-series.module.css";
 
 export interface Line {
   readonly name: string;
-  /** One for each instant, null for a gap. */
+  /** One per timestamp; null for a gap. */
   readonly values: readonly (number | null)[];
 }
 
 const LABEL_WIDTH = 64;
 
-/**
- * Values over virtual time, as large as the box that it stands in. All charts of a page share the
- * line under the pointer.
- */
+/** A chart over virtual time that fills its container. All charts share one cursor. */
 export function TimeSeries(props: {
-  /** What it shows, for those who hear it. */
   label: string;
   at: readonly Seconds[];
   lines: readonly Line[];
-  /** The first and the last instant with a place. */
   window: Span;
   unit: string;
-  /** Called with the instant that was clicked on. */
   onChoose?: (at: Seconds) => void;
 }) {
   const { at, lines, unit } = props;
-  // Before the sandbox began there is nothing to see.
+  // There is no data before the sandbox started.
   const from = Math.max(props.window[0], 0);
   const to = props.window[1];
   const { ref: box, width, height } = useElementSize<HTMLDivElement>();
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const legend = useRef<HTMLDivElement>(null);
   const chart = useRef<uPlot>(null);
   const scheme = useComputedColorScheme();
@@ -58,7 +52,7 @@ export function TimeSeries(props: {
   });
 
   useEffect(() => {
-    const target = place.current;
+    const target = container.current;
     if (!target) {
       return undefined;
     }
@@ -75,7 +69,7 @@ export function TimeSeries(props: {
     };
   }, [names, unit, scheme]);
 
-  // Also after the chart was made anew, which is before this.
+  // Also runs after the previous effect recreates the chart.
   useEffect(() => {
     chart.current?.setSize({ width, height });
   }, [width, height, names, unit, scheme]);
@@ -89,7 +83,7 @@ export function TimeSeries(props: {
   return (
     <figure className={styles.chart} aria-label={props.label}>
       <div ref={box} className={styles.plot}>
-        <div ref={place} />
+        <div ref={container} />
       </div>
       <div ref={legend} className={styles.legend} />
     </figure>
@@ -102,12 +96,12 @@ function options(
   unit: string,
   legend: HTMLElement | null,
 ): uPlot.Options {
-  const inks = readInks(element, ["dim", "line"]);
+  const colors = readColors(element, ["dim", "line"]);
   const font = `11px ${getComputedStyle(element).fontFamily}`;
   const axis = {
-    stroke: inks.dim,
+    stroke: colors.dim,
     font,
-    grid: { stroke: inks.line, width: 1 },
+    grid: { stroke: colors.line, width: 1 },
     ticks: { show: false },
   };
   return {
@@ -133,9 +127,9 @@ function options(
       { label: "time", value: (_, x: number | null) => (x === null ? "" : stopwatch(x, 0)) },
       ...names.map((label, i) => ({
         label,
-        stroke: seriesColour(i),
+        stroke: seriesColor(i),
         width: 1.5,
-        // Colours come again, but not with the same line.
+        // Dashes distinguish series once colors repeat.
         ...(i >= SERIES.length ? { dash: [6, 3] } : {}),
         points: { size: 4 },
         value: (_: uPlot, y: number | null) => quantity(y, unit),
@@ -144,15 +138,15 @@ function options(
   };
 }
 
-/** From zero, unless there is something below it, with room above. */
+/** Includes zero and adds 10 % padding. */
 function yRange(min: number | null, max: number | null): uPlot.Range.MinMax {
   const low = Math.min(min ?? 0, 0);
   const high = Math.max(max ?? 0, 0);
-  const room = (high - low || 1) * 0.1;
-  return [low < 0 ? low - room : 0, high + room];
+  const padding = (high - low || 1) * 0.1;
+  return [low < 0 ? low - padding : 0, high + padding];
 }
 
-/** Without a pointer the legend tells the newest values. */
+/** Shows the latest values in the legend. */
 function showLast(plot: uPlot): void {
   plot.setLegend({ idx: plot.data[0].length - 1 }, false);
 }

@@ -1,11 +1,11 @@
 import { Button, PasswordInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { keepToken } from "../state/tokens";
+import { saveToken } from "../state/tokens";
 import styles from "./token-form.module.css";
 
-/** Asks for a token; everything is asked for again with it. */
-export function TokenForm(props: { holder: Parameters<typeof keepToken>[0] }) {
+/** Prompts for a token, then refetches all queries. */
+export function TokenForm(props: { scope: Parameters<typeof saveToken>[0] }) {
   const [token, setToken] = useState("");
   const queries = useQueryClient();
   return (
@@ -13,7 +13,7 @@ export function TokenForm(props: { holder: Parameters<typeof keepToken>[0] }) {
       className={styles.form}
       onSubmit={(event) => {
         event.preventDefault();
-        keepToken(props.holder, token.trim());
+        saveToken(props.scope, token.trim());
         void queries.invalidateQueries();
       }}
     >

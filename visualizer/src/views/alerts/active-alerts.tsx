@@ -3,24 +3,24 @@ import type { Schema } from "../../api/client";
 import { quantity } from "../../base/quantity";
 import { duration, stopwatch } from "../../base/time";
 import { useMyName } from "../../state/my-name";
-import { useInstant } from "../../state/instant";
-import { useOrder } from "../../state/orders";
+import { useSelectedTime } from "../../state/selected-time";
+import { usePost } from "../../state/mutations";
 import { silenceOf } from "../../state/silences";
 import { MyName } from "../../widgets/my-name";
 import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
-import { Silencing } from "../../widgets/silencing";
+import { SilenceButton } from "../../widgets/silence-button";
 import { activeAt, severityOf, stateAt } from "./alert-states";
 import styles from "./alerts.module.css";
-import { type Alert, useShownInstant } from "./questions";
+import { type Alert, useEffectiveTime } from "./queries";
 
-/** What fires or is about to, the worst first. */
+/** The firing and pending alerts, most severe first. */
 export function ActiveAlerts(props: {
   alerts: readonly Alert[];
   acknowledged: Schema<"Acknowledged">;
   silences: readonly Schema<"Silence">[];
 }) {
-  const at = useShownInstant();
+  const at = useEffectiveTime();
   const active = activeAt(props.alerts, at);
   const firing = active.filter((alert) => stateAt(alert, at) === "firing").length;
   const silenced = active.filter(({ labels }) => silenceOf(labels, props.silences, at)).length;
@@ -47,7 +47,7 @@ export function ActiveAlerts(props: {
             key={`${alert.fingerprint ?? ""} ${alert.activeAt ?? ""}`}
             alert={alert}
             at={at}
-            holder={props.acknowledged[alert.fingerprint ?? ""]}
+            ack={props.acknowledged[alert.fingerprint ?? ""]}
             silence={silenceOf(alert.labels, props.silences, at)}
           />
         ))}
@@ -56,17 +56,17 @@ export function ActiveAlerts(props: {
   );
 }
 
-/** Labels that are told otherwise, or by the text. */
-const TOLD = new Set(["alertname", "severity"]);
+/** Labels that are displayed separately. */
+const HEADER_LABELS = new Set(["alertname", "severity"]);
 
 function ActiveAlert(props: {
   alert: Alert;
   at: number;
-  holder: Schema<"Acknowledged">[string] | undefined;
+  ack: Schema<"Acknowledged">[string] | undefined;
   silence: Schema<"Silence"> | undefined;
 }) {
-  const { alert, at, holder, silence } = props;
-  const [instant] = useInstant();
+  const { alert, at, ack, silence } = props;
+  const [selectedTime] = useSelectedTime();
   const isFiring = stateAt(alert, at) === "firing";
   const instance = alert.labels["instance"];
   const since = (isFiring ? alert.firedAt : alert.activeAt) ?? at;
@@ -81,13 +81,13 @@ function ActiveAlert(props: {
         <b>{alert.alertname}</b> {alert.annotations["summary"]}
         <p className="dim">
           {Object.entries(alert.labels)
-            .filter(([name]) => !TOLD.has(name))
+            .filter(([name]) => !HEADER_LABELS.has(name))
             .map(([name, value]) => (
               <span key={name} className={styles.label}>
                 {name}=<span className={styles.labelValue}>{value}</span>
               </span>
             ))}
-          {instant === undefined && alert.value !== null && (
+          {selectedTime === undefined && alert.value !== null && (
             <span className={styles.label}>value {quantity(alert.value, "")}</span>
           )}
         </p>
@@ -102,16 +102,16 @@ function ActiveAlert(props: {
         )}
       </span>
       <span className={styles.acts}>
-        {holder ? (
-          <span title={`Acknowledged at ${stopwatch(holder.at)}`}>
+        {ack ? (
+          <span title={`Acknowledged at ${stopwatch(ack.at)}`}>
             <span aria-hidden>✓ </span>
-            {holder.by}
+            {ack.by}
           </span>
         ) : (
           <Acknowledge fingerprint={alert.fingerprint} alertname={alert.alertname} />
         )}
         {silence === undefined && (
-          <Silencing
+          <SilenceButton
             about={`Silence ${alert.alertname}`}
             matchers={[
               { name: "alertname", value: alert.alertname },
@@ -119,7 +119,7 @@ function ActiveAlert(props: {
             ]}
           >
             Silence
-          </Silencing>
+          </SilenceButton>
         )}
       </span>
     </li>
@@ -128,7 +128,7 @@ function ActiveAlert(props: {
 
 function Acknowledge(props: { fingerprint: string | undefined; alertname: string }) {
   const [name] = useMyName();
-  const order = useOrder("/api/sandboxes/{id}/alerts/{fingerprint}/acknowledge", {
+  const mutation = usePost("/api/sandboxes/{id}/alerts/{fingerprint}/acknowledge", {
     fingerprint: props.fingerprint ?? "",
   });
   return (
@@ -136,12 +136,14 @@ function Acknowledge(props: { fingerprint: string | undefined; alertname: string
       size="compact-xs"
       variant="light"
       aria-label={`Acknowledge ${props.alertname}`}
-      title={order.error?.message ?? "Let other responders know that you are handling this alert"}
-      {...(order.error ? { color: "red" } : {})}
-      loading={order.isPending}
+      title={
+        mutation.error?.message ?? "Let other responders know that you are handling this alert"
+      }
+      {...(mutation.error ? { color: "red" } : {})}
+      loading={mutation.isPending}
       disabled={props.fingerprint === undefined}
       onClick={() => {
-        order.mutate(name.trim() === "" ? {} : { by: name.trim() });
+        mutation.mutate(name.trim() === "" ? {} : { by: name.trim() });
       }}
     >
       Acknowledge

@@ -16,7 +16,7 @@ const SHORT = alert("Short", "page", [10, null, 25]);
 const LONG = alert("Long", "warn", [20, 50, 80]);
 const OPEN = alert("Open", "page", [30, 60]);
 
-it("knows how an alert stood at any instant", () => {
+it("derives an alert's state at any time", () => {
   expect([19, 20, 49, 50, 79, 80].map((at) => stateAt(LONG, at))).toEqual([
     undefined,
     "pending",
@@ -27,14 +27,14 @@ it("knows how an alert stood at any instant", () => {
   ]);
 });
 
-it("lists what fires first, then the worst", () => {
+it("sorts firing alerts first, then by severity", () => {
   const names = (at: number) => activeAt([SHORT, LONG, OPEN], at).map((each) => each.alertname);
   expect(names(22)).toEqual(["Short", "Long"]);
   expect(names(55)).toEqual(["Long", "Open"]);
   expect(names(70)).toEqual(["Open", "Long"]);
 });
 
-it("ends episodes at the instant that is looked at", () => {
+it("clips episodes at the selected time", () => {
   expect(episodes([SHORT, LONG, OPEN], 55)).toEqual([
     { state: "pending", from: 10, to: 25 },
     { state: "pending", from: 20, to: 50 },
@@ -43,6 +43,6 @@ it("ends episodes at the instant that is looked at", () => {
   ]);
 });
 
-it("says what stands where in a template", () => {
+it("replaces template actions with placeholders", () => {
   expect(withoutTemplate("{{ $value | humanize }} of {{ $labels.job }}")).toBe("VALUE of JOB");
 });

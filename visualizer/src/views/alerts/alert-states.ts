@@ -3,7 +3,7 @@ import type { Seconds } from "../../base/time";
 
 type Alert = Schema<"Alert">;
 
-/** How an alert stood at an instant; undefined where its rule was not true. */
+/** The state of an alert at a time; undefined if it was inactive. */
 export function stateAt(alert: Alert, at: Seconds): "pending" | "firing" | undefined {
   if (alert.activeAt === null || alert.activeAt > at) {
     return undefined;
@@ -23,14 +23,14 @@ const SEVERITIES: Readonly<Record<string, Schema<"Severity">>> = {
   none: "none",
 };
 
-/** What a team calls a severity, as one of ours. */
+/** Maps common `severity` labels to levels. */
 export function severityOf(labels: Readonly<Record<string, string>>): Schema<"Severity"> {
   return SEVERITIES[labels["severity"]?.toLowerCase() ?? ""] ?? "alert";
 }
 
 const ORDER: readonly Schema<"Severity">[] = ["page", "alert", "warn", "ok", "none"];
 
-/** Those that are on at an instant: what fires first, then the worst, then the oldest. */
+/** The alerts active at a time: firing first, then by severity, then oldest first. */
 export function activeAt(alerts: readonly Alert[], at: Seconds): readonly Alert[] {
   const rank = (alert: Alert) =>
     (stateAt(alert, at) === "firing" ? 0 : ORDER.length) + ORDER.indexOf(severityOf(alert.labels));
@@ -39,14 +39,13 @@ export function activeAt(alerts: readonly Alert[], at: Seconds): readonly Alert[
     .sort((a, b) => rank(a) - rank(b) || (a.activeAt ?? 0) - (b.activeAt ?? 0));
 }
 
-/** A time in which a rule was in one state, for at least one of its alerts. */
+/** A period in which an alert of a rule was pending or firing. */
 export interface Episode {
   readonly state: "pending" | "firing";
   readonly from: Seconds;
   readonly to: Seconds;
 }
 
-/** The states that alerts have gone through until an instant. */
 export function episodes(alerts: readonly Alert[], until: Seconds): readonly Episode[] {
   return alerts.flatMap(({ activeAt: from, firedAt, resolvedAt }) => {
     if (from === null || from > until) {
@@ -61,7 +60,10 @@ export function episodes(alerts: readonly Alert[], until: Seconds): readonly Epi
   });
 }
 
-/** What Go would fill into a text, in capitals: `{{ $labels.job }} is slow` is `JOB is slow`. */
+/**
+ * Replaces Go template actions with placeholders: `{{ $labels.job }} is slow` becomes `JOB is
+ * slow`.
+ */
 export function withoutTemplate(text: string): string {
   return text.replace(/\{\{.*?\}\}/g, (action) => {
     const name = /\$labels\.(\w+)/.exec(action)?.[1] ?? "value";

@@ -1,15 +1,15 @@
 import type { Schema } from "../../api/client";
-import { counted } from "../../base/counted";
+import { formatCounts } from "../../base/name-counts";
 import { stopwatch } from "../../base/time";
-import { useInstant } from "../../state/instant";
+import { useSelectedTime } from "../../state/selected-time";
 import { Panel } from "../../widgets/panel";
 import styles from "./alerts.module.css";
-import { useShownInstant } from "./questions";
+import { useEffectiveTime } from "./queries";
 
-/** Who was told of what, the latest first. */
+/** The notifications sent, newest first. */
 export function Pager(props: { pages: readonly Schema<"Page">[] }) {
-  const at = useShownInstant();
-  const [, setInstant] = useInstant();
+  const at = useEffectiveTime();
+  const [, selectTime] = useSelectedTime();
   const pages = props.pages.filter((page) => page.at <= at).toReversed();
   return (
     <Panel title="Notifications" side={<span className="dim">{pages.length} sent</span>} flush>
@@ -22,7 +22,7 @@ export function Pager(props: { pages: readonly Schema<"Page">[] }) {
               className={styles.last}
               title="Jump to this time"
               onClick={() => {
-                setInstant(page.at);
+                selectTime(page.at);
               }}
             >
               {stopwatch(page.at, 0)}
@@ -30,7 +30,7 @@ export function Pager(props: { pages: readonly Schema<"Page">[] }) {
             <div>
               <span className="dim">to {page.receiver}:</span>{" "}
               {page.status === "resolved" && <span className="dim">resolved: </span>}
-              {counted(page.alerts.map(alertname))}
+              {formatCounts(page.alerts.map(alertname))}
             </div>
           </li>
         ))}

@@ -1,26 +1,26 @@
 import { plural } from "../../base/plural";
 import { duration, stopwatch } from "../../base/time";
-import { useInstant } from "../../state/instant";
+import { useSelectedTime } from "../../state/selected-time";
 import { Panel } from "../../widgets/panel";
 import { QueryLink } from "../../widgets/query-link";
-import { Remark } from "../../widgets/remark";
+import { QueryWarning } from "../../widgets/query-warning";
 import { Severity } from "../../widgets/severity";
 import { type Episode, episodes, severityOf, withoutTemplate } from "./alert-states";
 import styles from "./alerts.module.css";
-import { type Alert, type AlertRule, type RuleGroup, useShownInstant } from "./questions";
+import { type Alert, type AlertRule, type RuleGroup, useEffectiveTime } from "./queries";
 
-/** What would tell, and when it did. */
+/** The alerting rules and their history. */
 export function RuleList(props: { groups: readonly RuleGroup[]; alerts: readonly Alert[] }) {
-  const at = useShownInstant();
+  const at = useEffectiveTime();
   const rules = props.groups.flatMap((group) => group.rules);
-  const silent = rules.filter((rule) => (rule.infos ?? []).length > 0).length;
+  const withWarnings = rules.filter((rule) => (rule.infos ?? []).length > 0).length;
   return (
     <Panel
       title={plural(rules.length, "rule")}
       side={
-        silent > 0 && (
-          <span className={styles.doubt}>
-            <span aria-hidden>▲</span> {silent} with warnings
+        withWarnings > 0 && (
+          <span className={styles.warning}>
+            <span aria-hidden>▲</span> {withWarnings} with warnings
           </span>
         )
       }
@@ -43,7 +43,7 @@ export function RuleList(props: { groups: readonly RuleGroup[]; alerts: readonly
             rule={rule}
             at={at}
             episodes={episodes(
-              props.alerts.filter((alert) => isOf(alert, rule)),
+              props.alerts.filter((alert) => belongsTo(alert, rule)),
               at,
             )}
           />
@@ -53,8 +53,8 @@ export function RuleList(props: { groups: readonly RuleGroup[]; alerts: readonly
   );
 }
 
-/** Labels of a rule may be templates, which say nothing of whose an alert is. */
-function isOf(alert: Alert, rule: AlertRule): boolean {
+/** Whether an alert belongs to a rule; templated labels are ignored. */
+function belongsTo(alert: Alert, rule: AlertRule): boolean {
   return (
     alert.alertname === rule.name &&
     Object.entries(rule.labels).every(
@@ -65,7 +65,7 @@ function isOf(alert: Alert, rule: AlertRule): boolean {
 
 function Rule(props: { rule: AlertRule; at: number; episodes: readonly Episode[] }) {
   const { rule, at } = props;
-  const [, setInstant] = useInstant();
+  const [, selectTime] = useSelectedTime();
   const last = props.episodes.findLast(({ state }) => state === "firing") ?? props.episodes.at(-1);
   const { summary, description, remedy } = rule.annotations;
   const notes = [...(rule.lastError === undefined ? [] : [rule.lastError]), ...(rule.infos ?? [])];
@@ -83,7 +83,7 @@ function Rule(props: { rule: AlertRule; at: number; episodes: readonly Episode[]
           {remedy && ` (mitigation: ${remedy})`}
         </p>
         {notes.map((note) => (
-          <Remark key={note} text={note} />
+          <QueryWarning key={note} text={note} />
         ))}
       </div>
       <span>{rule.duration === 0 ? "–" : duration(rule.duration)}</span>
@@ -94,7 +94,7 @@ function Rule(props: { rule: AlertRule; at: number; episodes: readonly Episode[]
           className={styles.last}
           title="Jump to this time"
           onClick={() => {
-            setInstant(last.from);
+            selectTime(last.from);
           }}
         >
           {stopwatch(last.from, 0)}
@@ -106,11 +106,11 @@ function Rule(props: { rule: AlertRule; at: number; episodes: readonly Episode[]
   );
 }
 
-/** Since the beginning: low where the rule was pending, high where it fired. */
+/** A bar over the whole run: low while pending, high while firing. */
 function History(props: { episodes: readonly Episode[]; until: number }) {
   const { episodes, until } = props;
   const fired = episodes.filter(({ state }) => state === "firing").length;
-  const place = (seconds: number) => `${(100 * seconds) / Math.max(until, 1)}%`;
+  const percent = (seconds: number) => `${(100 * seconds) / Math.max(until, 1)}%`;
   return (
     <span
       className={styles.history}
@@ -122,7 +122,7 @@ function History(props: { episodes: readonly Episode[]; until: number }) {
           key={i}
           data-state={state}
           title={`${state} from ${stopwatch(from, 0)} to ${stopwatch(to, 0)}`}
-          style={{ left: place(from), width: place(to - from) }}
+          style={{ left: percent(from), width: percent(to - from) }}
         />
       ))}
     </span>

@@ -3,51 +3,55 @@ import type { ReactNode } from "react";
 import type { Schema } from "../../api/client";
 import { duration, stopwatch } from "../../base/time";
 import { formatMatchers } from "../../state/matchers";
-import { useRemoval } from "../../state/orders";
+import { useDeletion } from "../../state/mutations";
 import { useClock } from "../../state/sandbox";
-import { stageAt } from "../../state/silences";
+import { silenceStateAt } from "../../state/silences";
 import { Panel } from "../../widgets/panel";
-import { Silencing, Taken } from "../../widgets/silencing";
+import { SilenceButton, MatchingAlerts } from "../../widgets/silence-button";
 import styles from "./alerts.module.css";
 
-/** What nobody wants to hear for a while: now, later, and what is over. */
+/** The active, pending and expired silences. */
 export function Silences(props: { silences: readonly Schema<"Silence">[] }) {
   const { virtualSeconds: now } = useClock();
-  const at = (stage: ReturnType<typeof stageAt>) =>
-    props.silences.filter((silence) => stageAt(silence, now) === stage);
-  const active = at("active").sort((a, b) => a.until - b.until);
-  const pending = at("pending").sort((a, b) => a.from - b.from);
-  const over = at("over").sort((a, b) => b.until - a.until);
+  const inState = (state: ReturnType<typeof silenceStateAt>) =>
+    props.silences.filter((silence) => silenceStateAt(silence, now) === state);
+  const active = inState("active").sort((a, b) => a.until - b.until);
+  const pending = inState("pending").sort((a, b) => a.from - b.from);
+  const expired = inState("over").sort((a, b) => b.until - a.until);
   return (
     <Panel
       title={active.length === 0 ? "Silences" : `Silences: ${active.length} active`}
       side={
-        <Silencing matchers={[]} about="New silence">
+        <SilenceButton matchers={[]} about="New silence">
           New
-        </Silencing>
+        </SilenceButton>
       }
       flush
     >
       {active.length === 0 && <p className={styles.none}>No active silences.</p>}
       <ul>
         {active.map((silence) => (
-          <Silence key={silence.id} silence={silence} when={`${left(silence.until - now)} left`}>
-            <Taken matchers={silence.matchers} />
+          <Silence
+            key={silence.id}
+            silence={silence}
+            when={`${remaining(silence.until - now)} left`}
+          >
+            <MatchingAlerts matchers={silence.matchers} />
           </Silence>
         ))}
         {pending.map((silence) => (
           <Silence
             key={silence.id}
             silence={silence}
-            when={`pending: starts in ${left(silence.from - now)}, for ${duration(silence.until - silence.from)}`}
+            when={`pending: starts in ${remaining(silence.from - now)}, for ${duration(silence.until - silence.from)}`}
           />
         ))}
       </ul>
-      {over.length > 0 && (
+      {expired.length > 0 && (
         <details className={styles.over}>
-          <summary>{over.length} expired</summary>
+          <summary>{expired.length} expired</summary>
           <ul>
-            {over.map((silence) => (
+            {expired.map((silence) => (
               <Silence
                 key={silence.id}
                 silence={silence}
@@ -62,8 +66,7 @@ export function Silences(props: { silences: readonly Schema<"Silence">[] }) {
   );
 }
 
-/** What is left of a time; never none while there is some. */
-function left(seconds: number): string {
+function remaining(seconds: number): string {
   return duration(Math.ceil(seconds));
 }
 
@@ -90,22 +93,22 @@ function Silence(props: {
         {props.children}
       </div>
       {props.isOver ? (
-        <Silencing
+        <SilenceButton
           matchers={silence.matchers}
           comment={silence.comment}
           about={`Recreate silence ${matchers}`}
         >
           Recreate
-        </Silencing>
+        </SilenceButton>
       ) : (
-        <End silence={silence.id} about={matchers} />
+        <ExpireButton silence={silence.id} about={matchers} />
       )}
     </li>
   );
 }
 
-function End(props: { silence: string; about: string }) {
-  const removal = useRemoval("/api/sandboxes/{id}/silences/{silence}", { silence: props.silence });
+function ExpireButton(props: { silence: string; about: string }) {
+  const removal = useDeletion("/api/sandboxes/{id}/silences/{silence}", { silence: props.silence });
   return (
     <Button
       size="compact-xs"

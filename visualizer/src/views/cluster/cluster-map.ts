@@ -1,9 +1,9 @@
-import { ask, type Schema } from "../../api/client";
-import { useShown } from "../../state/questions";
+import { callApi, type Schema } from "../../api/client";
+import { useAtTime } from "../../state/queries";
 
 export type Machine = Schema<"Machine">;
 
-/** Every machine at the instant that the page shows. */
+/** All nodes at the selected time. */
 export function useClusterMap() {
-  return useShown(["map"], (details) => ask("/api/sandboxes/{id}/map", details), 0.1);
+  return useAtTime(["map"], (details) => callApi("/api/sandboxes/{id}/map", details), 0.1);
 }

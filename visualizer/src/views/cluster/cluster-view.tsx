@@ -1,29 +1,29 @@
 import { useSearchParams } from "wouter";
 import { useClock, useSandbox } from "../../state/sandbox";
-import { Breaking } from "../../widgets/breaking";
+import { FaultInjector } from "../../widgets/fault-injector";
 import { Panel } from "../../widgets/panel";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { ClusterCanvas } from "./cluster-canvas";
 import { useClusterMap } from "./cluster-map";
 import styles from "./cluster.module.css";
 import { EventList } from "./event-list";
-import { useFollowed } from "./followed";
+import { useWriteAnimation } from "./write-animation";
 import { Legend } from "./legend";
 import { useNetwork } from "./network";
 import { NodeDetails } from "./node-details";
 import { summary } from "./summary";
 import { WriteNote } from "./write-note";
 
-/** Who is there, how they are, and what they think of each other. */
+/** The nodes, their state and their view of each other. */
 export default function ClusterView() {
   const { data: map, error, refetch } = useClusterMap();
   const network = useNetwork();
   const { isTrainer } = useSandbox();
   const { state } = useClock();
   const [search, setSearch] = useSearchParams();
-  const chosen = search.get("node") ?? undefined;
-  const followed = useFollowed(network.writes, map?.nodes.length ?? 0, chosen);
-  const choose = (node: string | undefined) => {
+  const selected = search.get("node") ?? undefined;
+  const animation = useWriteAnimation(network.writes, map?.nodes.length ?? 0, selected);
+  const select = (node: string | undefined) => {
     setSearch(
       (old) => {
         const next = new URLSearchParams(old);
@@ -38,7 +38,7 @@ export default function ClusterView() {
     );
   };
   if (!map) {
-    return error && <Trouble problem={error} retry={refetch} />;
+    return error && <ErrorMessage problem={error} retry={refetch} />;
   }
   return (
     <div className={styles.cluster}>
@@ -47,22 +47,24 @@ export default function ClusterView() {
           <ClusterCanvas
             nodes={map.nodes}
             network={network}
-            followed={followed}
-            chosen={chosen}
-            choose={choose}
+            animation={animation}
+            selected={selected}
+            select={select}
           />
-          {followed && <WriteNote write={followed.write} />}
-          <Legend nodes={map.nodes} network={network} chosen={chosen} />
+          {animation && <WriteNote write={animation.write} />}
+          <Legend nodes={map.nodes} network={network} selected={selected} />
         </div>
       </Panel>
       <div className={styles.side}>
-        <NodeDetails nodes={map.nodes} chosen={chosen} choose={choose} />
+        <NodeDetails nodes={map.nodes} selected={selected} select={select} />
         {isTrainer && state !== "over" && (
-          <Panel title={chosen === undefined ? "Inject a fault" : `Inject a fault on ${chosen}`}>
-            <Breaking node={chosen} />
+          <Panel
+            title={selected === undefined ? "Inject a fault" : `Inject a fault on ${selected}`}
+          >
+            <FaultInjector node={selected} />
           </Panel>
         )}
-        <EventList node={chosen} />
+        <EventList node={selected} />
       </div>
     </div>
   );

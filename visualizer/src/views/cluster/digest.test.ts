@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { LogEvent } from "../../api/event-stream";
-import { topic } from "../../state/happenings";
+import { messagePattern } from "../../state/event-groups";
 import { digest } from "./digest";
 
 const log = (at: number, message: string): LogEvent => ({
@@ -16,19 +16,19 @@ const log = (at: number, message: string): LogEvent => ({
   fields: {},
 });
 
-it("shows one line for what several report, the latest beginning first", () => {
-  const happenings = [
+it("merges matching lines from several nodes, newest first", () => {
+  const eventGroups = [
     { event: log(1, "clash"), count: 5, until: 20 },
     { event: log(13, "elected"), count: 1, until: 13 },
     { event: log(25, "clash"), count: 2, until: 26 },
     { event: log(60, "clash"), count: 1, until: 60 },
   ];
 
-  expect(digest(happenings, 10).map(({ event, count }) => [event.at, topic(event), count])).toEqual(
-    [
-      [60, "clash", 1],
-      [13, "elected", 1],
-      [1, "clash", 7],
-    ],
-  );
+  expect(
+    digest(eventGroups, 10).map(({ event, count }) => [event.at, messagePattern(event), count]),
+  ).toEqual([
+    [60, "clash", 1],
+    [13, "elected", 1],
+    [1, "clash", 7],
+  ]);
 });

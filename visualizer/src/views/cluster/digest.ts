@@ -1,26 +1,23 @@
-import { type Happening, PAUSE_SECONDS, topic } from "../../state/happenings";
+import { type EventGroup, MAX_GAP_SECONDS, messagePattern } from "../../state/event-groups";
 
-/**
- * What began last comes first; what several nodes report at the same time is one line. So lines keep
- * their places while things go on.
- */
-export function digest(happenings: readonly Happening[], most: number): Happening[] {
-  const lines: Happening[] = [];
+/** Merges concurrent matching lines across nodes, newest start first, so that rows keep their order. */
+export function digest(eventGroups: readonly EventGroup[], limit: number): EventGroup[] {
+  const lines: EventGroup[] = [];
   const latest = new Map<string, number>();
-  for (const happening of happenings) {
-    const { event, count, until } = happening;
-    const index = latest.get(topic(event)) ?? -1;
+  for (const group of eventGroups) {
+    const { event, count, until } = group;
+    const index = latest.get(messagePattern(event)) ?? -1;
     const line = lines[index];
-    if (line && event.at - line.until <= PAUSE_SECONDS) {
+    if (line && event.at - line.until <= MAX_GAP_SECONDS) {
       lines[index] = {
         event: line.event,
         count: line.count + count,
         until: Math.max(line.until, until),
       };
     } else {
-      latest.set(topic(event), lines.length);
-      lines.push(happening);
+      latest.set(messagePattern(event), lines.length);
+      lines.push(group);
     }
   }
-  return lines.slice(-most).reverse();
+  return lines.slice(-limit).reverse();
 }

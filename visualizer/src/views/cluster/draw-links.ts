@@ -1,6 +1,6 @@
-import { seriesColour } from "../../base/palette";
+import { seriesColor } from "../../base/palette";
 import { duration } from "../../base/time";
-import { FONT, type Inks } from "./draw-nodes";
+import { FONT, type Colors } from "./draw-nodes";
 import type { Box, Layout } from "./layout";
 import type { BadLink, Message } from "./network";
 
@@ -11,8 +11,12 @@ interface Point {
   readonly y: number;
 }
 
-/** A way from one node to another that bends, so that both directions can be told apart. */
-export function way(layout: Layout, from: string, to: string): [Point, Point, Point] | undefined {
+/** A curve between two nodes, bent so that the two directions do not overlap. */
+export function linkCurve(
+  layout: Layout,
+  from: string,
+  to: string,
+): [Point, Point, Point] | undefined {
   const a = layout.nodes.get(from);
   const b = layout.nodes.get(to);
   if (!a || !b || from === to) {
@@ -28,7 +32,7 @@ export function way(layout: Layout, from: string, to: string): [Point, Point, Po
   return [start, middle, end];
 }
 
-export function along([a, b, c]: [Point, Point, Point], t: number): Point {
+export function pointOnCurve([a, b, c]: [Point, Point, Point], t: number): Point {
   const u = 1 - t;
   return {
     x: u * u * a.x + 2 * u * t * b.x + t * t * c.x,
@@ -36,83 +40,83 @@ export function along([a, b, c]: [Point, Point, Point], t: number): Point {
   };
 }
 
-export function curve(canvas: Canvas, [a, b, c]: [Point, Point, Point]): void {
+export function strokeCurve(canvas: Canvas, [a, b, c]: [Point, Point, Point]): void {
   canvas.beginPath();
   canvas.moveTo(a.x, a.y);
   canvas.quadraticCurveTo(b.x, b.y, c.x, c.y);
   canvas.stroke();
 }
 
-/** Dashed lines from those who believe a peer gone to that peer. */
-export function drawMisses(
+/** Draws dashed lines from nodes to the peers that they consider unreachable. */
+export function drawUnreachable(
   canvas: Canvas,
   misses: readonly { from: string; to: string }[],
   layout: Layout,
-  inks: Inks,
+  colors: Colors,
 ): void {
-  canvas.strokeStyle = inks.alert;
+  canvas.strokeStyle = colors.alert;
   canvas.lineWidth = 1.25;
   canvas.setLineDash([4, 4]);
   for (const { from, to } of misses) {
-    const path = way(layout, from, to);
+    const path = linkCurve(layout, from, to);
     if (path) {
-      curve(canvas, path);
+      strokeCurve(canvas, path);
     }
   }
   canvas.setLineDash([]);
 }
 
-/** What is wrong with the network, for trainers. */
+/** Draws the faulty links, for trainers. */
 export function drawBadLinks(
   canvas: Canvas,
   links: readonly BadLink[],
   layout: Layout,
-  inks: Inks,
+  colors: Colors,
 ): void {
-  canvas.strokeStyle = inks.truth;
+  canvas.strokeStyle = colors.truth;
   canvas.lineWidth = 1.25;
   for (const link of links) {
-    const path = way(layout, link.from, link.to);
+    const path = linkCurve(layout, link.from, link.to);
     if (path) {
-      curve(canvas, path);
+      strokeCurve(canvas, path);
     }
   }
 }
 
-/** What is wrong with each of these links, above everything, where there is room to say it. */
-export function markBadLinks(
+/** Labels the faulty links, on top of everything, where there is space. */
+export function labelBadLinks(
   canvas: Canvas,
   links: readonly BadLink[],
   layout: Layout,
-  inks: Inks,
+  colors: Colors,
 ): void {
   canvas.font = `600 11px ${FONT}`;
   canvas.textAlign = "center";
   canvas.textBaseline = "middle";
   const marks: Box[] = [];
   for (const link of links) {
-    const path = way(layout, link.from, link.to);
+    const path = linkCurve(layout, link.from, link.to);
     const text = link.cut ? "✕" : faultText(link);
     const width = canvas.measureText(text).width + 8;
-    const mark = path && freePlace(layout, marks, path, width);
+    const mark = path && findFreeBox(layout, marks, path, width);
     if (mark) {
       marks.push(mark);
-      canvas.fillStyle = inks.panel;
-      canvas.strokeStyle = inks.truth;
+      canvas.fillStyle = colors.panel;
+      canvas.strokeStyle = colors.truth;
       canvas.lineWidth = 1;
       canvas.beginPath();
       canvas.roundRect(mark.x, mark.y, mark.width, mark.height, 8);
       canvas.fill();
       canvas.stroke();
-      canvas.fillStyle = inks.truth;
+      canvas.fillStyle = colors.truth;
       canvas.fillText(text, mark.x + width / 2, mark.y + 8.5);
     }
   }
   canvas.textAlign = "start";
 }
 
-/** A box on a way that covers no node, title or mark, as near to the middle as can be. */
-function freePlace(
+/** The box nearest the middle of a curve that covers no node, title or label. */
+function findFreeBox(
   layout: Layout,
   marks: readonly Box[],
   path: [Point, Point, Point],
@@ -121,7 +125,7 @@ function freePlace(
   const titles = [...layout.regions.values()].map((box) => ({ ...box, width: 96, height: 24 }));
   const taken = [...layout.nodes.values(), ...titles, ...marks];
   return [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74]
-    .map((t) => along(path, t))
+    .map((t) => pointOnCurve(path, t))
     .map(({ x, y }) => ({ x: x - width / 2, y: y - 8, width, height: 16 }))
     .find((box) => !taken.some((other) => overlap(box, other)));
 }
@@ -137,26 +141,25 @@ function faultText(link: BadLink): string {
   ].join(" ");
 }
 
-/** Messages that are under way at an instant. */
 export function drawMessages(
   canvas: Canvas,
   messages: readonly Message[],
   at: number,
   layout: Layout,
   channels: readonly string[],
-  inks: Inks,
+  colors: Colors,
 ): void {
   canvas.lineWidth = 1.5;
-  canvas.strokeStyle = inks.panel;
+  canvas.strokeStyle = colors.panel;
   for (const message of messages) {
     if (message.sent > at || message.arrived < at) {
       continue;
     }
-    const path = way(layout, message.from, message.to);
+    const path = linkCurve(layout, message.from, message.to);
     if (path) {
       const progress = (at - message.sent) / Math.max(message.arrived - message.sent, 1e-9);
-      const { x, y } = along(path, progress);
-      canvas.fillStyle = seriesColour(channels.indexOf(message.channel));
+      const { x, y } = pointOnCurve(path, progress);
+      canvas.fillStyle = seriesColor(channels.indexOf(message.channel));
       canvas.beginPath();
       canvas.arc(x, y, 4, 0, 2 * Math.PI);
       canvas.fill();

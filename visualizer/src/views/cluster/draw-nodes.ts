@@ -2,7 +2,7 @@ import type { Machine } from "./cluster-map";
 import { duration } from "../../base/time";
 import type { Box, Layout } from "./layout";
 
-export const INKS = [
+export const COLOR_NAMES = [
   "ground",
   "panel",
   "raised",
@@ -18,66 +18,66 @@ export const INKS = [
   "truth",
 ] as const;
 
-export type Inks = Readonly<Record<(typeof INKS)[number], string>>;
+export type Colors = Readonly<Record<(typeof COLOR_NAMES)[number], string>>;
 
 type Canvas = CanvasRenderingContext2D;
 
 export const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", sans-serif';
 
-/** What NTP holds is within milliseconds. */
-const FAR_OFF_SECONDS = 0.1;
+/** NTP keeps clocks within milliseconds. */
+const HIGH_OFFSET_SECONDS = 0.1;
 
-/** The colour of a node's state; words and shapes say the same. */
-export function inkOf(node: Machine, inks: Inks): string {
+/** The color of a node's state, which labels and shapes also convey. */
+export function stateColor(node: Machine, colors: Colors): string {
   if (node.quarantined) {
-    return inks.page;
+    return colors.page;
   }
   switch (node.status) {
     case "running":
-      return inks.ok;
+      return colors.ok;
     case "booting":
-      return inks.accent;
+      return colors.accent;
     case "paused":
-      return inks.warn;
+      return colors.warn;
     case "down":
-      return inks.alert;
+      return colors.alert;
     case "off":
-      return inks.dim;
+      return colors.dim;
   }
 }
 
-export function drawRegions(canvas: Canvas, layout: Layout, inks: Inks): void {
+export function drawRegions(canvas: Canvas, layout: Layout, colors: Colors): void {
   canvas.font = `600 12px ${FONT}`;
   canvas.textBaseline = "middle";
   for (const [name, box] of layout.regions) {
-    canvas.fillStyle = inks.ground;
-    canvas.strokeStyle = inks.line;
+    canvas.fillStyle = colors.ground;
+    canvas.strokeStyle = colors.line;
     canvas.lineWidth = 1;
     canvas.beginPath();
     canvas.roundRect(box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, 4);
     canvas.fill();
     canvas.stroke();
-    canvas.fillStyle = inks.dim;
+    canvas.fillStyle = colors.dim;
     canvas.fillText(name, box.x + 8, box.y + 13);
   }
 }
 
-/** The sign of a node: its shape is the role, its colour the state, a mark the rest. */
-export function drawSign(
+/** Draws a node's icon: the shape shows the role, and the color and mark show the state. */
+export function drawIcon(
   canvas: Canvas,
   node: Machine,
   x: number,
   y: number,
   r: number,
-  inks: Inks,
+  colors: Colors,
 ) {
-  const ink = inkOf(node, inks);
+  const color = stateColor(node, colors);
   canvas.beginPath();
   outline(canvas, node.role, x, y, r);
   canvas.lineWidth = Math.max(1, r / 5);
-  canvas.strokeStyle = ink;
+  canvas.strokeStyle = color;
   if (node.status === "running" && !node.quarantined) {
-    canvas.fillStyle = ink;
+    canvas.fillStyle = color;
     canvas.fill();
   }
   canvas.stroke();
@@ -89,7 +89,7 @@ export function drawSign(
     canvas.lineTo(x - r / 2, y + r / 2);
     canvas.stroke();
   } else if (node.status === "paused") {
-    canvas.fillStyle = ink;
+    canvas.fillStyle = color;
     canvas.fillRect(x - r * 0.4, y - r * 0.4, r * 0.25, r * 0.8);
     canvas.fillRect(x + r * 0.15, y - r * 0.4, r * 0.25, r * 0.8);
   }
@@ -117,135 +117,138 @@ export function isLeader(node: Machine): boolean {
   return node.consensus?.role === "leader";
 }
 
-interface Look {
-  readonly isChosen: boolean;
-  readonly isCutOff: boolean;
+interface NodeStyle {
+  readonly isSelected: boolean;
+  readonly isPartitioned: boolean;
 }
 
-/** Draws a node as far as its cell has room for it. */
+/** Draws a node with as much detail as its cell allows. */
 export function drawNode(
   canvas: Canvas,
   node: Machine,
   box: Box,
   detail: Layout["detail"],
-  look: Look,
-  inks: Inks,
+  style: NodeStyle,
+  colors: Colors,
 ): void {
-  const { isChosen, isCutOff } = look;
+  const { isSelected, isPartitioned } = style;
   if (detail === "sign") {
     const r = Math.min(box.width, box.height) * 0.36;
-    if (isCutOff) {
-      canvas.fillStyle = inks["alert-soft"];
+    if (isPartitioned) {
+      canvas.fillStyle = colors["alert-soft"];
       canvas.fillRect(box.x, box.y, box.width, box.height);
     }
     canvas.globalAlpha = node.status === "running" && !node.quarantined ? 0.6 : 1;
-    drawSign(canvas, node, box.x + box.width / 2, box.y + box.height / 2, r, inks);
+    drawIcon(canvas, node, box.x + box.width / 2, box.y + box.height / 2, r, colors);
     canvas.globalAlpha = 1;
-    if (isChosen || isLeader(node)) {
-      canvas.strokeStyle = isChosen ? inks.accent : inks.ink;
-      canvas.lineWidth = isChosen ? 2 : 1;
+    if (isSelected || isLeader(node)) {
+      canvas.strokeStyle = isSelected ? colors.accent : colors.ink;
+      canvas.lineWidth = isSelected ? 2 : 1;
       canvas.strokeRect(box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1);
     }
     return;
   }
   canvas.beginPath();
   canvas.roundRect(box.x + 4, box.y + 4, box.width - 8, box.height - 8, 4);
-  // Without room for its badge a leader is drawn the other way round.
+  // Without space for a badge, a leader is drawn inverted.
   const isInverted = detail === "name" && isLeader(node);
-  canvas.fillStyle = isInverted ? inks.ink : isCutOff ? inks["alert-soft"] : inks.panel;
+  canvas.fillStyle = isInverted ? colors.ink : isPartitioned ? colors["alert-soft"] : colors.panel;
   canvas.fill();
-  canvas.strokeStyle = isChosen
-    ? inks.accent
+  canvas.strokeStyle = isSelected
+    ? colors.accent
     : isLeader(node)
-      ? inks.ink
-      : isCutOff
-        ? inks.alert
-        : inks.line;
-  canvas.lineWidth = isChosen ? 2 : isLeader(node) ? 1.5 : 1;
-  canvas.setLineDash(isCutOff && !isChosen ? [4, 3] : []);
+      ? colors.ink
+      : isPartitioned
+        ? colors.alert
+        : colors.line;
+  canvas.lineWidth = isSelected ? 2 : isLeader(node) ? 1.5 : 1;
+  canvas.setLineDash(isPartitioned && !isSelected ? [4, 3] : []);
   canvas.stroke();
   canvas.setLineDash([]);
 
   const indent = detail === "name" ? 14 : 20;
-  const signX = box.x + indent;
-  const textX = signX + indent / 2 + 4;
-  const room = box.x + box.width - 7 - textX;
+  const iconX = box.x + indent;
+  const textX = iconX + indent / 2 + 4;
+  const maxWidth = box.x + box.width - 7 - textX;
   const middle = detail === "name" ? box.y + box.height / 2 : box.y + 19;
-  drawSign(canvas, node, signX, middle, 7, inks);
+  drawIcon(canvas, node, iconX, middle, 7, colors);
   canvas.textBaseline = "middle";
-  canvas.fillStyle = isInverted ? inks.panel : node.status === "off" ? inks.dim : inks.ink;
+  canvas.fillStyle = isInverted ? colors.panel : node.status === "off" ? colors.dim : colors.ink;
   canvas.font = `600 ${detail === "name" ? 11 : 13}px ${FONT}`;
-  canvas.fillText(node.name, textX, middle, room);
+  canvas.fillText(node.name, textX, middle, maxWidth);
   if (detail === "card") {
     canvas.font = `12px ${FONT}`;
-    const isWell = node.status === "running" && !node.quarantined;
-    canvas.fillStyle = isCutOff ? inks.alert : isWell ? inks.ink : inkOf(node, inks);
-    canvas.fillText(cardText(node, isCutOff), textX, box.y + 35, room);
+    const isHealthy = node.status === "running" && !node.quarantined;
+    canvas.fillStyle = isPartitioned
+      ? colors.alert
+      : isHealthy
+        ? colors.ink
+        : stateColor(node, colors);
+    canvas.fillText(cardText(node, isPartitioned), textX, box.y + 35, maxWidth);
     if (node.status === "running") {
-      drawFigures(canvas, node, textX, box.y + 50, room, inks);
+      drawMetrics(canvas, node, textX, box.y + 50, maxWidth, colors);
     }
     if (isLeader(node)) {
-      drawLeader(canvas, box, inks);
+      drawLeader(canvas, box, colors);
     }
   }
 }
 
-/** As many figures as fit, the most telling first; a clock that is far off stands out. */
-function drawFigures(
+/** Draws as many metrics as fit, most important first, and highlights high values. */
+function drawMetrics(
   canvas: Canvas,
   node: Machine,
   x: number,
   y: number,
-  room: number,
-  inks: Inks,
+  maxWidth: number,
+  colors: Colors,
 ): void {
-  const figures = [
+  const metrics = [
     {
-      text: `clock ${offset(node.clockOffsetSeconds)}`,
-      stands: Math.abs(node.clockOffsetSeconds) >= FAR_OFF_SECONDS,
+      text: `clock ${offsetText(node.clockOffsetSeconds)}`,
+      isHigh: Math.abs(node.clockOffsetSeconds) >= HIGH_OFFSET_SECONDS,
     },
     ...(node.queueSeconds >= 0.001
-      ? [{ text: `queue ${duration(node.queueSeconds)}`, stands: node.queueSeconds >= 0.1 }]
+      ? [{ text: `queue ${duration(node.queueSeconds)}`, isHigh: node.queueSeconds >= 0.1 }]
       : []),
-    ...(node.consensus ? [{ text: node.version, stands: false }] : []),
+    ...(node.consensus ? [{ text: node.version, isHigh: false }] : []),
   ];
   let used = 0;
-  for (const { text, stands } of figures) {
+  for (const { text, isHigh } of metrics) {
     const width = canvas.measureText(text).width;
-    if (used + width > room) {
+    if (used + width > maxWidth) {
       return;
     }
-    canvas.fillStyle = stands ? inks.warn : inks.dim;
+    canvas.fillStyle = isHigh ? colors.warn : colors.dim;
     canvas.fillText(text, x + used, y);
     used += width + 8;
   }
 }
 
-function drawLeader(canvas: Canvas, box: Box, inks: Inks): void {
+function drawLeader(canvas: Canvas, box: Box, colors: Colors): void {
   canvas.font = `600 11px ${FONT}`;
   const width = canvas.measureText("leader").width + 10;
   const x = box.x + box.width - 10 - width;
-  canvas.fillStyle = inks.ink;
+  canvas.fillStyle = colors.ink;
   canvas.beginPath();
   canvas.roundRect(x, box.y + 11, width, 16, 3);
   canvas.fill();
-  canvas.fillStyle = inks.panel;
+  canvas.fillStyle = colors.panel;
   canvas.fillText("leader", x + 5, box.y + 19.5);
 }
 
-/** Voters without a majority cannot write; a leader among them does not know yet. */
-function cardText(node: Machine, isCutOff: boolean): string {
+/** Voters without a majority cannot write; a leader among them has not noticed yet. */
+function cardText(node: Machine, isPartitioned: boolean): string {
   const term = `term ${node.consensus?.term ?? 0}`;
   if (isLeader(node)) {
-    return isCutOff ? `${term} · partitioned` : term;
+    return isPartitioned ? `${term} · partitioned` : term;
   }
-  if (isCutOff && !node.quarantined) {
+  if (isPartitioned && !node.quarantined) {
     return node.consensus ? "partitioned · read-only" : "partitioned";
   }
   return stateText(node);
 }
 
-/** What a node is doing, in two or three words. */
 export function stateText(node: Machine): string {
   if (node.quarantined) {
     return "quarantined";
@@ -259,8 +262,8 @@ export function stateText(node: Machine): string {
   return [...words, ...(node.cordoned ? ["cordoned"] : [])].join(" · ");
 }
 
-/** How far a clock is off, with its sign; less than a millisecond is nothing. */
-export function offset(exact: number): string {
+/** Formats a signed clock offset, rounded to milliseconds. */
+export function offsetText(exact: number): string {
   const seconds = Math.round(exact * 1000) / 1000;
   if (seconds === 0) {
     return "±0";

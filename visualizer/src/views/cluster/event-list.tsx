@@ -1,25 +1,25 @@
 import { nodesOf } from "../../api/event-stream";
 import { stopwatch } from "../../base/time";
-import { useInstant } from "../../state/instant";
-import { PAUSE_SECONDS } from "../../state/happenings";
+import { useSelectedTime } from "../../state/selected-time";
+import { MAX_GAP_SECONDS } from "../../state/event-groups";
 import { useClock, useEvents } from "../../state/sandbox";
 import { EventText } from "../../widgets/event-text";
 import { Panel } from "../../widgets/panel";
 import { digest } from "./digest";
 import styles from "./cluster.module.css";
 
-const MOST_LINES = 200;
+const MAX_LINES = 200;
 
-/** What happened, the latest beginning first. */
+/** The events, newest first. */
 export function EventList(props: { node: string | undefined }) {
-  const { happenings, problem } = useEvents();
+  const { eventGroups, problem } = useEvents();
   const clock = useClock();
-  const [at] = useInstant();
+  const [at] = useSelectedTime();
   const shown = digest(
-    happenings
+    eventGroups
       .filter(({ event }) => at === undefined || event.at <= at)
       .filter(({ event }) => props.node === undefined || nodesOf(event).includes(props.node)),
-    MOST_LINES,
+    MAX_LINES,
   );
   return (
     <Panel
@@ -30,7 +30,7 @@ export function EventList(props: { node: string | undefined }) {
     >
       {problem && <p className={styles.none}>{problem.message}</p>}
       {shown.length === 0 && !problem && <p className={styles.none}>No events yet.</p>}
-      {/* With the focus here, arrow keys scroll. */}
+      {/* Focusable, so that arrow keys scroll. */}
       <ol tabIndex={0}>
         {shown.map(({ event, count, until }) => (
           <li key={event.id} className={styles.event}>
@@ -38,7 +38,9 @@ export function EventList(props: { node: string | undefined }) {
             <EventText event={event} />
             {count > 1 && (
               <span
-                className={until < (at ?? clock.virtualSeconds) - PAUSE_SECONDS ? "dim" : undefined}
+                className={
+                  until < (at ?? clock.virtualSeconds) - MAX_GAP_SECONDS ? "dim" : undefined
+                }
                 title={`Repeated until ${stopwatch(until)}`}
               >
                 ×{count.toLocaleString("en")}

@@ -35,7 +35,7 @@ describe.each([
     expect(boxes).toHaveLength(count);
   });
 
-  it("puts every node inside its region and none on another", () => {
+  it("places every node inside its region without overlap", () => {
     for (const node of nodes(count)) {
       const box = layout.nodes.get(node.name);
       const region = layout.regions.get(node.region);

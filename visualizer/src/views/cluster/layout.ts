@@ -15,11 +15,11 @@ interface Placeable {
 export interface Layout {
   readonly regions: ReadonlyMap<string, Box>;
   readonly nodes: ReadonlyMap<string, Box>;
-  /** How much a node can show: a card with figures, its name, or a mere sign. */
+  /** The level of detail: a card with metrics, a name, or only an icon. */
   readonly detail: "card" | "name" | "sign";
 }
 
-/** From the largest; each is as wide and high as what it has to hold. */
+/** Cell sizes, largest first. */
 const CELLS = [
   { width: 176, height: 72, detail: "card" },
   { width: 144, height: 64, detail: "card" },
@@ -38,9 +38,8 @@ const TITLE = 24;
 const PADDING = 8;
 
 /**
- * Gives each region a tile of the same size, and each node a cell of its region: the largest cells
- * with which everything fits. Nodes of one role stand together; the same nodes always stand in the
- * same places.
+ * Gives each region an equal tile and each node the largest cell that fits. Nodes are grouped by
+ * role, and the layout is deterministic.
  */
 export function layOut(nodes: readonly Placeable[], width: number, height: number): Layout {
   const members = new Map<string, Placeable[]>();
@@ -48,7 +47,7 @@ export function layOut(nodes: readonly Placeable[], width: number, height: numbe
     members.set(node.region, [...(members.get(node.region) ?? []), node]);
   }
   const regions = [...members.keys()].sort();
-  const most = Math.max(...[...members.values()].map((each) => each.length), 1);
+  const maxMembers = Math.max(...[...members.values()].map((each) => each.length), 1);
   for (const cell of CELLS) {
     const isLast = cell === CELLS[CELLS.length - 1];
     for (const columns of columnChoices(regions.length, width, height)) {
@@ -59,7 +58,7 @@ export function layOut(nodes: readonly Placeable[], width: number, height: numbe
       };
       const across = Math.floor((tile.width - 2 * PADDING) / cell.width);
       const down = Math.floor((tile.height - TITLE - PADDING) / cell.height);
-      if ((across >= 1 && across * down >= most) || isLast) {
+      if ((across >= 1 && across * down >= maxMembers) || isLast) {
         return place({ members, regions, columns, tile, cell, across: Math.max(across, 1) });
       }
     }
@@ -67,7 +66,7 @@ export function layOut(nodes: readonly Placeable[], width: number, height: numbe
   return { regions: new Map(), nodes: new Map(), detail: "sign" };
 }
 
-/** Numbers of columns, those first whose tiles are the least stretched. */
+/** Column counts, ordered by how square their tiles are. */
 function columnChoices(regions: number, width: number, height: number): number[] {
   const stretch = (columns: number) =>
     Math.abs(Math.log(width / columns / (height / Math.ceil(regions / columns))));
@@ -93,20 +92,23 @@ function place(plan: {
     const y = GAP + row * (tile.height + GAP);
     tiles.set(region, { x, y, ...tile });
 
-    const own = [...(plan.members.get(region) ?? [])].sort(byRoleAndNumber);
-    const across = Math.min(plan.across, Math.max(1, Math.ceil(Math.sqrt(own.length * 1.2))));
-    const down = Math.ceil(own.length / across);
-    const isRoomy = down * cell.height <= tile.height - TITLE - PADDING;
-    const wide = isRoomy ? across : plan.across;
-    // What is left over goes between the nodes, up to a half of a cell, and around them.
-    const high = Math.ceil(own.length / wide);
+    const regionNodes = [...(plan.members.get(region) ?? [])].sort(byRoleAndNumber);
+    const across = Math.min(
+      plan.across,
+      Math.max(1, Math.ceil(Math.sqrt(regionNodes.length * 1.2))),
+    );
+    const down = Math.ceil(regionNodes.length / across);
+    const fits = down * cell.height <= tile.height - TITLE - PADDING;
+    const wide = fits ? across : plan.across;
+    // Spare space goes between the nodes, up to half a cell, and then around them.
+    const high = Math.ceil(regionNodes.length / wide);
     const spareX = tile.width - 2 * PADDING - wide * cell.width;
     const spareY = tile.height - TITLE - PADDING - high * cell.height;
     const stepX = cell.width + Math.min(spareX / (wide + 1), cell.width / 2);
     const stepY = cell.height + Math.min(spareY / (high + 1), cell.height / 2);
     const left = x + (tile.width - (wide - 1) * stepX - cell.width) / 2;
     const top = y + TITLE + (tile.height - TITLE - PADDING - (high - 1) * stepY - cell.height) / 2;
-    own.forEach((node, j) => {
+    regionNodes.forEach((node, j) => {
       places.set(node.name, {
         x: left + (j % wide) * stepX,
         y: top + Math.floor(j / wide) * stepY,
@@ -122,7 +124,6 @@ function byRoleAndNumber(a: Placeable, b: Placeable): number {
   return a.role.localeCompare(b.role) || a.name.localeCompare(b.name, "en", { numeric: true });
 }
 
-/** The name of the node at a point. */
 export function nodeAt(layout: Layout, x: number, y: number): string | undefined {
   for (const [name, box] of layout.nodes) {
     if (x >= box.x && x < box.x + box.width && y >= box.y && y < box.y + box.height) {

@@ -1,11 +1,11 @@
 import { plural } from "../../base/plural";
 import type { Machine } from "./cluster-map";
-import { seriesColour } from "../../base/palette";
+import { seriesColor } from "../../base/palette";
 import styles from "./cluster.module.css";
 import type { Network } from "./network";
-import { cutOff, worthDrawing } from "./sides";
+import { findPartitioned, visibleLines } from "./partitions";
 
-/** As draw-nodes.ts draws them, in a box of 12. */
+/** The shapes of draw-nodes.ts in a 12 by 12 box. */
 const SHAPES: Readonly<Record<string, string>> = {
   etcd: "M6 1 10.3 3.5v5L6 11 1.7 8.5v-5z",
   store: "M2 2h8v8H2z",
@@ -14,18 +14,18 @@ const SHAPES: Readonly<Record<string, string>> = {
 };
 const CIRCLE = "M6 1.5a4.5 4.5 0 1 0 .01 0z";
 
-/** What the shapes and lines of the map mean, as far as there are any. */
+/** Explains the shapes and lines that are currently on the map. */
 export function Legend(props: {
   nodes: readonly Machine[];
   network: Network;
-  chosen: string | undefined;
+  selected: string | undefined;
 }) {
-  const { nodes, network, chosen } = props;
+  const { nodes, network, selected } = props;
   const roles = [...new Set(nodes.map((node) => node.role))];
-  const apart = cutOff(nodes);
+  const partitioned = findPartitioned(nodes);
   const misses = nodes.flatMap(({ name, misses }) => misses.map((to) => ({ from: name, to })));
   const names = new Set(nodes.map((node) => node.name));
-  // Clients are not on the map, and what they are sent is not either.
+  // Clients and their messages are not on the map.
   const channels = new Set(
     network.messages
       .filter(({ from, to }) => names.has(from) && names.has(to))
@@ -41,8 +41,10 @@ export function Legend(props: {
           {role}
         </li>
       ))}
-      {apart.size > 0 && <li className={styles.apart}>partitioned from the majority</li>}
-      {worthDrawing(misses, apart, chosen).length > 0 && (
+      {partitioned.size > 0 && (
+        <li className={styles.partitioned}>partitioned from the majority</li>
+      )}
+      {visibleLines(misses, partitioned, selected).length > 0 && (
         <li className={styles.misses}>
           <Line dashes="3 2" /> peer unreachable
         </li>
@@ -50,7 +52,7 @@ export function Legend(props: {
       {network.links.length > 0 && (
         <li className={styles.truth}>
           <Line /> {plural(network.links.length, "faulty link")}
-          {worthDrawing(network.links, apart, chosen).length === 0 &&
+          {visibleLines(network.links, partitioned, selected).length === 0 &&
             ": select a node to see its links"}
         </li>
       )}
@@ -59,7 +61,7 @@ export function Legend(props: {
           channels.has(channel) && (
             <li key={channel}>
               <svg viewBox="0 0 8 8" width={8} height={8} aria-hidden>
-                <circle cx={4} cy={4} r={4} fill={seriesColour(i)} />
+                <circle cx={4} cy={4} r={4} fill={seriesColor(i)} />
               </svg>
               {channel}
             </li>

@@ -1,74 +1,70 @@
 import { useRef } from "react";
-import { type Answer, ask } from "../../api/client";
+import { type ApiResponse, callApi } from "../../api/client";
 import { virtualTime } from "../../state/clock";
-import { useShown } from "../../state/questions";
+import { useAtTime } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
 import type { Write } from "./write";
 
-type Traffic = Answer<"/api/sandboxes/{id}/network">;
+type Traffic = ApiResponse<"/api/sandboxes/{id}/network">;
 
-/** A link that is not sound. */
 export type BadLink = Traffic["links"][number];
 
 export type Message = Traffic["messages"][number];
 
-/** What a trainer sees of the network. */
+/** The network state that trainers see. */
 export interface Network {
   readonly links: readonly BadLink[];
-  /** Those of the last moments, to be played back; none where time passes fast. */
+  /** Recent messages to animate; empty at high speeds. */
   readonly messages: readonly Message[];
-  /** In the order in which they were first seen, for their colours. */
+  /** In order of first appearance, which determines their colors. */
   readonly channels: readonly string[];
   /** The latest write of each coordinator. */
   readonly writes: readonly Write[];
 }
 
-const NOTHING: Network = { links: [], messages: [], channels: [], writes: [] };
+const EMPTY: Network = { links: [], messages: [], channels: [], writes: [] };
 
-/** Messages are played back so much later than they were sent, so that their arrival is known. */
+/** The playback delay, so that arrival times are known. */
 export const LAG_SECONDS = 1.5;
 
-/** Up to this speed eyes can follow a message. */
-export const SLOW = 0.1;
+export const MAX_ANIMATED_SPEED = 0.1;
 
-/**
- * The truth about the network at the instant that the page shows, of the past only its links. Whoever
- * is on call asks for nothing, and gets nothing.
- */
+/** The network state at the selected time; only links for a past time, and empty for on-call users. */
 export function useNetwork(): Network {
   const { isTrainer } = useSandbox();
   const clock = useClock();
-  const before = useRef({ ...NOTHING, until: 0 });
-  const { data } = useShown(
+  const before = useRef({ ...EMPTY, until: 0 });
+  const { data } = useAtTime(
     ["network", isTrainer],
     async (details) => {
       if (!isTrainer) {
-        return NOTHING;
+        return EMPTY;
       }
       if (details.query !== undefined) {
-        const { links } = await ask("/api/sandboxes/{id}/network", details);
-        return { ...NOTHING, links };
+        const { links } = await callApi("/api/sandboxes/{id}/network", details);
+        return { ...EMPTY, links };
       }
       const now = virtualTime(clock, performance.now());
       const old = before.current;
-      const after = clock.speed <= SLOW ? Math.max(old.until, now - clock.speed * 5) : now;
-      const answer = await ask("/api/sandboxes/{id}/network", {
+      const after =
+        clock.speed <= MAX_ANIMATED_SPEED ? Math.max(old.until, now - clock.speed * 5) : now;
+      const response = await callApi("/api/sandboxes/{id}/network", {
         ...details,
         query: { after: String(Math.max(after, 0)) },
       });
-      const shown = answer.virtualSeconds - clock.speed * (LAG_SECONDS + 2);
+      const shown = response.virtualSeconds - clock.speed * (LAG_SECONDS + 2);
       const messages =
-        clock.speed <= SLOW
-          ? [...old.messages.filter((each) => each.arrived > shown), ...answer.messages]
+        clock.speed <= MAX_ANIMATED_SPEED
+          ? [...old.messages.filter((each) => each.arrived > shown), ...response.messages]
           : [];
       const channels = [
         ...new Set([...old.channels, ...messages.map((message) => message.channel)]),
       ];
-      const { links, writes, virtualSeconds: until } = answer;
+      const { links, writes, virtualSeconds: until } = response;
       before.current = { links, messages, channels, writes, until };
       return before.current;
     },
     0,
   );
-  return data ?? NOTHING;
+  return data ?? EMPTY;
 }

@@ -4,15 +4,15 @@ import { duration } from "../../base/time";
 import { Fact, Facts } from "../../widgets/facts";
 import { Panel } from "../../widgets/panel";
 import styles from "./cluster.module.css";
-import { offset, stateText } from "./draw-nodes";
+import { offsetText, stateText } from "./draw-nodes";
 
-/** What the chosen node says of itself. */
+/** The state that the selected node reports. */
 export function NodeDetails(props: {
   nodes: readonly Machine[];
-  chosen: string | undefined;
-  choose: (node: string | undefined) => void;
+  selected: string | undefined;
+  select: (node: string | undefined) => void;
 }) {
-  const node = props.nodes.find((each) => each.name === props.chosen);
+  const node = props.nodes.find((each) => each.name === props.selected);
   return (
     <Panel
       title="Node"
@@ -23,7 +23,7 @@ export function NodeDetails(props: {
           aria-label="Selected node"
           value={node?.name ?? ""}
           onChange={(event) => {
-            props.choose(event.currentTarget.value || undefined);
+            props.select(event.currentTarget.value || undefined);
           }}
           data={[
             { value: "", label: "all nodes" },
@@ -33,7 +33,7 @@ export function NodeDetails(props: {
       }
     >
       {node ? (
-        <About node={node} />
+        <NodeFacts node={node} />
       ) : (
         <p className="dim">Select a node on the map or from the list.</p>
       )}
@@ -41,7 +41,7 @@ export function NodeDetails(props: {
   );
 }
 
-function About(props: { node: Machine }) {
+function NodeFacts(props: { node: Machine }) {
   const { node } = props;
   const { consensus } = node;
   return (
@@ -60,7 +60,7 @@ function About(props: { node: Machine }) {
           <Fact name="Commit index">{consensus.commitIndex.toLocaleString("en")}</Fact>
         </>
       )}
-      <Fact name="Clock offset">{offset(node.clockOffsetSeconds)}</Fact>
+      <Fact name="Clock offset">{offsetText(node.clockOffsetSeconds)}</Fact>
       <Fact name="Queue delay">{duration(node.queueSeconds)}</Fact>
       {node.cordoned && <Fact name="Cordoned">accepts no new work</Fact>}
       <Fact name="Unreachable peers">{node.misses.join(", ") || "none"}</Fact>

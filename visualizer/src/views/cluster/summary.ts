@@ -1,7 +1,7 @@
 import type { Machine } from "./cluster-map";
-import { cutOff } from "./sides";
+import { findPartitioned } from "./partitions";
 
-/** The state of a cluster in one line: who leads, and what is unusual. */
+/** Summarizes a cluster in one line: its leaders and any anomalies. */
 export function summary(nodes: readonly Machine[]): string {
   const leaders = nodes
     .filter((node) => node.status === "running" && node.consensus?.role === "leader")
@@ -25,10 +25,10 @@ export function summary(nodes: readonly Machine[]): string {
   if (quarantined > 0) {
     parts.push(`${quarantined} quarantined`);
   }
-  const apart = cutOff(nodes).size;
+  const partitioned = findPartitioned(nodes).size;
   const misses = new Set(nodes.flatMap((node) => node.misses)).size;
-  if (apart > 0) {
-    parts.push(`${apart} partitioned`);
+  if (partitioned > 0) {
+    parts.push(`${partitioned} partitioned`);
   } else if (misses > 0) {
     parts.push(`${misses} unreachable from peers`);
   }

@@ -1,14 +1,14 @@
 import styles from "./cluster.module.css";
-import { tellWrite, type Write } from "./write";
+import { describeWrite, type Write } from "./write";
 
-/** What the map shows of a write in words, and what its signs mean. */
+/** The caption and legend of the animated write. */
 export function WriteNote(props: { write: Write }) {
   const { write } = props;
   return (
     <div className={styles.write}>
       <p>
         <span className="dim">Write in slow motion:</span> <b>{write.coordinator}</b> writes{" "}
-        <code>{write.what}</code>; {tellWrite(write)}.
+        <code>{write.what}</code>; {describeWrite(write)}.
       </p>
       <p className="dim">
         <svg viewBox="0 0 10 10" width={10} height={10} aria-hidden>
@@ -18,7 +18,7 @@ export function WriteNote(props: { write: Write }) {
         <svg viewBox="0 0 10 10" width={10} height={10} aria-hidden>
           <circle cx={5} cy={5} r={3.5} fill="none" stroke="var(--accent)" strokeWidth={2.5} />
         </svg>{" "}
-        acknowledgment <b className={styles.made}>✓ acked</b> counted toward the quorum{" "}
+        acknowledgment <b className={styles.acked}>✓ acked</b> counted toward the quorum{" "}
         <b className={styles.late}>late</b> acked after the quorum
       </p>
     </div>

@@ -1,5 +1,12 @@
 import { expect, it } from "vitest";
-import { nextWrite, SHOWN_MILLIS, shownInstant, stageOf, tellWrite, type Write } from "./write";
+import {
+  nextWrite,
+  TOTAL_MILLIS,
+  animationTime,
+  stageOf,
+  describeWrite,
+  type Write,
+} from "./write";
 
 const copy = (to: string, arrived: number, heard: number | null) => ({
   to,
@@ -16,16 +23,16 @@ const WRITE: Write = {
   copies: [copy("store-1", 10.002, 10.004), copy("store-2", 10.01, 10.02)],
 };
 
-it("shows what takes milliseconds in seconds, and in the end all of it", () => {
-  expect(shownInstant(WRITE, 0)).toBe(10);
-  expect(shownInstant(WRITE, 600)).toBe(10);
-  expect(shownInstant(WRITE, 1850)).toBeCloseTo(10.002, 6);
-  expect(shownInstant(WRITE, 3100)).toBeCloseTo(10.004, 6);
-  expect(shownInstant(WRITE, SHOWN_MILLIS)).toBeCloseTo(10.02, 6);
-  expect(shownInstant({ ...WRITE, quorum: null }, Infinity)).toBeCloseTo(10.02, 6);
+it("stretches milliseconds to seconds and ends at the last ack", () => {
+  expect(animationTime(WRITE, 0)).toBe(10);
+  expect(animationTime(WRITE, 600)).toBe(10);
+  expect(animationTime(WRITE, 1850)).toBeCloseTo(10.002, 6);
+  expect(animationTime(WRITE, 3100)).toBeCloseTo(10.004, 6);
+  expect(animationTime(WRITE, TOTAL_MILLIS)).toBeCloseTo(10.02, 6);
+  expect(animationTime({ ...WRITE, quorum: null }, Infinity)).toBeCloseTo(10.02, 6);
 });
 
-it("tells those who made the quorum from those who came later", () => {
+it("distinguishes quorum acks from late ones", () => {
   const stages = (at: number) => WRITE.copies.map((each) => stageOf(each, WRITE, at));
 
   expect(stages(10.001)).toEqual(["copy", "copy"]);
@@ -34,22 +41,22 @@ it("tells those who made the quorum from those who came later", () => {
   expect(stages(10.02)).toEqual(["counted", "late"]);
 });
 
-it("says in words what became of a write", () => {
-  expect(tellWrite(WRITE)).toBe("quorum after 4ms, acked by store-1; store-2 acked 16ms later");
-  expect(tellWrite({ ...WRITE, copies: [copy("store-1", 10.002, null)] })).toBe(
+it("describes the outcome of a write", () => {
+  expect(describeWrite(WRITE)).toBe("quorum after 4ms, acked by store-1; store-2 acked 16ms later");
+  expect(describeWrite({ ...WRITE, copies: [copy("store-1", 10.002, null)] })).toBe(
     "quorum after 4ms; no ack yet from store-1",
   );
-  expect(tellWrite({ ...WRITE, quorum: null })).toContain("no quorum was reached");
+  expect(describeWrite({ ...WRITE, quorum: null })).toContain("no quorum was reached");
 });
 
-it("gives each coordinator its turn, but shows the last write where time stands still", () => {
+it("rotates through coordinators, but shows the latest write while paused", () => {
   const writes = ["a", "b", "c"].map((coordinator, i) => ({
     ...WRITE,
     coordinator,
     begun: 30 - 10 * i,
   }));
-  const next = (last: number | undefined, chosen?: string, isRunning = true) =>
-    nextWrite(writes, last === undefined ? undefined : writes[last], chosen, isRunning)
+  const next = (last: number | undefined, selected?: string, isRunning = true) =>
+    nextWrite(writes, last === undefined ? undefined : writes[last], selected, isRunning)
       ?.coordinator;
 
   expect([next(undefined), next(0), next(1), next(2)]).toEqual(["a", "b", "c", "a"]);

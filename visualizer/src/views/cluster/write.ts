@@ -5,37 +5,35 @@ export type Write = Schema<"WriteStory">;
 
 type Copy = Write["copies"][number];
 
-/** What takes milliseconds is shown in seconds: its arrival, until it is safe, and what comes after. */
+/** The phases of the animation: arrival, until the quorum, after it, and a final hold. */
 export const ARRIVAL_MILLIS = 600;
 const UNTIL_QUORUM_MILLIS = 2500;
 const AFTERWARDS_MILLIS = 1500;
 const HOLD_MILLIS = 2500;
 
-/** How long something moves. */
-export const MOVING_MILLIS = ARRIVAL_MILLIS + UNTIL_QUORUM_MILLIS + AFTERWARDS_MILLIS;
+export const ANIMATION_MILLIS = ARRIVAL_MILLIS + UNTIL_QUORUM_MILLIS + AFTERWARDS_MILLIS;
 
-/** How long a write is shown in all. */
-export const SHOWN_MILLIS = MOVING_MILLIS + HOLD_MILLIS;
+export const TOTAL_MILLIS = ANIMATION_MILLIS + HOLD_MILLIS;
 
-/** When the last answer came, or else the last copy. */
+/** The time of the last acknowledgment or delivery. */
 function endOf(write: Write): Seconds {
-  const instants = write.copies.map(({ arrived, heard }) => heard ?? arrived);
-  return Math.max(write.quorum ?? write.begun, ...instants);
+  const times = write.copies.map(({ arrived, heard }) => heard ?? arrived);
+  return Math.max(write.quorum ?? write.begun, ...times);
 }
 
-/** The virtual instant that is drawn so long after a write began to be shown. */
-export function shownInstant(write: Write, elapsedMillis: number): Seconds {
+/** Maps elapsed animation time to virtual time. */
+export function animationTime(write: Write, elapsedMillis: number): Seconds {
   const end = endOf(write);
-  const safe = write.quorum ?? end;
+  const quorumAt = write.quorum ?? end;
   const millis = Math.max(elapsedMillis - ARRIVAL_MILLIS, 0);
   if (millis <= UNTIL_QUORUM_MILLIS) {
-    return write.begun + ((safe - write.begun) * millis) / UNTIL_QUORUM_MILLIS;
+    return write.begun + ((quorumAt - write.begun) * millis) / UNTIL_QUORUM_MILLIS;
   }
-  const share = Math.min((millis - UNTIL_QUORUM_MILLIS) / AFTERWARDS_MILLIS, 1);
-  return safe + (end - safe) * share;
+  const fraction = Math.min((millis - UNTIL_QUORUM_MILLIS) / AFTERWARDS_MILLIS, 1);
+  return quorumAt + (end - quorumAt) * fraction;
 }
 
-/** Where a copy is at an instant, or what its replica has done for the write. */
+/** The state of one replication request. */
 export type Stage = "copy" | "answer" | "counted" | "late";
 
 export function stageOf(copy: Copy, write: Write, at: Seconds): Stage {
@@ -49,16 +47,16 @@ export function stageOf(copy: Copy, write: Write, at: Seconds): Stage {
 }
 
 /**
- * The write to show next: of the chosen node if it has one. While time passes each coordinator has its
- * turn; in a cluster that stands still the last write is what matters.
+ * The next write to show, preferably of the selected node. Coordinators take turns while the
+ * sandbox runs; otherwise the latest write is shown.
  */
 export function nextWrite(
   writes: readonly Write[],
   last: Write | undefined,
-  chosen: string | undefined,
+  selected: string | undefined,
   isRunning: boolean,
 ): Write | undefined {
-  const own = writes.filter(({ coordinator }) => coordinator === chosen);
+  const own = writes.filter(({ coordinator }) => coordinator === selected);
   const candidates = own.length > 0 ? own : writes;
   if (!isRunning) {
     return candidates.toSorted((a, b) => b.begun - a.begun)[0];
@@ -69,13 +67,12 @@ export function nextWrite(
   );
 }
 
-/** What became of a write, in a sentence. */
-export function tellWrite(write: Write): string {
+export function describeWrite(write: Write): string {
   const { begun, quorum, copies } = write;
   if (quorum === null) {
     return "no quorum was reached, and the client received an error";
   }
-  const names = (chosen: readonly Copy[]) => chosen.map(({ to }) => to).join(", ");
+  const names = (subset: readonly Copy[]) => subset.map(({ to }) => to).join(", ");
   const end = endOf(write);
   const counted = copies.filter((copy) => stageOf(copy, write, end) === "counted");
   const late = copies.filter((copy) => stageOf(copy, write, end) === "late");

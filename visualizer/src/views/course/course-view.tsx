@@ -1,7 +1,7 @@
 import { Tabs } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import { TokenForm } from "../../widgets/token-form";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { useCourse } from "./course";
 import styles from "./course.module.css";
 import { Drills } from "./drills";
@@ -13,9 +13,9 @@ export default function CourseView() {
   const [search, setSearch] = useSearchParams();
   if (error) {
     return (
-      <Trouble problem={error} retry={refetch}>
-        {error.status === 401 && <TokenForm holder="server" />}
-      </Trouble>
+      <ErrorMessage problem={error} retry={refetch}>
+        {error.status === 401 && <TokenForm scope="server" />}
+      </ErrorMessage>
     );
   }
   return (

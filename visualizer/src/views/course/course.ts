@@ -1,19 +1,19 @@
 import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
-import { type Answer, ask, type Order, type Schema } from "../../api/client";
+import { type ApiResponse, callApi, type ApiRequest, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
-import { keepToken, tokenFor } from "../../state/tokens";
+import { saveToken, tokenFor } from "../../state/tokens";
 
-export type Level = Answer<"/api/course">["levels"][number];
+export type Level = ApiResponse<"/api/course">["levels"][number];
 export type Progress = Schema<"TraineeProgress">;
 
 const OVERVIEW_MILLIS = 10_000;
 const LAST_ATTEMPT = "skew last attempt";
 
 export function useCourse() {
-  return useQuery<Answer<"/api/course">, Problem>({
+  return useQuery<ApiResponse<"/api/course">, Problem>({
     queryKey: ["course"],
-    queryFn: ({ signal }) => ask("/api/course", { token: tokenFor("server"), signal }),
+    queryFn: ({ signal }) => callApi("/api/course", { token: tokenFor("server"), signal }),
   });
 }
 
@@ -21,7 +21,7 @@ export function useProgress(trainee: string) {
   return useQuery<Progress, Problem>({
     queryKey: ["course", "progress", trainee],
     queryFn: ({ signal }) =>
-      ask("/api/course/trainees/{trainee}", {
+      callApi("/api/course/trainees/{trainee}", {
         path: { trainee },
         token: tokenFor("server"),
         signal,
@@ -33,9 +33,9 @@ export function useProgress(trainee: string) {
 }
 
 export function useTrainees() {
-  return useQuery<Answer<"/api/course/trainees">, Problem>({
+  return useQuery<ApiResponse<"/api/course/trainees">, Problem>({
     queryKey: ["course", "trainees"],
-    queryFn: ({ signal }) => ask("/api/course/trainees", { token: tokenFor("server"), signal }),
+    queryFn: ({ signal }) => callApi("/api/course/trainees", { token: tokenFor("server"), signal }),
     staleTime: 0,
     refetchInterval: OVERVIEW_MILLIS,
   });
@@ -45,13 +45,14 @@ export function useTrainees() {
 export function useAttempt() {
   const [, navigate] = useLocation();
   return useMutation<
-    Answer<"/api/course/attempts", "post">,
+    ApiResponse<"/api/course/attempts", "post">,
     Problem,
-    Order<"/api/course/attempts">
+    ApiRequest<"/api/course/attempts">
   >({
-    mutationFn: (body) => ask("/api/course/attempts", { body, token: tokenFor("server") }, "post"),
+    mutationFn: (body) =>
+      callApi("/api/course/attempts", { body, token: tokenFor("server") }, "post"),
     onSuccess: ({ id, token }) => {
-      keepToken(`sandbox ${id}`, token);
+      saveToken(`sandbox ${id}`, token);
       sessionStorage.setItem(LAST_ATTEMPT, id);
       navigate(`/sandboxes/${id}/drill`);
     },
@@ -64,7 +65,7 @@ export function useRunningAttempt(): string | undefined {
   const { data } = useQuery({
     queryKey: ["course", "attempt", id],
     queryFn: ({ signal }) =>
-      ask("/api/sandboxes/{id}", { path: { id }, token: tokenFor(`sandbox ${id}`), signal }),
+      callApi("/api/sandboxes/{id}", { path: { id }, token: tokenFor(`sandbox ${id}`), signal }),
     enabled: id !== "",
     gcTime: 0,
     retry: false,
@@ -76,7 +77,7 @@ export function resultOf(progress: Progress | undefined, drill: string | undefin
   return progress?.results.find((each) => each.drill === drill);
 }
 
-/** In how many drills of a level the trainee has a medal. */
+/** The number of drills of a level in which the trainee has a medal. */
 export function passedIn(progress: Progress | undefined, level: Level): number {
   return level.drills.filter(
     ({ name }) => (resultOf(progress, name)?.best.medal ?? "fail") !== "fail",

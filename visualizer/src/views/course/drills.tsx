@@ -2,7 +2,7 @@ import { Button } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import { Link } from "wouter";
-import type { Order, Schema } from "../../api/client";
+import type { ApiRequest, Schema } from "../../api/client";
 import { plural } from "../../base/plural";
 import { duration } from "../../base/time";
 import { useMyName } from "../../state/my-name";
@@ -29,20 +29,20 @@ export function Drills(props: { levels: readonly Level[] }) {
   const [settled] = useDebouncedValue(trainee, TYPING_MILLIS);
   const { data, error } = useProgress(settled);
   const progress = trainee === "" ? undefined : data;
-  const [chosen, choose] = useState<string>();
+  const [selected, select] = useState<string>();
   const running = useRunningAttempt();
   const drills = props.levels.flatMap((level) => level.drills);
   const next = progress?.next ?? drills[0]?.name;
-  const drill = drills.find(({ name }) => name === (chosen ?? next));
+  const drill = drills.find(({ name }) => name === (selected ?? next));
   const who = trainee === "" ? {} : { trainee };
   return (
     <>
       <div className={styles.toolbar}>
         <MyName label="Trainee" className={styles.name} />
-        <StartButton order={who} isPrimary>
+        <StartButton request={who} isPrimary>
           Start next drill
         </StartButton>
-        <StartButton order={{ ...who, surprise: true }}>Surprise me</StartButton>
+        <StartButton request={{ ...who, surprise: true }}>Surprise me</StartButton>
         <span role="status" className="dim">
           {trainee === ""
             ? "Enter your name to keep your progress."
@@ -70,7 +70,7 @@ export function Drills(props: { levels: readonly Level[] }) {
                       type="button"
                       aria-pressed={each === drill}
                       onClick={() => {
-                        choose(each.name);
+                        select(each.name);
                       }}
                     >
                       <span>
@@ -116,7 +116,7 @@ function Briefing(props: { drill: Schema<"Briefing">; who: { trainee?: string } 
         For gold, submit the correct diagnosis within 2 minutes of the fault and restore the system
         within 10, without losing data or causing harm.
       </p>
-      <StartButton order={{ ...props.who, drill: name }} isPrimary>
+      <StartButton request={{ ...props.who, drill: name }} isPrimary>
         Start this drill
       </StartButton>
     </Panel>
@@ -124,7 +124,7 @@ function Briefing(props: { drill: Schema<"Briefing">; who: { trainee?: string } 
 }
 
 function StartButton(props: {
-  order: Order<"/api/course/attempts">;
+  request: ApiRequest<"/api/course/attempts">;
   isPrimary?: boolean;
   children: string;
 }) {
@@ -136,7 +136,7 @@ function StartButton(props: {
         variant={props.isPrimary ? "filled" : "default"}
         loading={attempt.isPending}
         onClick={() => {
-          attempt.mutate(props.order);
+          attempt.mutate(props.request);
         }}
       >
         {props.children}

@@ -3,15 +3,15 @@ import { date, duration } from "../../base/time";
 import { Empty } from "../../widgets/empty";
 import { Medal } from "../../widgets/medal";
 import { Panel } from "../../widgets/panel";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { type Level, passedIn, type Progress, resultOf, useTrainees } from "./course";
 import styles from "./course.module.css";
 
-/** The trainer's overview: how far everyone is, and the best result in each drill. */
+/** The trainer's overview of each trainee's progress and best results. */
 export function Trainees(props: { levels: readonly Level[] }) {
   const { data, error, refetch } = useTrainees();
   if (!data) {
-    return error && <Trouble problem={error} retry={refetch} />;
+    return error && <ErrorMessage problem={error} retry={refetch} />;
   }
   if (data.trainees.length === 0) {
     return <Empty title="No trainee has finished a drill yet" />;

@@ -95,8 +95,8 @@ export function stack(lines: readonly Line[]): PlottedLine[] {
   });
   return stacked.map(({ line, values, base, ...percent }) => {
     const totals = "key" in percent ? groups.get(percent.key)?.sums : undefined;
-    const share = (value: Sample, i: number) => value && value / Math.abs(totals?.[i] ?? 1);
-    return { line, base, values: totals ? values.map(share) : values };
+    const fraction = (value: Sample, i: number) => value && value / Math.abs(totals?.[i] ?? 1);
+    return { line, base, values: totals ? values.map(fraction) : values };
   });
 }
 

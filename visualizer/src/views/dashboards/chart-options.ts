@@ -5,7 +5,7 @@ import {
   type GrafanaTheme2,
 } from "@grafana/data";
 import uPlot from "uplot";
-import { inks } from "../../base/palette";
+import { readColors } from "../../base/palette";
 import { stopwatch } from "../../base/time";
 import { STEPS } from "../../base/time-scale";
 import type { Line, PlottedLine } from "./chart-data";
@@ -24,7 +24,7 @@ export function chartOptions(
   element: Element,
   theme: GrafanaTheme2,
 ): uPlot.Options {
-  const { dim, line: grid } = inks(element, ["dim", "line"]);
+  const { dim, line: grid } = readColors(element, ["dim", "line"]);
   const font = `11px ${getComputedStyle(element).fontFamily}`;
   const style = { stroke: dim, font, labelFont: font, ticks: { show: false }, gap: 4 };
   const lines = plotted.map(({ line }) => line);

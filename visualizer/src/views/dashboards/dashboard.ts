@@ -32,7 +32,7 @@ export interface Panel {
   readonly position: GridPosition;
   /** The variable for whose values the panel is repeated. */
   readonly repeat: string | undefined;
-  /** How many repetitions stand side by side; undefined to stack them at the panel's width. */
+  /** The number of repetitions per row; undefined to stack them at the panel's width. */
   readonly maxPerRow: number | undefined;
   /** An error if the panel is invalid or unsupported. */
   readonly content: PanelContent | Error;
@@ -57,7 +57,7 @@ export interface Dashboard {
 /**
  * Reads the JSON of a Grafana dashboard. A problem in one panel affects only that panel.
  *
- * @throws Error with the place of the problem and a remedy
+ * @throws Error with the location of the problem and a suggested fix
  */
 export function readDashboard(text: string): Dashboard {
   const file = parse(dashboardFile, unwrap(parseJson(text)), "");
@@ -113,15 +113,15 @@ function inputVariables(file: DashboardFile): Variable[] {
 
 interface Entry {
   readonly header: PanelHeader;
-  readonly place: string;
+  readonly jsonPath: string;
 }
 
 /** Leaves out the copies of repeated panels that old versions of Grafana saved. */
-function entries(panels: readonly unknown[], place: string): Entry[] {
+function entries(panels: readonly unknown[], jsonPath: string): Entry[] {
   return panels
     .map((json, i) => ({
-      header: parse(panelHeader, json, `${place}[${i}]`),
-      place: `${place}[${i}]`,
+      header: parse(panelHeader, json, `${jsonPath}[${i}]`),
+      jsonPath: `${jsonPath}[${i}]`,
     }))
     .filter(({ header }) => header.repeatPanelId === undefined);
 }
@@ -138,7 +138,7 @@ function gridRows(file: DashboardFile): Row[] {
   for (const entry of all) {
     const { type, title = "", collapsed = false, repeat, panels } = entry.header;
     if (type === "row") {
-      const inner = entries(panels, `${entry.place}.panels`).map(read);
+      const inner = entries(panels, `${entry.jsonPath}.panels`).map(read);
       rows.push({ title, isCollapsed: collapsed, repeat, panels: inner });
     } else {
       rows.at(-1)?.panels.push(read(entry));
@@ -184,7 +184,11 @@ function clamp(value: number, min: number, max: number): number {
   return Math.min(Math.max(Math.round(value), min), max);
 }
 
-function readPanel({ header, place }: Entry, position: GridPosition, file: DashboardFile): Panel {
+function readPanel(
+  { header, jsonPath }: Entry,
+  position: GridPosition,
+  file: DashboardFile,
+): Panel {
   const library = header.libraryPanel;
   const model = library && file.__elements.find(({ uid }) => uid === library.uid)?.model;
   const json = model ? { ...header, ...parse(panelHeader, model, "__elements") } : header;
@@ -195,22 +199,22 @@ function readPanel({ header, place }: Entry, position: GridPosition, file: Dashb
     position,
     repeat: json.repeat,
     maxPerRow: json.repeatDirection === "v" ? undefined : clamp(perRow, 1, GRID_COLUMNS),
-    content: readContent(json, place),
+    content: readContent(json, jsonPath),
   };
 }
 
-function readContent(header: PanelHeader, place: string): PanelContent | Error {
+function readContent(header: PanelHeader, jsonPath: string): PanelContent | Error {
   if (header.libraryPanel && (header.type ?? "library-panel-ref") === "library-panel-ref") {
     return new Error(
       "This library panel is not in the file. Export the dashboard for sharing externally to include it.",
     );
   }
   try {
-    const json = migratePanel(header, place);
+    const json = migratePanel(header, jsonPath);
     if (!panelContent.shape.type.safeParse(json.type).success) {
       return new Error(`The panel type "${header.type ?? ""}" is not supported.`);
     }
-    const content = parse(panelContent, json, place);
+    const content = parse(panelContent, json, jsonPath);
     const count = content.targets.length;
     return count > MAX_QUERIES
       ? new Error(`The panel has ${count} queries; the limit is ${MAX_QUERIES}.`)

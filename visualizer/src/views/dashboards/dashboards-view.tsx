@@ -2,8 +2,8 @@ import { Button, NativeSelect } from "@mantine/core";
 import { useWindowEvent } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { ask, send } from "../../api/client";
-import { useOnce } from "../../state/questions";
+import { callApi, send } from "../../api/client";
+import { useOnce } from "../../state/queries";
 import { useSandbox } from "../../state/sandbox";
 import { Empty } from "../../widgets/empty";
 import { readDashboard } from "./dashboard";
@@ -29,7 +29,7 @@ export default function DashboardsView() {
   const [dialog, setDialog] = useState<{ error?: string }>();
   const list = useOnce(
     ["grafana dashboards"],
-    (details) => ask("/api/sandboxes/{id}/grafana-dashboards", details),
+    (details) => callApi("/api/sandboxes/{id}/grafana-dashboards", details),
     true,
   );
   const builtIn = list.data?.dashboards ?? [];

@@ -1,4 +1,4 @@
-import { type Details, send } from "../../api/client";
+import { type RequestDetails, send } from "../../api/client";
 import { Problem } from "../../api/problem";
 import { referencedNames } from "./interpolate";
 import { createLimiter } from "./limiter";
@@ -19,7 +19,7 @@ export type Prometheus = <Data>(
 /** Queries run on the sandbox's own thread, and the rest of the page needs connections too. */
 const limit = createLimiter(3);
 
-export function prometheusOf(details: Details): Prometheus {
+export function prometheusOf(details: RequestDetails): Prometheus {
   return <Data>(path: string, parameters: Readonly<Record<string, string>>) =>
     limit(async () => {
       const route = `/api/sandboxes/{id}/prometheus-virtual/api/v1/${path}`;

@@ -43,7 +43,7 @@ function checkSize(bytes: number): void {
   }
 }
 
-const REMEDIES: Readonly<Record<string, string>> = {
+const HINTS: Readonly<Record<string, string>> = {
   InvalidSymbol: "expected a finite number, true, false, null or text in straight double quotes",
   InvalidNumberFormat: "invalid number",
   PropertyNameExpected: "expected a name in double quotes; remove any trailing comma",
@@ -84,13 +84,13 @@ function checkSyntax(text: string): void {
         if (kind === "InvalidSymbol" && text.slice(0, offset).trim() === "") {
           throw syntaxError(line, column, "expected {; export the dashboard from Grafana as JSON");
         }
-        throw syntaxError(line, column, REMEDIES[kind] ?? "invalid syntax");
+        throw syntaxError(line, column, HINTS[kind] ?? "invalid syntax");
       },
     },
     { disallowComments: true },
   );
 }
 
-function syntaxError(line: number, column: number, remedy: string): Error {
-  return new Error(`Invalid JSON at line ${line + 1}, column ${column + 1}: ${remedy}.`);
+function syntaxError(line: number, column: number, hint: string): Error {
+  return new Error(`Invalid JSON at line ${line + 1}, column ${column + 1}: ${hint}.`);
 }

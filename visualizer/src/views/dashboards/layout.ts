@@ -25,20 +25,20 @@ export interface Layout {
 /** Repeats rows and panels, and moves each panel up until it touches another, as Grafana does. */
 export function layOut(rows: readonly Row[], scope: Scope): Layout {
   const sections: Section[] = [];
-  let room = MAX_PANELS;
+  let remaining = MAX_PANELS;
   for (const [i, row] of rows.entries()) {
     for (const [value, rowScope] of repetitions(row.repeat, scope)) {
       const panels: PlacedPanel[] = [];
       const title = row.title === undefined ? undefined : interpolate(row.title, rowScope);
       sections.push({ key: `${i} ${value}`, title, isCollapsed: row.isCollapsed, panels });
-      room -= title === undefined ? 0 : 1;
-      for (const placed of place(row.panels, rowScope)) {
-        if (--room < 0) {
+      remaining -= title === undefined ? 0 : 1;
+      for (const placed of placePanels(row.panels, rowScope)) {
+        if (--remaining < 0) {
           break;
         }
         panels.push(placed);
       }
-      if (room < 0) {
+      if (remaining < 0) {
         return { sections, isTruncated: true };
       }
     }
@@ -58,7 +58,7 @@ function* repetitions(name: string | undefined, scope: Scope): Generator<[string
   }
 }
 
-function* place(panels: readonly Panel[], scope: Scope): Generator<PlacedPanel> {
+function* placePanels(panels: readonly Panel[], scope: Scope): Generator<PlacedPanel> {
   const bottoms = new Array<number>(GRID_COLUMNS).fill(0);
   const ordered = panels.toSorted(
     (a, b) => a.position.y - b.position.y || a.position.x - b.position.x,

@@ -62,8 +62,8 @@ type Graph = z.output<typeof graph>;
 const LEGEND_VALUES = { min: "min", max: "max", avg: "mean", current: "lastNotNull", total: "sum" };
 
 /** Converts a legacy graph panel to the settings of a time series panel. */
-export function migrateGraph(json: JsonObject, place: string): JsonObject {
-  const old = parse(graph, json, place);
+export function migrateGraph(json: JsonObject, jsonPath: string): JsonObject {
+  const old = parse(graph, json, jsonPath);
   const mode = old.xaxis?.mode ?? "time";
   if (mode !== "time") {
     throw new Error(`Graph panels with the X-axis mode "${mode}" are not supported.`);

@@ -4,17 +4,17 @@ import { migrateGraph, overrideFor } from "./legacy-graph";
 import { flag, list, number, parse, text } from "./schema";
 
 /** Converts a panel of an earlier Grafana version; returns others unchanged. */
-export function migratePanel(json: JsonObject, place: string): JsonObject {
+export function migratePanel(json: JsonObject, jsonPath: string): JsonObject {
   switch (json.type) {
     case "graph":
-      return { ...json, ...migrateGraph(json, place) };
+      return { ...json, ...migrateGraph(json, jsonPath) };
     case "singlestat":
     case "grafana-singlestat-panel":
-      return { ...json, ...migrateSinglestat(json, place) };
+      return { ...json, ...migrateSinglestat(json, jsonPath) };
     case "table-old":
     case "table":
       return json.styles || json.type === "table-old"
-        ? { ...json, ...migrateTable(json, place) }
+        ? { ...json, ...migrateTable(json, jsonPath) }
         : json;
     case "text":
       return { options: { mode: json.mode, content: json.content }, ...json };
@@ -74,8 +74,8 @@ const singlestat = mapped.extend({
     .prefault({}),
 });
 
-function migrateSinglestat(json: JsonObject, place: string): JsonObject {
-  const old = parse(singlestat, json, place);
+function migrateSinglestat(json: JsonObject, jsonPath: string): JsonObject {
+  const old = parse(singlestat, json, jsonPath);
   const { gauge, valueName = "avg" } = old;
   return {
     type: gauge.show ? "gauge" : "stat",
@@ -116,8 +116,8 @@ const TABLE_TRANSFORMS: Readonly<Record<string, string>> = {
   timeseries_aggregations: "reduce",
 };
 
-function migrateTable(json: JsonObject, place: string): JsonObject {
-  const old = parse(table, json, place);
+function migrateTable(json: JsonObject, jsonPath: string): JsonObject {
+  const old = parse(table, json, jsonPath);
   const transform = old.transform ?? "table";
   const id = TABLE_TRANSFORMS[transform] ?? transform;
   const reducers = old.columns.map(({ value = "" }) => reducer(value));

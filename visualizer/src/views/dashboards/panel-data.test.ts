@@ -95,7 +95,7 @@ describe("requests", () => {
 });
 
 describe("problems", () => {
-  test("each query that contributes nothing says why", async () => {
+  test("explains each query that returns no data", async () => {
     const { problems } = await load({
       targets: [
         ...["up", "nope", "nope", "(", "idle", "wide"].map((expr) => ({ expr })),
@@ -268,7 +268,7 @@ describe("charts", () => {
     ]);
   });
 
-  test("series stack by value or by share", async () => {
+  test("series stack by value or by percentage", async () => {
     expect((await plot(stacking("normal")))[1]).toEqual(["b", 2048, 2048, 5120]);
     expect(await plot(stacking("percent"))).toEqual([
       ["a", 0.5, 1, 0.8],

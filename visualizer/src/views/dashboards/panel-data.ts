@@ -10,7 +10,7 @@ const MAX_SERIES = 500;
 export interface PanelData {
   /** Empty if there is nothing to draw. */
   readonly frames: DataFrame[];
-  /** What is missing from the frames, and why. */
+  /** The reasons for data missing from the frames. */
   readonly problems: readonly string[];
 }
 

@@ -18,9 +18,9 @@ export function PanelFrame(props: {
   /** Shown next to the title. */
   remark?: string;
   queries?: readonly Query[];
-  /** What the drawing lacks. */
+  /** Settings or data that the visualization omits. */
   warnings?: readonly string[];
-  /** Why there is no drawing. */
+  /** Shown instead of the visualization. */
   notice?: NoticeProps | undefined;
   children?: ReactNode;
 }) {

@@ -1,8 +1,8 @@
 import { useIsFetching, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Problem } from "../../api/problem";
-import { useInstant, useWindowLength } from "../../state/instant";
-import { SCRAPE_SECONDS } from "../../state/questions";
+import { useSelectedTime, useWindowLength } from "../../state/selected-time";
+import { SCRAPE_SECONDS } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { prometheusOf } from "./data-source";
 import { parseInterval, type TimeRange } from "./time-range";
@@ -27,7 +27,7 @@ export const queryPolicy = {
  */
 export function useTimeRange(): TimeRange | undefined {
   const clock = useClock();
-  const [at] = useInstant();
+  const [at] = useSelectedTime();
   const [length] = useWindowLength();
   const scrapeInterval = useScrapeInterval();
   const isFetching = useIsFetching({ queryKey: [DASHBOARD_QUERY] }) > 0;
@@ -36,7 +36,7 @@ export function useTimeRange(): TimeRange | undefined {
   const passed = clock.virtualSeconds - shown.virtualSeconds;
   const isMoving = clock.state === "running" || clock.state === "rushing";
   const isDue =
-    passed >= REFRESH_VIRTUAL_SECONDS && clock.heardAt - shown.heardAt >= REFRESH_WALL_MILLIS;
+    passed >= REFRESH_VIRTUAL_SECONDS && clock.receivedAt - shown.receivedAt >= REFRESH_WALL_MILLIS;
   if (passed !== 0 && !isFetching && (isDue || !isMoving)) {
     setShown(clock);
   }

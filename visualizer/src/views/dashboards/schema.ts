@@ -23,12 +23,12 @@ function toNumber(value: string): number | undefined {
 /**
  * Validates a part of a dashboard.
  *
- * @param place the JSON path of that part, for the error message
+ * @param jsonPath the location of that part, for the error message
  */
 export function parse<Schema extends z.ZodType>(
   schema: Schema,
   json: unknown,
-  place: string,
+  jsonPath: string,
 ): z.output<Schema> {
   const result = schema.safeParse(json);
   if (result.success) {
@@ -36,7 +36,7 @@ export function parse<Schema extends z.ZodType>(
   }
   const [issue] = result.error.issues;
   const path = z.core.toDotPath(issue?.path ?? []);
-  const where = [place, path].filter((part) => part !== "").join(".");
+  const where = [jsonPath, path].filter((part) => part !== "").join(".");
   const what = issue?.message.replace("Invalid input: ", "") ?? "";
   throw new Error(`Invalid dashboard at ${where}: ${what}. Correct it or export it again.`);
 }
@@ -101,7 +101,7 @@ const options = z.object({
 });
 export type PanelOptions = z.output<typeof options>;
 
-/** What rows and panels of any type have. */
+/** The fields common to rows and all panel types. */
 export const panelHeader = z.looseObject({
   type: text,
   title: text,
@@ -119,7 +119,7 @@ export const panelHeader = z.looseObject({
 });
 export type PanelHeader = z.output<typeof panelHeader>;
 
-/** What the supported panel types have, after migration. */
+/** The fields of the supported panel types, after migration. */
 export const panelContent = z.object({
   type: z.enum(["timeseries", "stat", "gauge", "bargauge", "table", "text"]),
   datasource: dataSource,

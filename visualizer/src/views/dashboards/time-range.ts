@@ -1,7 +1,7 @@
 import { rangeUtil } from "@grafana/data";
 import { type Scope, withConstants } from "./interpolate";
 
-/** The time that a dashboard shows, in epoch milliseconds by the sandbox's clock. */
+/** A dashboard's time range, in epoch milliseconds on the sandbox's clock. */
 export interface TimeRange {
   readonly from: number;
   readonly to: number;

@@ -13,7 +13,7 @@ import { customOf, fieldConfigOf, replacerFor } from "./field-config";
 import type { Scope } from "./interpolate";
 import type { PanelContent } from "./schema";
 
-/** What the component of a panel type draws. */
+/** The input of a panel type's component. */
 export interface VisualizationProps {
   /** With the field configuration applied. */
   readonly frames: DataFrame[];

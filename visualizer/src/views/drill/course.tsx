@@ -1,14 +1,14 @@
 import { Button } from "@mantine/core";
 import { Link } from "wouter";
-import { ask, type Schema } from "../../api/client";
+import { callApi, type Schema } from "../../api/client";
 import { stopwatch } from "../../base/time";
-import { useOnce } from "../../state/questions";
+import { useOnce } from "../../state/queries";
 import { Paragraphs } from "../../widgets/paragraphs";
 import styles from "./drill.module.css";
 
 type Drill = Schema<"CourseDrill">;
 
-/** What the trainee is told about a course drill, and how to move it along. */
+/** The briefing of a course drill, with buttons to skip ahead or finish. */
 export function Briefing(props: {
   drill: Drill;
   isOver: boolean;
@@ -24,7 +24,7 @@ export function Briefing(props: {
         recovered and stayed healthy for a minute or two, or 30 minutes after the fault.
       </p>
       {!props.isOver && (
-        <div className={styles.says}>
+        <div className={styles.diagnosis}>
           <Button
             size="xs"
             variant="default"
@@ -51,12 +51,12 @@ export function Briefing(props: {
   );
 }
 
-/** The cause of a course drill that has ended, and what was typed. */
+/** The cause of a finished course drill and the commands typed. */
 export function Debrief(props: { drill: Drill }) {
   const { name, title, seed, debrief = [], path = [] } = props.drill;
   const reference = useOnce(
     ["reference"],
-    (details) => ask("/api/sandboxes/{id}/drill/reference", details),
+    (details) => callApi("/api/sandboxes/{id}/drill/reference", details),
     name !== undefined,
   );
   return (
@@ -64,8 +64,8 @@ export function Debrief(props: { drill: Drill }) {
       <h2>What happened: {title}</h2>
       <Paragraphs text={debrief.join("\n")} />
       <div className={styles.paths}>
-        <Path title="Your commands" lines={path} />
-        {reference.data && <Path title="Reference responder" lines={reference.data.path} />}
+        <CommandList title="Your commands" lines={path} />
+        {reference.data && <CommandList title="Reference responder" lines={reference.data.path} />}
         {name !== undefined && !reference.data && (
           <p className="dim">{reference.error?.message ?? "Running the reference responder…"}</p>
         )}
@@ -82,12 +82,12 @@ export function Debrief(props: { drill: Drill }) {
   );
 }
 
-function Path(props: { title: string; lines: readonly Schema<"TypedLine">[] }) {
+function CommandList(props: { title: string; lines: readonly Schema<"TypedLine">[] }) {
   return (
     <div>
       <h3>{props.title}</h3>
       {props.lines.length === 0 && <p className="dim">None.</p>}
-      <ol className={styles.deeds} aria-label={props.title}>
+      <ol className={styles.actionList} aria-label={props.title}>
         {props.lines.map(({ at, line }, i) => (
           <li key={i}>
             <time className="dim">{stopwatch(at, 0)}</time>

@@ -8,12 +8,12 @@ import { Handbook } from "./handbook";
 import { Medals } from "./medals";
 import { Pager } from "./pager";
 import { Runbooks, useChosenRunbook, useRunbooks } from "./runbooks";
-import { useSaid } from "./said";
-import { Sayings } from "./sayings";
+import { useDrillState } from "./drill-state";
+import { Diagnosis } from "./diagnosis";
 import { shellOf } from "./shell";
 import { Trainer } from "./trainer";
 
-/** What somebody on call has in hand; trainers see beside it what is hidden. */
+/** The on-call engineer's tools; trainers also see the injected faults. */
 export default function DrillView() {
   const isOver = useClock().state === "over";
   return <Drill key={isOver ? "after" : "during"} isOver={isOver} />;
@@ -21,7 +21,7 @@ export default function DrillView() {
 
 function Drill(props: { isOver: boolean }) {
   const { id, details, isTrainer } = useSandbox();
-  const course = useSaid().data?.course;
+  const course = useDrillState().data?.course;
   const [chosenTab, setTab] = useState<string | null>(null);
   const during = course ? "briefing" : "runbook";
   const tab = chosenTab ?? (isTrainer ? "trainer" : props.isOver ? "medals" : during);
@@ -32,9 +32,9 @@ function Drill(props: { isOver: boolean }) {
     setPage(name);
     setTab("handbook");
   };
-  const help = (alert: string) => {
-    const fitting = data?.runbooks.filter((each) => each.alerts.includes(alert)) ?? [];
-    const runbook = fitting.find((each) => each.name === course?.runbook) ?? fitting[0];
+  const openHelp = (alert: string) => {
+    const matching = data?.runbooks.filter((each) => each.alerts.includes(alert)) ?? [];
+    const runbook = matching.find((each) => each.name === course?.runbook) ?? matching[0];
     if (runbook) {
       chooseRunbook(runbook.name);
       setTab("runbook");
@@ -50,8 +50,8 @@ function Drill(props: { isOver: boolean }) {
   };
   return (
     <div className={`${styles.drill ?? ""} ${props.isOver ? (styles.over ?? "") : ""}`}>
-      <Pager help={help} />
-      <Sayings />
+      <Pager help={openHelp} />
+      <Diagnosis />
       <Panel
         title="Terminal"
         side={<span className="dim">Simulated shell. Type help to list the commands.</span>}
@@ -96,19 +96,19 @@ function Drill(props: { isOver: boolean }) {
   );
 }
 
-/** Where the shell is drawn while this view is open. */
+/** Hosts the shell's terminal while this view is open. */
 function Screen() {
   const { id, details } = useSandbox();
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const window = box.current;
-    if (!window) {
+    const container = box.current;
+    if (!container) {
       return undefined;
     }
     const shell = shellOf(id, details);
-    window.append(shell.element);
+    container.append(shell.element);
     const size = new ResizeObserver(shell.adapt);
-    size.observe(window);
+    size.observe(container);
     const theme = new MutationObserver(shell.adapt);
     theme.observe(document.documentElement, { attributeFilter: ["data-mantine-color-scheme"] });
     const stopListening = shell.listen();

@@ -1,5 +1,5 @@
-import { ask } from "../../api/client";
-import { useOnce } from "../../state/questions";
+import { callApi } from "../../api/client";
+import { useOnce } from "../../state/queries";
 
 /** A class without an entry here is described by its aliases. */
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
@@ -34,7 +34,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
 export function useFaultClasses(): ReadonlyMap<string, string> {
   const { data } = useOnce(
     ["fault classes"],
-    (details) => ask("/api/sandboxes/{id}/drill/classes", details),
+    (details) => callApi("/api/sandboxes/{id}/drill/classes", details),
     true,
   );
   const classes = [...(data?.classes ?? []), { name: "nothing", aliases: [] }];

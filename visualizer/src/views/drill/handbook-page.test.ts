@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { target } from "./handbook-page";
+import { resolveLink } from "./handbook-page";
 
-it("follows links as the server's pages have them, and leaves all others to the browser", () => {
-  expect(target("operations/clocks", "")).toEqual({ page: "clocks", anchor: "" });
-  expect(target("split-brain#two-clusters", "SplitBrainActive")).toEqual({
+it("resolves handbook links and ignores external ones", () => {
+  expect(resolveLink("operations/clocks", "")).toEqual({ page: "clocks", anchor: "" });
+  expect(resolveLink("split-brain#two-clusters", "SplitBrainActive")).toEqual({
     page: "split-brain",
     anchor: "two-clusters",
   });
-  expect(target("#over-when", "clocks")).toEqual({ page: "clocks", anchor: "over-when" });
-  expect(target("https://example.org/operations/clocks", "clocks")).toBeUndefined();
+  expect(resolveLink("#over-when", "clocks")).toEqual({ page: "clocks", anchor: "over-when" });
+  expect(resolveLink("https://example.org/operations/clocks", "clocks")).toBeUndefined();
 });

@@ -1,10 +1,10 @@
-/** A page for people on call, ready to stand in this one. */
+/** A handbook page, ready for embedding. */
 export interface HandbookPage {
   readonly title: string;
   readonly html: string;
 }
 
-/** Takes the text out of a page of the server, and makes a button of each block that is typed. */
+/** Extracts a page's content and turns each command block into a button. */
 export function handbookPage(document: string): HandbookPage {
   const page = new DOMParser().parseFromString(document, "text/html");
   page.querySelectorAll("pre.type").forEach((block) => {
@@ -17,8 +17,11 @@ export function handbookPage(document: string): HandbookPage {
   return { title: page.title, html: page.querySelector("main")?.innerHTML ?? "" };
 }
 
-/** Where a link of a page leads, seen from the page; undefined for what is not in the handbook. */
-export function target(href: string, page: string): { page: string; anchor: string } | undefined {
+/** Resolves a link relative to a page; undefined if it leaves the handbook. */
+export function resolveLink(
+  href: string,
+  page: string,
+): { page: string; anchor: string } | undefined {
   const here = new URL(`/operations/${page}`, "http://handbook");
   const to = new URL(href, page ? here : "http://handbook/operations");
   const name = /^\/operations\/?([^/]*)$/.exec(to.pathname)?.[1];

@@ -2,14 +2,14 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type MouseEvent, useEffect, useRef } from "react";
 import { send } from "../../api/client";
 import type { Problem } from "../../api/problem";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import styles from "./drill.module.css";
-import { handbookPage, type HandbookPage, target } from "./handbook-page";
+import { handbookPage, type HandbookPage, resolveLink } from "./handbook-page";
 
 /**
- * The pages for people on call, beside the terminal.
+ * The operations handbook.
  *
- * @param props.page its name, that of an alert, or nothing for the index; with `#` and a heading
+ * @param props.page a page or alert name with an optional `#anchor`; empty for the index
  */
 export function Handbook(props: {
   page: string;
@@ -34,7 +34,7 @@ export function Handbook(props: {
 
   const click = (event: MouseEvent) => {
     const clicked = event.target as Element;
-    const to = target(clicked.closest("a")?.getAttribute("href") ?? "", page);
+    const to = resolveLink(clicked.closest("a")?.getAttribute("href") ?? "", page);
     if (clicked.closest("a") && to) {
       event.preventDefault();
       props.read(to.anchor ? `${to.page}#${to.anchor}` : to.page);
@@ -45,7 +45,7 @@ export function Handbook(props: {
     }
   };
   if (!data) {
-    return error && <Trouble problem={error} retry={refetch} />;
+    return error && <ErrorMessage problem={error} retry={refetch} />;
   }
   return (
     <div ref={text}>
@@ -63,7 +63,7 @@ export function Handbook(props: {
       <article
         className={styles.handbook}
         onClick={click}
-        // The server made it from files of its own, with their markup escaped.
+        // The server renders this from its own files and escapes their markup.
         dangerouslySetInnerHTML={{ __html: data.html }}
       />
     </div>

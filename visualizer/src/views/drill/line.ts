@@ -1,31 +1,34 @@
-/** What stands at a prompt, not yet sent. */
+/** The line being edited at the prompt. */
 export interface Line {
   readonly text: string;
   readonly cursor: number;
-  /** How many characters before the cursor the next key replaces: `$MAJORITY` in a step. */
-  readonly blank: number;
-  /** How many lines back in the history one looks; 0 is what one types. */
+  /** The length of the placeholder before the cursor, such as `$MAJORITY`; the next key replaces it. */
+  readonly placeholder: number;
+  /** The offset into the history; 0 is the line being typed. */
   readonly back: number;
-  /** What was being typed before the history was recalled. */
+  /** The text typed before the history was recalled. */
   readonly draft: string;
 }
 
-export const EMPTY: Line = { text: "", cursor: 0, blank: 0, back: 0, draft: "" };
+export const EMPTY: Line = { text: "", cursor: 0, placeholder: 0, back: 0, draft: "" };
 
-/** A value that people are to fill in. */
-const BLANK = /\$[A-Z_]+|\b[A-Z]+_?[A-Z]*NODES?\b/;
+const PLACEHOLDER = /\$[A-Z_]+|\b[A-Z]+_?[A-Z]*NODES?\b/;
 
-/** A line as it was written elsewhere, ready to be changed: the next key replaces its first blank. */
-export function written(text: string): Line {
-  const blank = BLANK.exec(text);
-  return blank
-    ? { ...EMPTY, text, cursor: blank.index + blank[0].length, blank: blank[0].length }
+/** A prefilled line with its first placeholder selected. */
+export function prefilled(text: string): Line {
+  const placeholder = PLACEHOLDER.exec(text);
+  return placeholder
+    ? {
+        ...EMPTY,
+        text,
+        cursor: placeholder.index + placeholder[0].length,
+        placeholder: placeholder[0].length,
+      }
     : { ...EMPTY, text, cursor: text.length };
 }
 
-/** Puts text at the cursor. */
 export function insert(line: Line, text: string): Line {
-  const from = line.cursor - line.blank;
+  const from = line.cursor - line.placeholder;
   return {
     ...EMPTY,
     text: line.text.slice(0, from) + text + line.text.slice(line.cursor),
@@ -38,14 +41,14 @@ type Edit = (line: Line, history: readonly string[]) => Line;
 const to = (cursor: number) => (line: Line) => ({
   ...line,
   cursor: Math.min(Math.max(cursor, 0), line.text.length),
-  blank: 0,
+  placeholder: 0,
 });
 
 const left: Edit = (line) => to(line.cursor - 1)(line);
 const right: Edit = (line) => to(line.cursor + 1)(line);
 const home: Edit = (line) => to(0)(line);
 const end: Edit = (line) => to(line.text.length)(line);
-const wordLeft: Edit = (line) => to(wordBegin(line))(line);
+const wordLeft: Edit = (line) => to(wordStart(line))(line);
 const wordRight: Edit = (line) =>
   to(line.cursor + (/^\W*\w*/.exec(line.text.slice(line.cursor))?.[0].length ?? 0))(line);
 
@@ -55,25 +58,28 @@ const cut = (line: Line, from: number, until: number): Line => ({
   cursor: from,
 });
 
-const back: Edit = (line) => cut(line, line.cursor - Math.max(line.blank, 1), line.cursor);
+const backspace: Edit = (line) =>
+  cut(line, line.cursor - Math.max(line.placeholder, 1), line.cursor);
 
 const recall =
   (step: 1 | -1): Edit =>
   (line, history) => {
-    const place = Math.min(Math.max(line.back + step, 0), history.length);
+    const offset = Math.min(Math.max(line.back + step, 0), history.length);
     const draft = line.back === 0 ? line.text : line.draft;
-    const text = place === 0 ? draft : (history.at(-place) ?? "");
-    return place === line.back ? line : { ...EMPTY, text, cursor: text.length, back: place, draft };
+    const text = offset === 0 ? draft : (history.at(-offset) ?? "");
+    return offset === line.back
+      ? line
+      : { ...EMPTY, text, cursor: text.length, back: offset, draft };
   };
 
-/** Keys as a terminal sends them, with the meaning that they have in other shells. */
+/** Key sequences and their usual shell bindings. */
 const EDITS: Readonly<Record<string, Edit>> = {
-  "\x7f": (line, history) => (line.cursor === 0 ? line : back(line, history)),
+  "\x7f": (line, history) => (line.cursor === 0 ? line : backspace(line, history)),
   "\x1b[3~": (line) => cut(line, line.cursor, line.cursor + 1),
   "\x04": (line) => cut(line, line.cursor, line.cursor + 1),
   "\x0b": (line) => cut(line, line.cursor, line.text.length),
   "\x15": (line) => cut(line, 0, line.cursor),
-  "\x17": (line) => cut(line, wordBegin(line), line.cursor),
+  "\x17": (line) => cut(line, wordStart(line), line.cursor),
   "\x1b[D": left,
   "\x02": left,
   "\x1b[C": right,
@@ -92,11 +98,11 @@ const EDITS: Readonly<Record<string, Edit>> = {
   "\x0e": recall(-1),
 };
 
-function wordBegin(line: Line): number {
+function wordStart(line: Line): number {
   return line.text.slice(0, line.cursor).replace(/[^\s,=]*[\s,=]*$/, "").length;
 }
 
-/** What a key makes of a line; keys without a meaning change nothing. */
+/** Applies a key to a line; unbound control keys are ignored. */
 export function press(line: Line, key: string, history: readonly string[]): Line {
   const edit = EDITS[key];
   if (edit) {
@@ -106,9 +112,9 @@ export function press(line: Line, key: string, history: readonly string[]): Line
 }
 
 /**
- * Extends the word before the cursor as far as the candidates agree.
+ * Extends the word before the cursor to the candidates' common prefix.
  *
- * @param start where that word begins
+ * @param start the index at which the word starts
  */
 export function complete(line: Line, start: number, candidates: readonly string[]): Line {
   const sorted = candidates.toSorted();
@@ -119,5 +125,5 @@ export function complete(line: Line, start: number, candidates: readonly string[
   }
   const word = first.slice(0, common) + (sorted.length === 1 && !/[/=]$/.test(first) ? " " : "");
   const typed = line.cursor - start;
-  return word.length > typed ? insert({ ...line, blank: typed }, word) : line;
+  return word.length > typed ? insert({ ...line, placeholder: typed }, word) : line;
 }

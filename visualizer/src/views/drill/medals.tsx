@@ -1,41 +1,41 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { ask, type Schema } from "../../api/client";
+import { callApi, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { stopwatch } from "../../base/time";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { Medal } from "../../widgets/medal";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { Debrief } from "./course";
 import styles from "./drill.module.css";
 import { Outcome } from "./outcome";
 import { Report } from "./report";
-import { useSaid } from "./said";
+import { useDrillState } from "./drill-state";
 
-/** The same history is lived through for each score, which takes longer the longer it is. */
+/** Each score replays the whole run, so its cost grows with the run. */
 const SCORE_MILLIS = 60_000;
 const FIRST_SCORES_MILLIS = 10_000;
 
-/** Hidden faults, claims and medals as they are now. */
+/** The current score: injected faults, diagnoses and medals. */
 export function Medals() {
   const { id, details } = useSandbox();
   const { state } = useClock();
-  const { data: said } = useSaid();
+  const { data: drill } = useDrillState();
   const isOver = state === "over";
   const {
     data: score,
     error,
     refetch,
   } = useQuery<Schema<"Score">, Problem>({
-    queryKey: ["score", id, isOver, said?.claims.length],
-    enabled: said !== undefined,
+    queryKey: ["score", id, isOver, drill?.claims.length],
+    enabled: drill !== undefined,
     placeholderData: keepPreviousData,
-    queryFn: ({ signal }) => ask("/api/sandboxes/{id}/drill/score", { ...details, signal }),
+    queryFn: ({ signal }) => callApi("/api/sandboxes/{id}/drill/score", { ...details, signal }),
     refetchInterval: ({ state: { data } }) =>
       state === "running" && (data?.faults.length === 0 ? FIRST_SCORES_MILLIS : SCORE_MILLIS),
   });
   if (!score) {
     return error ? (
-      <Trouble problem={error} retry={refetch} />
+      <ErrorMessage problem={error} retry={refetch} />
     ) : (
       <p className="dim">Replaying the drill to score it…</p>
     );
@@ -63,7 +63,7 @@ export function Medals() {
       <Mark what="data loss" mark={score.dataLoss} />
       <Mark what="harm" mark={score.harm} />
       {score.claims.length > 0 && (
-        <ol className={styles.heard} aria-label="Diagnoses">
+        <ol className={styles.history} aria-label="Diagnoses">
           {score.claims.map((claim) => (
             <li key={`${claim.at} ${claim.who}`}>
               <time>{stopwatch(claim.at ?? 0, 0)}</time> {claim.who}: {claim.claim}{" "}
@@ -73,7 +73,7 @@ export function Medals() {
         </ol>
       )}
       <Report />
-      {said?.course?.debrief && <Debrief drill={said.course} />}
+      {drill?.course?.debrief && <Debrief drill={drill.course} />}
     </section>
   );
 }

@@ -2,7 +2,7 @@ import type { Schema } from "../../api/client";
 import { duration } from "../../base/time";
 import styles from "./drill.module.css";
 
-/** How fast users were served again, how fast all was repaired, and what was not. */
+/** The time to mitigate and to resolve, the harm done and any remaining problems. */
 export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
   const { exercise, timeToMitigate, timeToResolve, harm, remaining = [] } = props.score;
   const time = (seconds: number | null | undefined) =>
@@ -20,7 +20,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
           <Figure name="Time to resolve" value={time(timeToResolve)} />
           <Figure
             name="Harm done"
-            value={harm?.medal === "gold" ? harmless(harm) : "significant"}
+            value={harm?.medal === "gold" ? minorHarmText(harm) : "significant"}
           />
         </dl>
       )}
@@ -38,7 +38,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
   );
 }
 
-function harmless(harm: NonNullable<Schema<"Score">["harm"]>): string {
+function minorHarmText(harm: NonNullable<Schema<"Score">["harm"]>): string {
   const { failedRequests, lostWrites, restarts, wrongEscalations, unneededChanges } = harm;
   const counts = [restarts, wrongEscalations, unneededChanges].map((each) => each.length);
   return [failedRequests, lostWrites, ...counts].some((count) => count > 0) ? "minor" : "none";

@@ -1,31 +1,31 @@
 import { Button } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { ask } from "../../api/client";
+import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { duration, stopwatch } from "../../base/time";
 import { useMyName } from "../../state/my-name";
-import { type Paging, usePager, useSound } from "../../state/pager";
+import { type ActivePage, usePager, useSound } from "../../state/pager";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { Severity } from "../../widgets/severity";
-import { Silencing } from "../../widgets/silencing";
+import { SilenceButton } from "../../widgets/silence-button";
 import styles from "./drill.module.css";
 
 /**
- * What pages now, since when, and who takes it.
+ * The active pages, with their age and acknowledgment.
  *
- * @param props.help opens what says what to do about an alert
+ * @param props.help opens the runbook or handbook page of an alert
  */
 export function Pager(props: { help: (alert: string) => void }) {
   const pager = usePager();
   const clock = useClock();
   const [sound, setSound] = useSound();
   const isOver = clock.state === "over";
-  const paging = isOver ? [] : pager?.paging;
+  const active = isOver ? [] : pager?.active;
   const since = (at: number) => duration(Math.max(Math.round(clock.virtualSeconds - at), 0));
   return (
     <section className={styles.pager} aria-label="Pager">
       <ul aria-live="assertive">
-        {paging?.map((each) => (
+        {active?.map((each) => (
           <li
             key={each.name}
             className={
@@ -52,7 +52,7 @@ export function Pager(props: { help: (alert: string) => void }) {
               Open runbook
             </button>
             {each.by === undefined ? (
-              <Take paging={each} />
+              <Acknowledge page={each} />
             ) : (
               <span>acknowledged by {each.by}</span>
             )}
@@ -62,17 +62,17 @@ export function Pager(props: { help: (alert: string) => void }) {
                 {duration(Math.max(Math.ceil(each.silence.until - clock.virtualSeconds), 0))} left
               </span>
             ) : (
-              <Silencing
+              <SilenceButton
                 about={`Silence ${each.name}`}
                 matchers={[{ name: "alertname", value: each.name }]}
               >
                 Silence
-              </Silencing>
+              </SilenceButton>
             )}
           </li>
         ))}
       </ul>
-      {pager && paging?.length === 0 && (
+      {pager && active?.length === 0 && (
         <span className="dim">
           {isOver
             ? "The run has ended."
@@ -96,7 +96,7 @@ export function Pager(props: { help: (alert: string) => void }) {
   );
 }
 
-function Summary(props: { of: Paging }) {
+function Summary(props: { of: ActivePage }) {
   const [first = "", ...others] = props.of.alerts.map((alert) => alert.summary);
   return (
     <span title={others.join("\n")}>
@@ -106,15 +106,15 @@ function Summary(props: { of: Paging }) {
   );
 }
 
-function Take(props: { paging: Paging }) {
+function Acknowledge(props: { page: ActivePage }) {
   const { id, details } = useSandbox();
   const [name] = useMyName();
   const queries = useQueryClient();
-  const take = useMutation<unknown, Problem>({
+  const acknowledge = useMutation<unknown, Problem>({
     mutationFn: () =>
       Promise.all(
-        props.paging.alerts.map(({ fingerprint }) =>
-          ask(
+        props.page.alerts.map(({ fingerprint }) =>
+          callApi(
             "/api/sandboxes/{id}/alerts/{fingerprint}/acknowledge",
             {
               ...details,
@@ -130,13 +130,13 @@ function Take(props: { paging: Paging }) {
   return (
     <Button
       size="compact-xs"
-      loading={take.isPending}
-      title={take.error?.message}
+      loading={acknowledge.isPending}
+      title={acknowledge.error?.message}
       onClick={() => {
-        take.mutate();
+        acknowledge.mutate();
       }}
     >
-      {take.error ? "Try again" : "Acknowledge"}
+      {acknowledge.error ? "Try again" : "Acknowledge"}
     </Button>
   );
 }

@@ -8,7 +8,7 @@ import { styleNonce } from "../../base/style-nonce";
 import { useSandbox } from "../../state/sandbox";
 import styles from "./drill.module.css";
 
-/** The page that is read together afterwards. */
+/** A button that opens the debrief report. */
 export function Report() {
   const { details } = useSandbox();
   const report = useMutation<string, Problem>({
@@ -27,12 +27,12 @@ export function Report() {
       </Button>{" "}
       <span className="dim">timeline and impact of each action</span>
       {report.error && <span role="alert"> {report.error.message}</span>}
-      {report.data !== undefined && <Reader page={report.data} close={report.reset} />}
+      {report.data !== undefined && <ReportDialog page={report.data} close={report.reset} />}
     </p>
   );
 }
 
-function Reader(props: { page: string; close: () => void }) {
+function ReportDialog(props: { page: string; close: () => void }) {
   const { id } = useSandbox();
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {

@@ -2,28 +2,28 @@ import { Button, Select } from "@mantine/core";
 import { useSessionStorage } from "@mantine/hooks";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { ask, type Schema } from "../../api/client";
+import { callApi, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { stopwatch } from "../../base/time";
-import { useNow } from "../../state/questions";
+import { useLive } from "../../state/queries";
 import { useSandbox } from "../../state/sandbox";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import styles from "./drill.module.css";
 
 type Step = Schema<"Step">;
 
-/** All runbooks, and which of them alerts ask for now. */
+/** All runbooks, flagged if a firing alert links to them. */
 export function useRunbooks() {
-  return useNow(["runbooks"], (details) => ask("/api/sandboxes/{id}/runbooks", details), 5);
+  return useLive(["runbooks"], (details) => callApi("/api/sandboxes/{id}/runbooks", details), 5);
 }
 
-/** The runbook that one works by, for as long as the tab lives. */
+/** The selected runbook, stored per tab. */
 export function useChosenRunbook() {
   const { id } = useSandbox();
   return useSessionStorage<string | null>({ key: `skew runbook ${id}`, defaultValue: null });
 }
 
-/** The runbook that an alert asks for, or the one that somebody chose. */
+/** The selected runbook, by default that of a firing alert. */
 export function Runbooks(props: {
   preferred: string | undefined;
   read: (page: string) => void;
@@ -31,16 +31,16 @@ export function Runbooks(props: {
 }) {
   const [chosen, setChosen] = useChosenRunbook();
   const { data, error, refetch } = useRunbooks();
-  const called = data?.runbooks.filter((runbook) => runbook.calledFor) ?? [];
-  const name = chosen ?? props.preferred ?? called[0]?.name;
+  const linked = data?.runbooks.filter((runbook) => runbook.calledFor) ?? [];
+  const name = chosen ?? props.preferred ?? linked[0]?.name;
   useEffect(() => {
-    // An alert is over before its runbook is.
+    // Keeps the runbook open after its alert resolves.
     if (name !== undefined) {
       setChosen(name);
     }
   }, [name, setChosen]);
   if (!data) {
-    return error && <Trouble problem={error} retry={refetch} />;
+    return error && <ErrorMessage problem={error} retry={refetch} />;
   }
   if (name === undefined) {
     return (
@@ -50,7 +50,7 @@ export function Runbooks(props: {
       </>
     );
   }
-  const others = called.filter((runbook) => runbook.name !== name);
+  const others = linked.filter((runbook) => runbook.name !== name);
   return (
     <>
       <Select
@@ -98,11 +98,11 @@ function Checklist(props: {
   type: (line: string) => void;
 }) {
   const { name } = props;
-  const { data, error, refetch } = useNow(["runbook", name], (details) =>
-    ask("/api/sandboxes/{id}/runbooks/{name}", { ...details, path: { ...details.path, name } }),
+  const { data, error, refetch } = useLive(["runbook", name], (details) =>
+    callApi("/api/sandboxes/{id}/runbooks/{name}", { ...details, path: { ...details.path, name } }),
   );
   if (!data) {
-    return error && <Trouble problem={error} retry={refetch} />;
+    return error && <ErrorMessage problem={error} retry={refetch} />;
   }
   const [alert] = data.alerts;
   return (
@@ -135,32 +135,32 @@ function Checklist(props: {
   );
 }
 
-/** Each state has a sign of its own, and is read aloud. */
-const SIGNS: Readonly<Record<Step["state"], { sign: string; word: string }>> = {
-  done: { sign: "✓", word: "done" },
-  begun: { sign: "~", word: "applied, not yet verified" },
-  next: { sign: "▸", word: "next" },
-  open: { sign: "", word: "to do" },
-  "not-needed": { sign: "–", word: "not needed" },
+/** The icon and screen reader label of each state. */
+const ICONS: Readonly<Record<Step["state"], { icon: string; label: string }>> = {
+  done: { icon: "✓", label: "done" },
+  begun: { icon: "~", label: "applied, not yet verified" },
+  next: { icon: "▸", label: "next" },
+  open: { icon: "", label: "to do" },
+  "not-needed": { icon: "–", label: "not needed" },
 };
 
 function Line(props: { runbook: string; step: Step; type: (line: string) => void }) {
   const { step } = props;
-  const { sign, word } = SIGNS[step.state];
+  const { icon, label } = ICONS[step.state];
   const isOpen = step.state === "next" || step.state === "begun" || step.state === "open";
   return (
     <li className={styles[step.state]}>
       <span aria-hidden className={styles.sign}>
-        {sign}
+        {icon}
       </span>
       <div>
         <b>
           {step.if && <span className="dim">{step.if}: </span>}
           {step.do}
         </b>
-        <span className="sr-only">, {word}</span>
+        <span className="sr-only">, {label}</span>
         {step.since !== undefined && <time className="dim"> {stopwatch(step.since, 0)}</time>}
-        {step.state === "begun" && <p className="dim">{word}</p>}
+        {step.state === "begun" && <p className="dim">{label}</p>}
         {step.problem && <p role="alert">{step.problem}</p>}
         {isOpen && (
           <>
@@ -177,7 +177,7 @@ function Line(props: { runbook: string; step: Step; type: (line: string) => void
                 <code>{step.run}</code>
               </button>
             )}
-            {!step.ticksItself && <Tick runbook={props.runbook} step={step.number} />}
+            {!step.ticksItself && <MarkDone runbook={props.runbook} step={step.number} />}
           </>
         )}
       </div>
@@ -185,12 +185,12 @@ function Line(props: { runbook: string; step: Step; type: (line: string) => void
   );
 }
 
-function Tick(props: { runbook: string; step: number }) {
+function MarkDone(props: { runbook: string; step: number }) {
   const { id, details } = useSandbox();
   const queries = useQueryClient();
-  const tick = useMutation<unknown, Problem>({
+  const markDone = useMutation<unknown, Problem>({
     mutationFn: () =>
-      ask(
+      callApi(
         "/api/sandboxes/{id}/runbooks/{name}/steps/{step}",
         {
           ...details,
@@ -205,10 +205,10 @@ function Tick(props: { runbook: string; step: number }) {
       size="compact-xs"
       variant="default"
       className={styles.tick ?? ""}
-      loading={tick.isPending}
-      title={tick.error?.message}
+      loading={markDone.isPending}
+      title={markDone.error?.message}
       onClick={() => {
-        tick.mutate();
+        markDone.mutate();
       }}
     >
       Mark done

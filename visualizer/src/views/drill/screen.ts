@@ -1,13 +1,13 @@
 import "@xterm/xterm/css/xterm.css";
 import { FitAddon } from "@xterm/addon-fit";
 import { Terminal } from "@xterm/xterm";
-import { inks } from "../../base/palette";
+import { readColors } from "../../base/palette";
 import styles from "./drill.module.css";
 import type { Line } from "./line";
 import { withNonce } from "./with-nonce";
 
-/** As wide as the widest table of `etcdctl`; what has no room is scrolled to. */
-const LEAST_COLUMNS = 160;
+/** Fits the widest `etcdctl` table; narrower panels scroll. */
+const MIN_COLUMNS = 160;
 
 /** The only control sequence that output may contain; `clear` and `watch` print it. */
 const CLEAR = "\x1b[H\x1b[2J";
@@ -31,7 +31,7 @@ export function openScreen() {
   /** How many rows the cursor is below the prompt; undefined while no line is shown. */
   let below: number | undefined;
   let isAtLineStart = true;
-  let visibleColumns = LEAST_COLUMNS;
+  let visibleColumns = MIN_COLUMNS;
 
   /** Erases the line being edited, or ends a line of output. */
   const freshLine = () => {
@@ -45,14 +45,14 @@ export function openScreen() {
   };
 
   const draw = (prompt: string, line: Line) => {
-    const before = place(prompt + line.text.slice(0, line.cursor), terminal.cols);
-    const all = place(prompt + line.text, terminal.cols);
-    const blankAt = line.cursor - line.blank;
+    const before = cursorAfter(prompt + line.text.slice(0, line.cursor), terminal.cols);
+    const all = cursorAfter(prompt + line.text, terminal.cols);
+    const placeholderAt = line.cursor - line.placeholder;
     freshLine();
     terminal.write(
       prompt +
-        line.text.slice(0, blankAt) +
-        (line.blank ? `\x1b[7m${line.text.slice(blankAt, line.cursor)}\x1b[27m` : "") +
+        line.text.slice(0, placeholderAt) +
+        (line.placeholder ? `\x1b[7m${line.text.slice(placeholderAt, line.cursor)}\x1b[27m` : "") +
         line.text.slice(line.cursor) +
         (all.column === 0 && all.row > 0 && !line.text.endsWith("\n") ? "\n" : "") +
         up(all.row - before.row) +
@@ -64,7 +64,7 @@ export function openScreen() {
 
   /** Leaves a line on the screen and moves below it. */
   const commit = (prompt: string, line: Line, mark = "") => {
-    draw(prompt, { ...line, cursor: line.text.length, blank: 0 });
+    draw(prompt, { ...line, cursor: line.text.length, placeholder: 0 });
     terminal.write(`${mark}\n`);
     below = undefined;
     reveal(element, 0);
@@ -89,16 +89,16 @@ export function openScreen() {
   };
 
   const adapt = () => {
-    const ink = inks(element, ["panel", "ink", "accent", "accent-soft", "alert", "mono"]);
-    terminal.options.fontFamily = ink.mono;
+    const colors = readColors(element, ["panel", "ink", "accent", "accent-soft", "alert", "mono"]);
+    terminal.options.fontFamily = colors.mono;
     terminal.options.theme = {
-      background: ink.panel,
-      foreground: ink.ink,
-      cursor: ink.accent,
-      cursorAccent: ink.panel,
-      selectionBackground: ink["accent-soft"],
-      red: ink.alert,
-      brightRed: ink.alert,
+      background: colors.panel,
+      foreground: colors.ink,
+      cursor: colors.accent,
+      cursorAccent: colors.panel,
+      selectionBackground: colors["accent-soft"],
+      red: colors.alert,
+      brightRed: colors.alert,
     };
     if (!terminal.element) {
       withNonce(() => {
@@ -106,12 +106,12 @@ export function openScreen() {
       });
     }
     element.style.width = "";
-    const room = fit.proposeDimensions();
-    if (room?.cols && room.rows) {
-      visibleColumns = Math.max(room.cols, 20);
-      const columns = Math.max(room.cols, LEAST_COLUMNS);
-      element.style.width = `${(100 * columns) / room.cols}%`;
-      terminal.resize(columns, room.rows);
+    const size = fit.proposeDimensions();
+    if (size?.cols && size.rows) {
+      visibleColumns = Math.max(size.cols, 20);
+      const columns = Math.max(size.cols, MIN_COLUMNS);
+      element.style.width = `${(100 * columns) / size.cols}%`;
+      terminal.resize(columns, size.rows);
     }
   };
 
@@ -122,8 +122,8 @@ function up(rows: number): string {
   return rows > 0 ? `\x1b[${rows}A` : "";
 }
 
-/** Where the cursor is after a text that begins at the left. */
-function place(text: string, columns: number): { row: number; column: number } {
+/** The cursor position after printing text from the first column. */
+function cursorAfter(text: string, columns: number): { row: number; column: number } {
   const lines = text.split("\n");
   const last = lines.at(-1) ?? "";
   const rows = lines.slice(0, -1).map((each) => Math.max(Math.ceil(each.length / columns), 1));
@@ -134,10 +134,11 @@ function place(text: string, columns: number): { row: number; column: number } {
 }
 
 /** Scrolls sideways to the cursor. */
-function reveal(element: HTMLElement, share: number): void {
-  const window = element.parentElement;
-  if (window) {
-    const left = share * element.clientWidth;
-    window.scrollLeft = left < 0.9 * window.clientWidth ? 0 : left - 0.6 * window.clientWidth;
+function reveal(element: HTMLElement, fraction: number): void {
+  const container = element.parentElement;
+  if (container) {
+    const left = fraction * element.clientWidth;
+    container.scrollLeft =
+      left < 0.9 * container.clientWidth ? 0 : left - 0.6 * container.clientWidth;
   }
 }

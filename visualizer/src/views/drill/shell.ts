@@ -1,7 +1,7 @@
-import { ask, type Details, type Schema } from "../../api/client";
+import { callApi, type RequestDetails, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { stopwatch } from "../../base/time";
-import { complete, EMPTY, insert, type Line, press, written } from "./line";
+import { complete, EMPTY, insert, type Line, press, prefilled } from "./line";
 import { openScreen } from "./screen";
 import { beginSearch, match, refine, type Search, searchPrompt } from "./search";
 
@@ -10,40 +10,39 @@ const NOTICE_MILLIS = 1000;
 const shells = new Map<string, Shell>();
 
 /** The shell of this tab in a sandbox. */
-export function shellOf(id: string, details: Details): Shell {
+export function shellOf(id: string, details: RequestDetails): Shell {
   const shell = shells.get(id) ?? new Shell(id, details);
   shells.set(id, shell);
   return shell;
 }
 
 /**
- * A terminal at the shell of a sandbox, which goes on while other views are open. Each line is a
- * request of its own: browsers cannot send a token with a WebSocket, and the server knows the
- * session by its name whatever becomes of a connection.
+ * A terminal session in a sandbox, which persists while other views are open. Each line is a
+ * separate request, because browsers cannot send a token with a WebSocket and a named session
+ * survives lost connections.
  */
 class Shell {
   private readonly screen = openScreen();
-  private readonly memory: ReturnType<typeof remember>;
-  private readonly details: Details;
+  private readonly memory: ReturnType<typeof loadSession>;
+  private readonly details: RequestDetails;
   private prompt = "";
   private line = EMPTY;
   private search: Search | undefined;
   /** The earlier lines of an incomplete command. */
-  private begun: string[] = [];
+  private pendingLines: string[] = [];
   private running: { isInterrupted: boolean } | undefined;
   private typedAhead: string[] = [];
   private noticesSeen = 0;
-  private isAskingForNotices = false;
+  private isPolling = false;
   private isOver = false;
 
-  /** Where it is drawn. */
   readonly element = this.screen.element;
-  /** Takes the place and the colours that the page has for it. */
+  /** Adapts the size and colors to the page. */
   readonly adapt = this.screen.adapt;
 
-  constructor(id: string, details: Details) {
+  constructor(id: string, details: RequestDetails) {
     this.details = details;
-    this.memory = remember(id);
+    this.memory = loadSession(id);
     const { terminal } = this.screen;
     terminal.onData((key) => {
       this.onKey(key);
@@ -55,7 +54,7 @@ class Shell {
   /** Inserts a line at the prompt without running it. */
   write(text: string): void {
     this.search = undefined;
-    this.line = written(text);
+    this.line = prefilled(text);
     this.draw();
     this.screen.terminal.focus();
   }
@@ -63,7 +62,7 @@ class Shell {
   /** Runs a command as if it had been typed, and keeps the line being edited. */
   type(text: string): void {
     if (!this.running) {
-      this.begun = [];
+      this.pendingLines = [];
       this.screen.commit(this.prompt, { ...EMPTY, text });
       void this.run([text]);
     }
@@ -89,7 +88,7 @@ class Shell {
   private shown(): [prompt: string, line: Line] {
     return this.search
       ? [searchPrompt(this.search), match(this.search, this.memory.history, this.line)]
-      : [this.begun.length > 0 ? "> " : this.prompt, this.line];
+      : [this.pendingLines.length > 0 ? "> " : this.prompt, this.line];
   }
 
   private draw(): void {
@@ -108,7 +107,7 @@ class Shell {
     } else if (key === "\r") {
       this.enter(this.line);
     } else if (key === "\x04" && this.line.text === "") {
-      this.begun = [];
+      this.pendingLines = [];
       this.enter({ ...EMPTY, text: "exit" });
     } else if (key === "\t") {
       void this.completeWord();
@@ -151,7 +150,7 @@ class Shell {
     this.screen.commit(...this.shown(), "^C");
     this.line = EMPTY;
     this.search = undefined;
-    this.begun = [];
+    this.pendingLines = [];
   }
 
   private enter(line: Line): void {
@@ -160,16 +159,16 @@ class Shell {
     void this.run(line.text.split("\n"));
   }
 
-  /** Sends lines one at a time. The server says which of them continue a command. */
+  /** Sends lines one at a time. The server reports whether a command is incomplete. */
   private async run(lines: readonly string[]): Promise<void> {
     const running = { isInterrupted: false };
     this.running = running;
     try {
       for (const line of lines) {
-        const command = [...this.begun, line];
-        this.begun = [];
+        const command = [...this.pendingLines, line];
+        this.pendingLines = [];
         if (!running.isInterrupted && (await this.send(command.join("\n"), running)).incomplete) {
-          this.begun = command;
+          this.pendingLines = command;
         }
       }
     } catch (failure) {
@@ -192,14 +191,14 @@ class Shell {
     const { details, memory } = this;
     const { session } = memory;
     const first = { line, session, interactive: true };
-    let reply = await ask("/api/sandboxes/{id}/shell", { ...details, body: first }, "post");
+    let reply = await callApi("/api/sandboxes/{id}/shell", { ...details, body: first }, "post");
     if (!reply.incomplete) {
       memory.add(line);
     }
     this.show(reply);
     while (reply.running) {
       const body = { session, interrupt: running.isInterrupted };
-      reply = await ask("/api/sandboxes/{id}/shell/continue", { ...details, body }, "post");
+      reply = await callApi("/api/sandboxes/{id}/shell/continue", { ...details, body }, "post");
       this.show(reply);
     }
     if (reply.left) {
@@ -218,14 +217,14 @@ class Shell {
 
   private async completeWord(): Promise<void> {
     const { line } = this;
-    const earlier = this.begun.map((each) => `${each}\n`).join("");
+    const earlier = this.pendingLines.map((each) => `${each}\n`).join("");
     const body = {
       line: earlier + line.text,
       cursor: earlier.length + line.cursor,
       session: this.memory.session,
     };
     const route = "/api/sandboxes/{id}/shell/completions";
-    const reply = await ask(route, { ...this.details, body }, "post").catch(() => undefined);
+    const reply = await callApi(route, { ...this.details, body }, "post").catch(() => undefined);
     if (!reply || line !== this.line || this.running) {
       return;
     }
@@ -238,13 +237,13 @@ class Shell {
   }
 
   private async announce(): Promise<void> {
-    if (this.isOver || this.isAskingForNotices) {
+    if (this.isOver || this.isPolling) {
       return;
     }
-    this.isAskingForNotices = true;
+    this.isPolling = true;
     const details = { ...this.details, query: { after: String(this.noticesSeen) } };
-    const reply = await ask("/api/sandboxes/{id}/notices", details).catch(() => undefined);
-    this.isAskingForNotices = false;
+    const reply = await callApi("/api/sandboxes/{id}/notices", details).catch(() => undefined);
+    this.isPolling = false;
     for (const { at, kind, text } of reply?.notices ?? []) {
       this.noticesSeen++;
       this.isOver = kind === "end";
@@ -257,30 +256,30 @@ class Shell {
   }
 }
 
-/** The name of the session and what was typed in it, for as long as the tab lives. */
-function remember(id: string) {
+/** The session name and command history, stored per tab. */
+function loadSession(id: string) {
   const key = `skew shell ${id}`;
   const newSession = () => Math.random().toString(36).slice(2);
-  const kept = JSON.parse(sessionStorage.getItem(key) ?? "null") as {
+  const stored = JSON.parse(sessionStorage.getItem(key) ?? "null") as {
     session: string;
     history: string[];
   } | null;
-  const keep = () => {
+  const save = () => {
     sessionStorage.setItem(key, JSON.stringify(memory));
   };
   const memory = {
-    ...(kept ?? { session: newSession(), history: [] as string[] }),
+    ...(stored ?? { session: newSession(), history: [] as string[] }),
     add: (line: string) => {
       if (line.trim() && memory.history.at(-1) !== line) {
         memory.history.push(line);
-        keep();
+        save();
       }
     },
     renew: () => {
       memory.session = newSession();
-      keep();
+      save();
     },
   };
-  keep();
+  save();
   return memory;
 }

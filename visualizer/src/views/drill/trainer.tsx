@@ -1,25 +1,25 @@
 import { Button, TextInput } from "@mantine/core";
 import { useCopy } from "../../state/copy";
-import { useClockOrder } from "../../state/orders";
+import { useClockControl } from "../../state/mutations";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { invitation, tokenFor } from "../../state/tokens";
-import { Breaking } from "../../widgets/breaking";
+import { FaultInjector } from "../../widgets/fault-injector";
 import styles from "./drill.module.css";
 import { Medals } from "./medals";
-import { Truth } from "./truth";
+import { ActionLog } from "./action-log";
 
-/** What is hidden from those on call, how they do, and what else can go wrong. */
+/** The trainer's tab: the trainee link, injected faults, score and fault injection. */
 export function Trainer() {
   const { state } = useClock();
   return (
     <div className={styles.trainer}>
       {state !== "over" && <Invitation />}
-      <Truth />
+      <ActionLog />
       <Medals />
       {state !== "over" && (
         <section>
           <h2>Inject another fault</h2>
-          <Breaking />
+          <FaultInjector />
         </section>
       )}
     </div>
@@ -29,7 +29,7 @@ export function Trainer() {
 function Invitation() {
   const { id } = useSandbox();
   const clock = useClock();
-  const order = useClockOrder();
+  const order = useClockControl();
   const token = tokenFor(`invitation ${id}`);
   const link = token === undefined ? undefined : invitation(id, token);
   const [isCopied, copy] = useCopy(link ?? "");

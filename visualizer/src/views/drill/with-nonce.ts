@@ -1,15 +1,15 @@
 import { styleNonce } from "../../base/style-nonce";
 
-/** Does something that makes style elements, and lets them in. */
+/** Runs `work` and adds the CSP nonce to the style elements that it creates. */
 export function withNonce(work: () => void): void {
   const nonce = styleNonce();
-  const create = Reflect.get(document, "createElement") as (...how: unknown[]) => HTMLElement;
-  Reflect.set(document, "createElement", (...how: unknown[]) => {
-    const made = Reflect.apply(create, document, how);
-    if (made instanceof HTMLStyleElement) {
-      made.nonce = nonce;
+  const create = Reflect.get(document, "createElement") as (...args: unknown[]) => HTMLElement;
+  Reflect.set(document, "createElement", (...args: unknown[]) => {
+    const element = Reflect.apply(create, document, args);
+    if (element instanceof HTMLStyleElement) {
+      element.nonce = nonce;
     }
-    return made;
+    return element;
   });
   try {
     work();

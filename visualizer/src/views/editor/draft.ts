@@ -1,7 +1,7 @@
 import { useState } from "react";
-import { keepWrittenScenario, writtenScenario } from "../../state/written-scenario";
+import { saveScenarioDraft, loadScenarioDraft } from "../../state/scenario-draft";
 
-const BEGINNING = `name: my-scenario
+const TEMPLATE = `name: my-scenario
 description: Describe the failure that this scenario tests.
 duration: 5m
 
@@ -25,30 +25,29 @@ expect:
 
 interface Draft {
   readonly draft: string;
-  /** Whether somebody has written in it. */
-  readonly isOwn: boolean;
+  readonly isEdited: boolean;
   readonly setDraft: (text: string) => void;
-  /** Begins anew with a text. */
-  readonly begin: (text: string) => void;
+  /** Discards the draft and starts from a text. */
+  readonly reset: (text: string) => void;
 }
 
-/** The text that is worked on; what somebody has written is still there tomorrow. */
+/** The editor's text; edits persist in the browser. */
 export function useDraft(): Draft {
-  const [beginning, setBeginning] = useState(BEGINNING);
-  const [own, setOwn] = useState(writtenScenario);
+  const [initial, setInitial] = useState(TEMPLATE);
+  const [edited, setEdited] = useState(loadScenarioDraft);
   return {
-    draft: own ?? beginning,
-    isOwn: own !== null,
+    draft: edited ?? initial,
+    isEdited: edited !== null,
     setDraft: (text) => {
-      if (text !== (own ?? beginning)) {
-        setOwn(text);
-        keepWrittenScenario(text);
+      if (text !== (edited ?? initial)) {
+        setEdited(text);
+        saveScenarioDraft(text);
       }
     },
-    begin: (text) => {
-      setBeginning(text);
-      setOwn(null);
-      keepWrittenScenario(null);
+    reset: (text) => {
+      setInitial(text);
+      setEdited(null);
+      saveScenarioDraft(null);
     },
   };
 }

@@ -4,41 +4,40 @@ import { yaml } from "@codemirror/lang-yaml";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useCallback, useEffect, useEffectEvent, useMemo, useState } from "react";
 import { useSearchParams } from "wouter";
-import { type Answer, ask, send } from "../../api/client";
+import { type ApiResponse, callApi, send } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { useStart } from "../../state/start";
 import { useSweep } from "../../state/sweep";
 import { tokenFor } from "../../state/tokens";
-import { scenarioTextKey } from "../../state/written-scenario";
+import { scenarioTextKey } from "../../state/scenario-draft";
 import { CodeEditor } from "../../widgets/code-editor";
-import { marksOf } from "../../widgets/marks";
+import { diagnosticsOf } from "../../widgets/diagnostics";
 import { Panel } from "../../widgets/panel";
 import { TokenForm } from "../../widgets/token-form";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { useDraft } from "./draft";
 import styles from "./editor.module.css";
 import { Outline } from "./outline";
 import { scenarioLanguage } from "./scenario-language";
 import type { Schema } from "./scenario-schema";
 
-const PATIENCE_MILLIS = 300;
+const DEBOUNCE_MILLIS = 300;
 
-/** Of one sweep. */
-const SEEDS = 20;
+const SWEEP_SEEDS = 20;
 
-/** Where a scenario is written: mistakes and what will happen stand beside it. */
+/** The scenario editor, with errors and a preview. */
 export default function EditorView() {
-  const { draft, isOwn, setDraft, begin } = useDraft();
+  const { draft, isEdited, setDraft, reset } = useDraft();
   const [search, setSearch] = useSearchParams();
   const template = search.get("from");
-  const [text] = useDebouncedValue(draft, PATIENCE_MILLIS);
+  const [text] = useDebouncedValue(draft, DEBOUNCE_MILLIS);
   const { data: checked, error, refetch } = useCheck(text);
   const language = useLanguage();
   const [isDrill, setIsDrill] = useState(false);
   const start = useStart();
   const sweep = useSweep();
   const problems = checked?.problems;
-  const diagnose = useCallback((shown: string) => marksOf(problems ?? [], shown), [problems]);
+  const diagnose = useCallback((shown: string) => diagnosticsOf(problems ?? [], shown), [problems]);
   const run = () => {
     start.mutate({ scenario: draft, seed: 1, drill: isDrill });
   };
@@ -50,10 +49,10 @@ export default function EditorView() {
         {template !== null && (
           <Replacement
             name={template}
-            isOwn={isOwn}
+            isEdited={isEdited}
             onDone={(copy) => {
               if (copy !== undefined) {
-                begin(copy);
+                reset(copy);
               }
               setSearch({}, { replace: true });
             }}
@@ -89,10 +88,10 @@ export default function EditorView() {
               disabled={!checked?.outline}
               loading={sweep.isPending}
               onClick={() => {
-                sweep.mutate({ scenario: draft, firstSeed: 1, lastSeed: SEEDS });
+                sweep.mutate({ scenario: draft, firstSeed: 1, lastSeed: SWEEP_SEEDS });
               }}
             >
-              Run {SEEDS} seeds
+              Run {SWEEP_SEEDS} seeds
             </Button>
             <Button
               size="compact-sm"
@@ -106,12 +105,12 @@ export default function EditorView() {
         }
         className={styles.preview}
       >
-        {start.error && <Trouble problem={start.error} />}
-        {sweep.error && <Trouble problem={sweep.error} />}
+        {start.error && <ErrorMessage problem={start.error} />}
+        {sweep.error && <ErrorMessage problem={sweep.error} />}
         {error && (
-          <Trouble problem={error} retry={refetch}>
-            {error.status === 401 && <TokenForm holder="server" />}
-          </Trouble>
+          <ErrorMessage problem={error} retry={refetch}>
+            {error.status === 401 && <TokenForm scope="server" />}
+          </ErrorMessage>
         )}
         {checked?.outline && <Outline outline={checked.outline} />}
         <Problems problems={problems ?? []} />
@@ -128,19 +127,19 @@ function Help() {
   );
 }
 
-type Checked = Answer<"/api/scenarios", "post">;
+type Checked = ApiResponse<"/api/scenarios", "post">;
 
 function useCheck(text: string) {
   return useQuery<Checked, Problem>({
     queryKey: ["checked scenario", text],
     queryFn: ({ signal }) =>
-      ask("/api/scenarios", { body: { text }, token: tokenFor("server"), signal }, "post"),
+      callApi("/api/scenarios", { body: { text }, token: tokenFor("server"), signal }, "post"),
     placeholderData: keepPreviousData,
     staleTime: Infinity,
   });
 }
 
-/** Completion comes once the schema is there. */
+/** Enables completion once the schema has loaded. */
 function useLanguage() {
   const { data } = useQuery({
     queryKey: ["scenario schema"],
@@ -150,13 +149,13 @@ function useLanguage() {
   return useMemo(() => (data ? scenarioLanguage(data) : yaml()), [data]);
 }
 
-/** Begins with a copy of a scenario; asks before something of one's own makes room for it. */
+/** Loads a copy of a scenario, after confirmation if that replaces a draft. */
 function Replacement(props: {
   name: string;
-  isOwn: boolean;
+  isEdited: boolean;
   onDone: (copy: string | undefined) => void;
 }) {
-  const { name, isOwn, onDone } = props;
+  const { name, isEdited, onDone } = props;
   const { data, error } = useQuery<string, Problem>({
     queryKey: scenarioTextKey(name),
     queryFn: async () => {
@@ -167,15 +166,15 @@ function Replacement(props: {
   });
   const done = useEffectEvent(onDone);
   useEffect(() => {
-    if (!isOwn && data !== undefined) {
+    if (!isEdited && data !== undefined) {
       done(data);
     }
-  }, [isOwn, data]);
-  if (!isOwn && !error) {
+  }, [isEdited, data]);
+  if (!isEdited && !error) {
     return null;
   }
   return (
-    <div role="alert" className={styles.question}>
+    <div role="alert" className={styles.confirm}>
       <p>{error ? error.message : `Replace your draft with ${name}?`}</p>
       {data !== undefined && (
         <Button

@@ -8,7 +8,7 @@ import { spans } from "./spans";
 
 const LABEL_WIDTH = 64;
 
-/** What a scenario will do, before it does it. */
+/** A preview of a scenario's nodes and faults. */
 export function Outline(props: { outline: Schema<"ScenarioOutline"> }) {
   const { name, durationSeconds, nodes, expectations, faults } = props.outline;
   const { ref: box, width } = useElementSize<HTMLDivElement>();

@@ -4,7 +4,7 @@ import type { Extension } from "@codemirror/state";
 import { fieldsAt, type Schema, valuesAt } from "./scenario-schema";
 import { pathAt } from "./yaml-path";
 
-/** YAML, completed with the fields of scenarios. */
+/** YAML with completion of scenario fields. */
 export function scenarioLanguage(schema: Schema): Extension {
   return [
     yaml(),

@@ -7,14 +7,14 @@ const published = JSON.parse(
   readFileSync("../scenarios/schema/scenario.schema.json", "utf8"),
 ) as Schema;
 
-it("knows what can stand in a scenario", () => {
+it("lists the fields at a path", () => {
   const names = fieldsAt(published, []).map(({ label }) => label);
 
   expect(names).toContain("topology");
   expect(fieldsAt(published, ["timeline", ITEM]).map(({ label }) => label)).toContain("fault");
 });
 
-it("knows the values of a field that has few", () => {
+it("lists the values of an enum field", () => {
   const roles = valuesAt(published, ["topology", "nodes", ITEM, "role"]);
 
   expect(roles.map(({ label }) => label)).toContain("etcd");
@@ -27,6 +27,6 @@ it("suggests the declared fault commands", () => {
   expect(commands).toContain("chaos replication stop");
 });
 
-it("knows nothing of what nobody described", () => {
+it("returns nothing for an unknown field", () => {
   expect(fieldsAt(published, ["no-such-field"])).toEqual([]);
 });

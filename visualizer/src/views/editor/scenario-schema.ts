@@ -1,6 +1,6 @@
 import { ITEM } from "./yaml-path";
 
-/** As much of JSON Schema as the schema of scenarios needs. */
+/** The subset of JSON Schema that the scenario schema uses. */
 export interface Schema {
   readonly $ref?: string;
   readonly $defs?: Readonly<Record<string, Schema>>;
@@ -18,9 +18,9 @@ export interface Choice {
   readonly info: string;
 }
 
-/** The fields that can stand at a place, with what they mean. */
+/** The fields allowed at a path, with their descriptions. */
 export function fieldsAt(root: Schema, path: readonly string[]): Choice[] {
-  return reach(root, path).flatMap(({ properties = {} }) =>
+  return schemasAt(root, path).flatMap(({ properties = {} }) =>
     Object.entries(properties).map(([label, { description = "" }]) => ({
       label,
       info: description,
@@ -28,17 +28,17 @@ export function fieldsAt(root: Schema, path: readonly string[]): Choice[] {
   );
 }
 
-/** The values that a field can have, where these are few. */
+/** The enum values and examples of a field. */
 export function valuesAt(root: Schema, path: readonly string[]): Choice[] {
-  return reach(root, path).flatMap(({ enum: values = [], examples = [] }) =>
+  return schemasAt(root, path).flatMap(({ enum: values = [], examples = [] }) =>
     [...values, ...examples].map((value) => ({ label: String(value), info: "" })),
   );
 }
 
-/** All schemas that may describe what stands at a place. */
-function reach(root: Schema, path: readonly string[]): Schema[] {
+/** All schemas that may apply at a path. */
+function schemasAt(root: Schema, path: readonly string[]): Schema[] {
   return path.reduce(
-    (places, step) => places.flatMap((place) => alternatives(root, next(place, step))),
+    (schemas, step) => schemas.flatMap((schema) => alternatives(root, next(schema, step))),
     alternatives(root, root),
   );
 }
@@ -51,7 +51,7 @@ function next(schema: Schema, step: string): Schema | undefined {
   return schema.properties?.[step] ?? (typeof others === "object" ? others : undefined);
 }
 
-/** A schema without references and choices. */
+/** Resolves `$ref` and flattens `oneOf`. */
 function alternatives(root: Schema, schema: Schema | undefined): Schema[] {
   if (!schema) {
     return [];

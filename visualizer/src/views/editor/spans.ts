@@ -3,10 +3,10 @@ import type { Span } from "../../base/time-scale";
 
 type Fault = Schema<"ScenarioOutline">["faults"][number];
 
-/** More than these cannot be told apart. */
-const MOST = 500;
+/** More spans cannot be distinguished. */
+const MAX_SPANS = 500;
 
-/** When a fault is there. Without a length it stays; where chance decides, it is drawn at its earliest. */
+/** The periods of a fault. Without a duration, it lasts to the end; a random start is the earliest. */
 export function spans(fault: Fault, end: number): Span[] {
   const { atSeconds: first, forSeconds, everySeconds, untilSeconds = end } = fault;
   const span = (from: number): Span => [
@@ -16,6 +16,6 @@ export function spans(fault: Fault, end: number): Span[] {
   if (everySeconds === undefined) {
     return [span(first)];
   }
-  const count = Math.min(Math.floor((untilSeconds - first) / everySeconds) + 1, MOST);
+  const count = Math.min(Math.floor((untilSeconds - first) / everySeconds) + 1, MAX_SPANS);
   return Array.from({ length: count }, (_, i) => span(first + i * everySeconds));
 }

@@ -1,7 +1,7 @@
-/** Stands for an item of a list in a path of fields. */
+/** Represents a list item in a path. */
 export const ITEM = "[]";
 
-interface Opened {
+interface OpenBlock {
   readonly indent: number;
   readonly step: string;
 }
@@ -9,15 +9,13 @@ interface Opened {
 const KEY = /^(['"]?)([\w-]+)\1\s*:(?:\s|$)/;
 
 /**
- * Which mapping a key belongs to that begins where a text ends. It goes by indentation, since half
- * a file is no YAML yet.
- *
- * @param before the text up to the key
+ * The path of the mapping at the end of a text. It uses indentation, because an incomplete file is
+ * not valid YAML.
  */
 export function pathAt(before: string): string[] {
   const lines = before.split("\n");
   const current = lines.pop() ?? "";
-  const opened: Opened[] = [];
+  const opened: OpenBlock[] = [];
   for (const line of lines) {
     if (/^\s*(#|$)/.test(line)) {
       continue;
@@ -32,8 +30,8 @@ export function pathAt(before: string): string[] {
   return [...opened.map(({ step }) => step), ...inFlow(rest)];
 }
 
-/** Leaves what a line stands beside, and enters the items that it begins. */
-function enter(line: string, opened: Opened[]): { indent: number; rest: string } {
+/** Closes the blocks that a line ends, and opens the list items that it starts. */
+function enter(line: string, opened: OpenBlock[]): { indent: number; rest: string } {
   let rest = line.trimStart();
   let indent = line.length - rest.length;
   leave(opened, indent, rest.startsWith("-"));
@@ -45,8 +43,8 @@ function enter(line: string, opened: Opened[]): { indent: number; rest: string }
   return { indent, rest };
 }
 
-/** An item may stand at the indentation of the key that it belongs to. */
-function leave(opened: Opened[], indent: number, isItem: boolean): void {
+/** A list item may have the same indentation as its parent key. */
+function leave(opened: OpenBlock[], indent: number, isItem: boolean): void {
   for (let last = opened.at(-1); last; last = opened.at(-1)) {
     if (last.indent < indent || (last.indent === indent && isItem && last.step !== ITEM)) {
       return;
@@ -55,7 +53,7 @@ function leave(opened: Opened[], indent: number, isItem: boolean): void {
   }
 }
 
-/** What was opened by braces and brackets in a line, and is still open. */
+/** The path within the unclosed braces and brackets of a line. */
 function inFlow(line: string): string[] {
   const opened: string[][] = [];
   let key: string[] = [];

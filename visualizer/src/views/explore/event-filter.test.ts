@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { SandboxEvent } from "../../api/event-stream";
-import { asSql, passing } from "./event-filter";
+import { asSql, applyFilter } from "./event-filter";
 
 const log = (id: string, node: string, level: string, message: string): SandboxEvent => ({
   type: "log",
@@ -15,24 +15,24 @@ const log = (id: string, node: string, level: string, message: string): SandboxE
   fields: {},
 });
 
-const HAPPENINGS = [
+const GROUPS = [
   log("1", "etcd-0", "info", "follows leader etcd-2"),
   log("2", "etcd-1", "warn", "knows no leader"),
   log("3", "store-0", "error", "disk is full"),
   { type: "fault", id: "4", at: 4, kind: "fault-injected", fields: { nodes: "etcd-1,etcd-2" } },
 ].map((event) => ({ event: event as SandboxEvent, count: 1, until: event.at }));
 
-const ids = (filter: Partial<Parameters<typeof passing>[1]>) =>
-  passing(HAPPENINGS, { text: "", level: "", source: "", ...filter }).map(({ event }) => event.id);
+const ids = (filter: Partial<Parameters<typeof applyFilter>[1]>) =>
+  applyFilter(GROUPS, { text: "", level: "", source: "", ...filter }).map(({ event }) => event.id);
 
-it("finds lines by words, level and source", () => {
+it("filters by keywords, level and source", () => {
   expect(ids({})).toEqual(["1", "2", "3", "4"]);
   expect(ids({ text: "LEADER no" })).toEqual(["2"]);
   expect(ids({ level: "warn" })).toEqual(["2", "3", "4"]);
   expect(ids({ source: "etcd-1" })).toEqual(["2", "4"]);
 });
 
-it("asks the same in SQL, where quotes in a word do no harm", () => {
+it("translates a filter to SQL and escapes quotes", () => {
   expect(asSql({ text: "it's", level: "warn", source: "etcd-1" })).toBe(
     `SELECT time, node_id, level, component, message
 FROM events

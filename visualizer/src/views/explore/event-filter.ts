@@ -1,30 +1,30 @@
 import { nodesOf, type SandboxEvent } from "../../api/event-stream";
-import type { Happening } from "../../state/happenings";
+import type { EventGroup } from "../../state/event-groups";
 
-/** From quiet to loud; choosing one leaves out those before it. */
+/** In ascending severity. */
 export const LEVELS = ["debug", "info", "warn", "error"] as const;
 
 export interface EventFilter {
-  /** Words that must all be there, wherever. */
+  /** Keywords that must all occur, in any field. */
   readonly text: string;
-  /** The quietest level of interest; empty for all. */
+  /** The minimum level; empty for all. */
   readonly level: string;
-  /** A node, or who else writes; empty for all. */
+  /** A node or another log source; empty for all. */
   readonly source: string;
 }
 
-/** What passes a filter. Faults have no level, and matter more than any. */
-export function passing(
-  happenings: readonly Happening[],
+/** Applies a filter. Faults match every level. */
+export function applyFilter(
+  eventGroups: readonly EventGroup[],
   filter: EventFilter,
-): readonly Happening[] {
+): readonly EventGroup[] {
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
-  const least = LEVELS.findIndex((level) => level === filter.level);
-  return happenings.filter(({ event }) => {
+  const minLevel = LEVELS.findIndex((level) => level === filter.level);
+  return eventGroups.filter(({ event }) => {
     const text = textOf(event);
     return (
       (filter.source === "" || nodesOf(event).includes(filter.source)) &&
-      (event.type === "fault" || least <= levelOf(event.level)) &&
+      (event.type === "fault" || minLevel <= levelOf(event.level)) &&
       words.every((word) => text.includes(word))
     );
   });
@@ -43,10 +43,10 @@ function textOf(event: SandboxEvent): string {
   return parts.join(" ").toLowerCase();
 }
 
-/** The same question to the whole record, in SQL; faults are in no table. */
+/** The equivalent SQL query over the complete log, which has no faults. */
 export function asSql(filter: EventFilter): string {
   const quoted = (text: string) => `'${text.replaceAll("'", "''")}'`;
-  const least = LEVELS.findIndex((level) => level === filter.level);
+  const minLevel = LEVELS.findIndex((level) => level === filter.level);
   const conditions = [
     ...filter.text
       .split(/\s+/)
@@ -54,7 +54,7 @@ export function asSql(filter: EventFilter): string {
       .map(
         (word) => `concat_ws(' ', node_id, component, kind, message) ILIKE ${quoted(`%${word}%`)}`,
       ),
-    ...(least > 0 ? [`level IN (${LEVELS.slice(least).map(quoted).join(", ")})`] : []),
+    ...(minLevel > 0 ? [`level IN (${LEVELS.slice(minLevel).map(quoted).join(", ")})`] : []),
     ...(filter.source === "" ? [] : [`node_id = ${quoted(filter.source)}`]),
   ];
   const where = conditions.length === 0 ? "" : `\nWHERE ${conditions.join("\n  AND ")}`;

@@ -3,25 +3,25 @@ import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { useSearchParams } from "wouter";
 import { nodesOf } from "../../api/event-stream";
 import { stopwatch } from "../../base/time";
-import type { Happening } from "../../state/happenings";
-import { useInstant } from "../../state/instant";
+import type { EventGroup } from "../../state/event-groups";
+import { useSelectedTime } from "../../state/selected-time";
 import { useKeys } from "../../state/keys";
 import { useEvents } from "../../state/sandbox";
 import { Empty } from "../../widgets/empty";
 import { EventText } from "../../widgets/event-text";
 import { Panel } from "../../widgets/panel";
-import { asSql, LEVELS, passing } from "./event-filter";
+import { asSql, LEVELS, applyFilter } from "./event-filter";
 import styles from "./explore.module.css";
-import { useQueryAddress } from "./query-address";
+import { useUrlQuery } from "./url-query";
 
-/** What servers and tools write, as they write it. */
-export default function EventPage(props: { kinds: ReactNode }) {
-  const { happenings, hasGap, problem } = useEvents();
-  const [at] = useInstant();
-  const { ask } = useQueryAddress();
+/** The live log of servers and tools. */
+export default function EventPage(props: { kindPicker: ReactNode }) {
+  const { eventGroups, hasGap, problem } = useEvents();
+  const [at] = useSelectedTime();
+  const { openQuery } = useUrlQuery();
   const [search, setSearch] = useSearchParams();
   const field = useRef<HTMLInputElement>(null);
-  useKeys("Explore", [{ key: "/", does: "Search", run: () => field.current?.focus() }]);
+  useKeys("Explore", [{ key: "/", label: "Search", run: () => field.current?.focus() }]);
   const filter = {
     text: search.get("q") ?? "",
     level: search.get("level") ?? "",
@@ -41,14 +41,14 @@ export default function EventPage(props: { kinds: ReactNode }) {
       { replace: true },
     );
   };
-  const sources = [...new Set(happenings.flatMap(({ event }) => nodesOf(event)))].sort();
-  const found = passing(happenings, filter).filter(
+  const sources = [...new Set(eventGroups.flatMap(({ event }) => nodesOf(event)))].sort();
+  const found = applyFilter(eventGroups, filter).filter(
     ({ event }) => at === undefined || event.at <= at,
   );
   return (
     <>
       <div className={styles.bar}>
-        {props.kinds}
+        {props.kindPicker}
         <TextInput
           ref={field}
           className={styles.search}
@@ -92,40 +92,40 @@ export default function EventPage(props: { kinds: ReactNode }) {
             variant="subtle"
             title="Query the complete log, without grouping repeated lines"
             onClick={() => {
-              ask(asSql(filter), "sql");
+              openQuery(asSql(filter), "sql");
             }}
           >
             {hasGap ? "Query older events in SQL" : "Open in SQL"}
           </Button>
         }
         flush
-        className={styles.answer}
+        className={styles.result}
       >
         {problem && <p role="alert">{problem.message}</p>}
         {found.length === 0 ? (
-          <Empty title={happenings.length === 0 ? "No events yet" : "No matching events"} />
+          <Empty title={eventGroups.length === 0 ? "No events yet" : "No matching events"} />
         ) : (
-          <Log happenings={found} />
+          <Log eventGroups={found} />
         )}
       </Panel>
     </>
   );
 }
 
-/** As many as can be scrolled with ease. */
-const MOST_LINES = 500;
+/** Keeps scrolling smooth. */
+const MAX_LINES = 500;
 
-/** The newest is at the end, which stays in sight until somebody scrolls away. */
-function Log(props: { happenings: readonly Happening[] }) {
-  const [held, setHeld] = useState<readonly Happening[]>();
-  const [at, setAt] = useInstant();
+/** Follows the newest line until the user scrolls away. */
+function Log(props: { eventGroups: readonly EventGroup[] }) {
+  const [frozen, setFrozen] = useState<readonly EventGroup[]>();
+  const [at, setAt] = useSelectedTime();
   const box = useRef<HTMLDivElement>(null);
-  const shown = (held ?? props.happenings).slice(-MOST_LINES);
+  const shown = (frozen ?? props.eventGroups).slice(-MAX_LINES);
   useLayoutEffect(() => {
-    if (!held && box.current) {
+    if (!frozen && box.current) {
       box.current.scrollTop = box.current.scrollHeight;
     }
-  }, [held, props.happenings]);
+  }, [frozen, props.eventGroups]);
   return (
     <div className={styles.log}>
       <div
@@ -137,7 +137,7 @@ function Log(props: { happenings: readonly Happening[] }) {
         aria-live="off"
         onScroll={({ currentTarget: { scrollTop, clientHeight, scrollHeight } }) => {
           const isAtEnd = scrollTop + clientHeight > scrollHeight - 8;
-          setHeld(isAtEnd ? undefined : (held ?? props.happenings));
+          setFrozen(isAtEnd ? undefined : (frozen ?? props.eventGroups));
         }}
       >
         <ol>
@@ -163,12 +163,12 @@ function Log(props: { happenings: readonly Happening[] }) {
           ))}
         </ol>
       </div>
-      {held && (
+      {frozen && (
         <Button
           size="compact-sm"
           className={styles.follow}
           onClick={() => {
-            setHeld(undefined);
+            setFrozen(undefined);
           }}
         >
           Resume live tail

@@ -3,21 +3,21 @@ import { promQLLanguage, LanguageType } from "@prometheus-io/codemirror-promql/d
 import { expect, it } from "vitest";
 import { PROMQL_EXAMPLES, SQL_EXAMPLES } from "./examples";
 
-it.each(PROMQL_EXAMPLES)("$about is PromQL", ({ query }) => {
-  const wrong: string[] = [];
+it.each(PROMQL_EXAMPLES)("$about is valid PromQL", ({ query }) => {
+  const errors: string[] = [];
   promQLLanguage(LanguageType.PromQL)
     .parser.parse(query)
     .iterate({
       enter: ({ type, from }) => {
         if (type.isError) {
-          wrong.push(query.slice(from));
+          errors.push(query.slice(from));
         }
       },
     });
-  expect(wrong).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
-it("has the questions that the guide to SQL runs", () => {
+it("every SQL example appears in the SQL guide", () => {
   const guide = readFileSync("../docs/sql.md", "utf8").replace(/ +$/gm, "");
   for (const { query } of SQL_EXAMPLES) {
     expect(guide).toContain(query);

@@ -3,7 +3,7 @@ export interface Example {
   readonly query: string;
 }
 
-/** Those of the operations pages to the letter: a rehearsal shows which of them stay silent, and why. */
+/** Verbatim from the operations handbook, including queries with known defects. */
 export const PROMQL_EXAMPLES: readonly Example[] = [
   { about: "Targets up, by job", query: "sum by (job) (up)" },
   { about: "Clock offsets above 200 ms", query: "abs(node_ntp_offset_seconds) > 0.2" },
@@ -36,7 +36,7 @@ export const PROMQL_EXAMPLES: readonly Example[] = [
   },
 ];
 
-/** Each stands in docs/sql.md as well, where it is run. */
+/** Each also appears in docs/sql.md, whose queries are tested. */
 export const SQL_EXAMPLES: readonly Example[] = [
   {
     about: "Entities with multiple versions",

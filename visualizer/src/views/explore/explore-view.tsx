@@ -1,7 +1,7 @@
 import { SegmentedControl } from "@mantine/core";
 import { type ComponentType, lazy, type ReactNode, Suspense } from "react";
 import styles from "./explore.module.css";
-import { type Kind, useQueryAddress } from "./query-address";
+import { type Kind, useUrlQuery } from "./url-query";
 
 const KINDS: readonly { value: Kind; label: string }[] = [
   { value: "promql", label: "PromQL" },
@@ -9,32 +9,32 @@ const KINDS: readonly { value: Kind; label: string }[] = [
   { value: "events", label: "Events" },
 ];
 
-/** Each with its own part of the editor, which is heavy. */
-const PAGES: Readonly<Record<Kind, ComponentType<{ kinds: ReactNode }>>> = {
+/** Loaded lazily, because the editor languages are large. */
+const PAGES: Readonly<Record<Kind, ComponentType<{ kindPicker: ReactNode }>>> = {
   promql: lazy(() => import("./promql-page")),
   sql: lazy(() => import("./sql-page")),
   events: lazy(() => import("./event-page")),
 };
 
-/** Ask the cluster what engineers ask: metrics, records and logs. */
+/** Queries metrics, SQL tables and logs. */
 export default function ExploreView() {
-  const { kind, ask } = useQueryAddress();
+  const { kind, openQuery } = useUrlQuery();
   const Page = PAGES[kind];
-  const kinds = (
+  const kindPicker = (
     <SegmentedControl
       size="xs"
       aria-label="Query type"
       data={[...KINDS]}
       value={kind}
       onChange={(next) => {
-        ask("", next);
+        openQuery("", next);
       }}
     />
   );
   return (
     <div className={styles.explore}>
-      <Suspense fallback={<div className={styles.bar}>{kinds}</div>}>
-        <Page kinds={kinds} />
+      <Suspense fallback={<div className={styles.bar}>{kindPicker}</div>}>
+        <Page kindPicker={kindPicker} />
       </Suspense>
     </div>
   );

@@ -1,17 +1,17 @@
 import { PostgreSQL, sql } from "@codemirror/lang-sql";
 import type { Extension } from "@codemirror/state";
 import { PromQLExtension } from "@prometheus-io/codemirror-promql";
-import { type Details, send } from "../../api/client";
+import { type RequestDetails, send } from "../../api/client";
 
-const REMEMBER_MILLIS = 60_000;
+const CACHE_MILLIS = 60_000;
 
-/** PromQL, completed with the names and labels that the sandbox has. */
-export function promql(details: Details): Extension {
+/** PromQL with completion of the sandbox's metrics and labels. */
+export function promql(details: RequestDetails): Extension {
   return new PromQLExtension()
     .setComplete({
       remote: {
         httpMethod: "GET",
-        cache: { maxAge: REMEMBER_MILLIS },
+        cache: { maxAge: CACHE_MILLIS },
         fetchFn: (resource, init) =>
           send(`/api/sandboxes/{id}/prometheus${resource as string}`, {
             ...details,
@@ -22,10 +22,9 @@ export function promql(details: Details): Extension {
     .asExtension();
 }
 
-/** Columns by the names of their tables. */
 export type Tables = Readonly<Record<string, readonly { name: string; type: string }[]>>;
 
-/** SQL, completed with the sandbox's tables. */
+/** SQL with completion of the sandbox's tables. */
 export function sqlOver(tables: Tables): Extension {
   return sql({
     dialect: PostgreSQL,

@@ -1,18 +1,14 @@
-import { Remark } from "../../widgets/remark";
+import { QueryWarning } from "../../widgets/query-warning";
 import styles from "./explore.module.css";
 
-/** What the server thinks of a query: above all why it never finds anything. */
-export function Notes(props: {
-  notes: readonly string[];
-  /** Whether there is an answer all the same. */
-  hasAnswer: boolean;
-}) {
+/** The server's warnings about a query, such as why its result is empty. */
+export function Notes(props: { notes: readonly string[]; hasResult: boolean }) {
   return (
     props.notes.length > 0 && (
       <section className={styles.notes} role="status">
-        <h2>{props.hasAnswer ? "Query warnings" : "Why the result is empty"}</h2>
+        <h2>{props.hasResult ? "Query warnings" : "Why the result is empty"}</h2>
         {props.notes.map((note) => (
-          <Remark key={note} text={note} />
+          <QueryWarning key={note} text={note} />
         ))}
       </section>
     )

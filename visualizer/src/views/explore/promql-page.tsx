@@ -4,35 +4,35 @@ import { useSearchParams } from "wouter";
 import { queryInstant, type Sample } from "../../api/instant-query";
 import { queryRange, type SeriesTable } from "../../api/range-query";
 import { stopwatch } from "../../base/time";
-import { useInstant } from "../../state/instant";
-import { useShown } from "../../state/questions";
+import { useSelectedTime } from "../../state/selected-time";
+import { useAtTime } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { Panel } from "../../widgets/panel";
 import { TimeSeries } from "../../widgets/time-series";
-import { AnswerTable } from "./answer-table";
+import { ResultTable } from "./result-table";
 import { PROMQL_EXAMPLES } from "./examples";
 import styles from "./explore.module.css";
 import { promql } from "./languages";
 import { Notes } from "./notes";
-import { useQueryAddress } from "./query-address";
-import { QueryBench } from "./query-bench";
-import { Refusal } from "./refusal";
+import { useUrlQuery } from "./url-query";
+import { QueryEditor } from "./query-editor";
+import { QueryError } from "./query-error";
 import { distinguish, selector, seriesNames } from "./series-names";
 
 const WINDOW_SECONDS = 300;
 const SCRAPE_SECONDS = 15;
 
-/** More cannot be told apart. */
-const MOST_LINES = 50;
+/** More lines cannot be distinguished. */
+const MAX_LINES = 50;
 
-/** Metrics at the instant that the page shows, and before it. */
-export default function PromqlPage(props: { kinds: ReactNode }) {
+/** Runs PromQL queries at the selected time. */
+export default function PromqlPage(props: { kindPicker: ReactNode }) {
   const { details } = useSandbox();
   const [search, setSearch] = useSearchParams();
   const isTable = search.get("as") === "table";
   const language = useMemo(() => promql(details), [details]);
   const { data, error, refetch } = usePromql(isTable);
-  const remarks = useMemo(
+  const messages = useMemo(
     () =>
       error
         ? [{ text: error.message, isError: true }]
@@ -41,18 +41,18 @@ export default function PromqlPage(props: { kinds: ReactNode }) {
   );
   const count = data?.table?.series.length ?? data?.samples?.length ?? 0;
   return (
-    <QueryBench
-      kinds={props.kinds}
+    <QueryEditor
+      kindPicker={props.kindPicker}
       language={language}
       hint="sum by (job) (up)"
       examples={PROMQL_EXAMPLES}
-      remarks={remarks}
-      again={refetch}
+      messages={messages}
+      rerun={refetch}
     >
-      {error && <Refusal problem={error} />}
+      {error && <QueryError problem={error} />}
       {data && (
         <>
-          <Notes notes={data.notes} hasAnswer={count > 0} />
+          <Notes notes={data.notes} hasResult={count > 0} />
           <Panel
             title={count === 0 ? "No series at this time" : `${count.toLocaleString("en")} series`}
             side={
@@ -74,30 +74,30 @@ export default function PromqlPage(props: { kinds: ReactNode }) {
               />
             }
             flush
-            className={styles.answer}
+            className={styles.result}
           >
             {count > 0 && data.table && <Graph table={data.table} />}
             {count > 0 && data.samples && <SampleTable samples={data.samples} />}
           </Panel>
         </>
       )}
-    </QueryBench>
+    </QueryEditor>
   );
 }
 
-interface PromqlAnswer {
+interface PromqlResult {
   readonly table?: SeriesTable;
   readonly samples?: readonly Sample[];
   readonly notes: readonly string[];
 }
 
 function usePromql(isTable: boolean) {
-  const { query } = useQueryAddress();
+  const { query } = useUrlQuery();
   const clock = useClock();
-  const [at] = useInstant();
+  const [at] = useSelectedTime();
   const to = Math.min(at ?? Infinity, clock.virtualSeconds);
   const startMillis = Math.round(Date.parse(clock.date) - clock.virtualSeconds * 1000);
-  return useShown<PromqlAnswer>(
+  return useAtTime<PromqlResult>(
     ["explore", query, isTable],
     async (details) => {
       if (query === "") {
@@ -115,18 +115,18 @@ function usePromql(isTable: boolean) {
 
 function Graph(props: { table: SeriesTable }) {
   const { at, series } = props.table;
-  const [, setInstant] = useInstant();
+  const [, selectTime] = useSelectedTime();
   const to = at.at(-1) ?? 0;
   const lines = useMemo(() => {
-    const shown = series.slice(0, MOST_LINES);
+    const shown = series.slice(0, MAX_LINES);
     const names = seriesNames(shown.map(({ labels }) => labels));
     return shown.map(({ values }, i) => ({ name: names[i] ?? "", values }));
   }, [series]);
   return (
     <div className={styles.graph}>
-      {series.length > MOST_LINES && (
+      {series.length > MAX_LINES && (
         <p className="dim">
-          Showing the first {MOST_LINES} of {series.length} series. Aggregate them or switch to the
+          Showing the first {MAX_LINES} of {series.length} series. Aggregate them or switch to the
           table.
         </p>
       )}
@@ -137,7 +137,7 @@ function Graph(props: { table: SeriesTable }) {
           lines={lines}
           window={[to - WINDOW_SECONDS, to]}
           unit=""
-          onChoose={setInstant}
+          onChoose={selectTime}
         />
       </div>
     </div>
@@ -147,7 +147,7 @@ function Graph(props: { table: SeriesTable }) {
 function SampleTable(props: { samples: readonly Sample[] }) {
   const { samples } = props;
   const clock = useClock();
-  const [at] = useInstant();
+  const [at] = useSelectedTime();
   const { differing, common } = distinguish(samples.map(({ labels }) => labels));
   return (
     <>
@@ -159,7 +159,7 @@ function SampleTable(props: { samples: readonly Sample[] }) {
         )}
         <span className="dim">at {stopwatch(at ?? clock.virtualSeconds)}</span>
       </p>
-      <AnswerTable
+      <ResultTable
         label="Query result"
         columns={[...differing, "value"]}
         rows={samples.map(({ labels, value }) => [

@@ -6,7 +6,7 @@ const UP = [
   { __name__: "up", job: "etcd", instance: "etcd-1:2379" },
 ];
 
-it("names series by what tells them apart", () => {
+it("names series by their distinguishing labels", () => {
   expect(distinguish(UP)).toEqual({
     differing: ["instance"],
     common: { __name__: "up", job: "etcd" },
@@ -14,7 +14,7 @@ it("names series by what tells them apart", () => {
   expect(seriesNames(UP)).toEqual(["etcd-0:2379", "etcd-1:2379"]);
 });
 
-it("names a single series in full, so that it can be selected", () => {
+it("names a single series by its full selector", () => {
   expect(seriesNames(UP.slice(0, 1))).toEqual(['up{job="etcd", instance="etcd-0:2379"}']);
   expect(selector({})).toBe("{}");
 });

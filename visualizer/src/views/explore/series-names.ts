@@ -1,6 +1,6 @@
 type Labels = Readonly<Record<string, string>>;
 
-/** Which labels tell series apart, in the order of their names, and what all have in common. */
+/** Splits labels into those that differ between series, sorted by name, and the common ones. */
 export function distinguish(all: readonly Labels[]): { differing: string[]; common: Labels } {
   const names = [...new Set(all.flatMap((labels) => Object.keys(labels)))].sort();
   const isCommon = (name: string) =>
@@ -11,7 +11,7 @@ export function distinguish(all: readonly Labels[]): { differing: string[]; comm
   };
 }
 
-/** Labels as PromQL selects them: `up{job="etcd"}`. */
+/** Formats labels as a PromQL selector: `up{job="etcd"}`. */
 export function selector(labels: Labels): string {
   const { __name__: metric = "", ...others } = labels;
   const matchers = Object.entries(others).map(
@@ -20,7 +20,7 @@ export function selector(labels: Labels): string {
   return matchers.length === 0 ? metric || "{}" : `${metric}{${matchers.join(", ")}}`;
 }
 
-/** A short name for each series, by what tells it from the others. */
+/** A short name for each series, from its distinguishing labels. */
 export function seriesNames(all: readonly Labels[]): string[] {
   const { differing } = distinguish(all);
   return all.map((labels) =>

@@ -1,84 +1,84 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo } from "react";
-import { type Answer, ask } from "../../api/client";
+import { type ApiResponse, callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { useSandbox } from "../../state/sandbox";
 import { Panel } from "../../widgets/panel";
-import { AnswerTable, type Cell } from "./answer-table";
+import { ResultTable, type Cell } from "./result-table";
 import { SQL_EXAMPLES } from "./examples";
 import styles from "./explore.module.css";
 import { sqlOver, type Tables } from "./languages";
 import { Notes } from "./notes";
-import { useQueryAddress } from "./query-address";
-import { QueryBench } from "./query-bench";
-import { Refusal } from "./refusal";
+import { useUrlQuery } from "./url-query";
+import { QueryEditor } from "./query-editor";
+import { QueryError } from "./query-error";
 
-type Rows = Answer<"/api/sandboxes/{id}/sql", "post">;
+type Rows = ApiResponse<"/api/sandboxes/{id}/sql", "post">;
 
-/** What operators have on record, in SQL. */
-export default function SqlPage(props: { kinds: ReactNode }) {
-  const { query } = useQueryAddress();
+/** Runs SQL queries over the sandbox's tables. */
+export default function SqlPage(props: { kindPicker: ReactNode }) {
+  const { query } = useUrlQuery();
   const tables = useSql("SELECT table_name, column_name, data_type FROM duckdb_columns()").data;
   const language = useMemo(() => sqlOver(tables ? tablesOf(tables) : {}), [tables]);
   const { data, error, refetch, isFetching } = useSql(query);
-  const remarks = useMemo(() => (error ? [{ text: error.message, isError: true }] : []), [error]);
+  const messages = useMemo(() => (error ? [{ text: error.message, isError: true }] : []), [error]);
   return (
-    <QueryBench
-      kinds={props.kinds}
+    <QueryEditor
+      kindPicker={props.kindPicker}
       language={language}
       hint="SELECT ... FROM events"
       examples={SQL_EXAMPLES}
-      remarks={remarks}
-      again={refetch}
+      messages={messages}
+      rerun={refetch}
     >
-      {error && <Refusal problem={error} />}
+      {error && <QueryError problem={error} />}
       {data && (
         <>
-          <Notes notes={data.hints} hasAnswer={data.rows.length > 0} />
+          <Notes notes={data.hints} hasResult={data.rows.length > 0} />
           <Panel
             title={`${data.rows.length.toLocaleString("en")} ${data.rows.length === 1 ? "row" : "rows"}${data.cut ? " (truncated)" : ""}`}
             side={<span className="dim">{isFetching ? "Running…" : "Run again to refresh"}</span>}
             flush
-            className={styles.answer}
+            className={styles.result}
           >
-            <SqlRows answer={data} />
+            <SqlRows result={data} />
           </Panel>
         </>
       )}
-    </QueryBench>
+    </QueryEditor>
   );
 }
 
-/** Asked once: records grow all the time, and a table that changes cannot be read. */
+/** Does not poll, because a constantly changing result is unreadable. */
 function useSql(query: string) {
   const { id, details } = useSandbox();
   return useQuery<Rows, Problem>({
     queryKey: ["sql", id, query],
     queryFn: ({ signal }) =>
-      ask("/api/sandboxes/{id}/sql", { ...details, signal, body: { query } }, "post"),
+      callApi("/api/sandboxes/{id}/sql", { ...details, signal, body: { query } }, "post"),
     enabled: query !== "",
     placeholderData: keepPreviousData,
     refetchOnWindowFocus: false,
   });
 }
 
-function SqlRows(props: { answer: Rows }) {
-  const names = props.answer.columns.map((column) => column.name);
-  const rows = props.answer.rows as Cell[][];
-  return props.answer.vertical ? (
-    <AnswerTable
+function SqlRows(props: { result: Rows }) {
+  const names = props.result.columns.map((column) => column.name);
+  const rows = props.result.rows as Cell[][];
+  return props.result.vertical ? (
+    <ResultTable
       label="Query result"
       columns={["", ...rows.map((_, i) => String(i + 1))]}
       rows={names.map((name, i) => [name, ...rows.map((row) => row[i] ?? null)])}
     />
   ) : (
-    <AnswerTable label="Query result" columns={names} rows={rows} />
+    <ResultTable label="Query result" columns={names} rows={rows} />
   );
 }
 
-function tablesOf(answer: Rows): Tables {
+function tablesOf(result: Rows): Tables {
   const tables: Record<string, { name: string; type: string }[]> = {};
-  for (const [table, name, type] of answer.rows as [string, string, string][]) {
+  for (const [table, name, type] of result.rows as [string, string, string][]) {
     (tables[table] ??= []).push({ name, type });
   }
   return tables;

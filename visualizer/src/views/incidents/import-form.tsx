@@ -19,18 +19,18 @@ const EXAMPLE = `# Timeline, 2024-03-05
 - 14:36 UTC The on-call engineer is paged
 - 14:47 UTC etcd-1 is restarted`;
 
-/** Fields that appear once an error asks for them. A missing date hides a missing zone. */
-const QUESTIONS = [
-  { key: "zone", asked: /--(zone|date)/, label: "Time zone (--zone)", example: "Europe/Paris" },
-  { key: "date", asked: /--(zone|date)/, label: "Date (--date)", example: "2024-03-05" },
-  { key: "select", asked: /^select one of/, label: "Incident", example: "" },
+/** Fields that appear once an error mentions them. A missing date hides a missing zone. */
+const EXTRA_FIELDS = [
+  { key: "zone", trigger: /--(zone|date)/, label: "Time zone (--zone)", example: "Europe/Paris" },
+  { key: "date", trigger: /--(zone|date)/, label: "Date (--date)", example: "2024-03-05" },
+  { key: "select", trigger: /^select one of/, label: "Incident", example: "" },
 ] as const;
 
-type Answers = Partial<Record<"name" | (typeof QUESTIONS)[number]["key"], string>>;
+type FieldValues = Partial<Record<"name" | (typeof EXTRA_FIELDS)[number]["key"], string>>;
 
 export function ImportForm(props: { onImport: (id: string) => void }) {
   const [text, setText] = useState("");
-  const [answers, setAnswers] = useState<Answers>({});
+  const [values, setValues] = useState<FieldValues>({});
   const { uploads, setUploads, add, unreadable } = useUploads();
   const create = useImport();
   const submit = () => {
@@ -40,7 +40,7 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
         .map(({ name, base64 }) => ({ name, base64 }));
     const [metrics] = files(true);
     const body = {
-      ...Object.fromEntries(Object.entries(answers).filter(([, value]) => value.trim() !== "")),
+      ...Object.fromEntries(Object.entries(values).filter(([, value]) => value.trim() !== "")),
       timelines: [...(text.trim() === "" ? [] : [{ name: "pasted", text }]), ...files(false)],
       ...(metrics && { metrics }),
     };
@@ -49,24 +49,24 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
         props.onImport(id);
       },
       onError: (problem) => {
-        setAnswers((given) => ({ ...askedFor(problem), ...given }));
+        setValues((given) => ({ ...requiredFields(problem), ...given }));
       },
     });
   };
-  const field = (key: keyof Answers, label: string, placeholder: string) => (
+  const field = (key: keyof FieldValues, label: string, placeholder: string) => (
     <TextInput
       key={key}
       size="xs"
       label={label}
       placeholder={placeholder}
-      value={answers[key] ?? ""}
+      value={values[key] ?? ""}
       onChange={(event) => {
-        setAnswers({ ...answers, [key]: event.currentTarget.value });
+        setValues({ ...values, [key]: event.currentTarget.value });
       }}
     />
   );
   const hasSeveralDumps = uploads.filter(({ isMetrics }) => isMetrics).length > 1;
-  const complaint = hasSeveralDumps ? "An incident can have only one metrics dump." : unreadable;
+  const uploadError = hasSeveralDumps ? "An incident can have only one metrics dump." : unreadable;
   return (
     <form
       className={styles.stack}
@@ -119,10 +119,12 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
         </OpenFile>
       </div>
       {uploads.length > 0 && <Uploads uploads={uploads} onChange={setUploads} />}
-      <Failure problem={complaint === "" ? create.error : { message: complaint, problems: [] }} />
+      <Failure
+        problem={uploadError === "" ? create.error : { message: uploadError, problems: [] }}
+      />
       <div className={styles.row}>
         {field("name", "Name", "optional")}
-        {QUESTIONS.filter(({ key }) => key in answers).map(({ key, label, example }) =>
+        {EXTRA_FIELDS.filter(({ key }) => key in values).map(({ key, label, example }) =>
           field(key, label, example),
         )}
         <Button
@@ -138,11 +140,11 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
   );
 }
 
-function askedFor({ message, problems }: Problem): Answers {
-  const questions = QUESTIONS.filter(({ asked }) =>
-    [message, ...problems].some((line) => asked.test(line)),
+function requiredFields({ message, problems }: Problem): FieldValues {
+  const fields = EXTRA_FIELDS.filter(({ trigger }) =>
+    [message, ...problems].some((line) => trigger.test(line)),
   );
-  return Object.fromEntries(questions.map(({ key }) => [key, ""]));
+  return Object.fromEntries(fields.map(({ key }) => [key, ""]));
 }
 
 function Uploads(props: { uploads: readonly Upload[]; onChange: (all: Upload[]) => void }) {

@@ -1,9 +1,9 @@
 import { Button, Tabs } from "@mantine/core";
 import { Link } from "wouter";
 import { useStart } from "../../state/start";
-import { useEditing } from "../../state/written-scenario";
+import { useOpenInEditor } from "../../state/scenario-draft";
 import { TokenForm } from "../../widgets/token-form";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { EventTable } from "./event-table";
 import { Findings } from "./findings";
 import { type Incident, useExport, useIncident } from "./incidents";
@@ -17,13 +17,13 @@ export function IncidentPage({ id }: { id: string }) {
   const { data: incident, error, refetch } = useIncident(id);
   if (error) {
     return (
-      <Trouble problem={error} retry={refetch}>
+      <ErrorMessage problem={error} retry={refetch}>
         {error.status === 401 ? (
-          <TokenForm holder="server" />
+          <TokenForm scope="server" />
         ) : (
           <Link href="/incidents">All incidents</Link>
         )}
-      </Trouble>
+      </ErrorMessage>
     );
   }
   if (!incident) {
@@ -58,10 +58,10 @@ export function IncidentPage({ id }: { id: string }) {
 function Header({ incident }: { incident: Incident }) {
   const start = useStart();
   const report = useExport(incident);
-  const edit = useEditing();
+  const edit = useOpenInEditor();
   const hasDrill = incident.drill !== "";
-  const drill = (alone: boolean) => () => {
-    start.mutate({ scenario: incident.drill, seed: 1, drill: true, alone, selfPaced: alone });
+  const drill = (solo: boolean) => () => {
+    start.mutate({ scenario: incident.drill, seed: 1, drill: true, solo, selfPaced: solo });
   };
   return (
     <header className={styles.stack}>

@@ -4,14 +4,14 @@ import { Link, useSearchParams } from "wouter";
 import { date } from "../../base/time";
 import { Panel } from "../../widgets/panel";
 import { TokenForm } from "../../widgets/token-form";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { ImportForm } from "./import-form";
 import { IncidentPage } from "./incident-page";
 import { useDelete, useIncidents } from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure } from "./messages";
 
-const address = (id: string) => `/incidents?id=${encodeURIComponent(id)}`;
+const incidentUrl = (id: string) => `/incidents?id=${encodeURIComponent(id)}`;
 
 /** Real incidents: their import, and the page of each. */
 export default function IncidentsView() {
@@ -32,9 +32,9 @@ function Overview(props: { onImport: (id: string) => void }) {
   const { data, error, refetch } = useIncidents();
   if (error) {
     return (
-      <Trouble problem={error} retry={refetch}>
-        {error.status === 401 && <TokenForm holder="server" />}
-      </Trouble>
+      <ErrorMessage problem={error} retry={refetch}>
+        {error.status === 401 && <TokenForm scope="server" />}
+      </ErrorMessage>
     );
   }
   return (
@@ -63,7 +63,7 @@ function Overview(props: { onImport: (id: string) => void }) {
             <ul className={styles.list}>
               {data?.builtIn.map(({ id, summary }) => (
                 <li key={id}>
-                  <Link href={address(id)}>{summary}</Link>
+                  <Link href={incidentUrl(id)}>{summary}</Link>
                 </li>
               ))}
             </ul>
@@ -76,27 +76,27 @@ function Overview(props: { onImport: (id: string) => void }) {
 
 function Stored({ id, name, created }: { id: string; name: string; created: string }) {
   const remove = useDelete();
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   return (
     <li>
-      <Link href={address(id)}>{name}</Link>
+      <Link href={incidentUrl(id)}>{name}</Link>
       <span className="dim">{date(created)}</span>
       <Button
         size="compact-xs"
-        variant={isAsking ? "filled" : "subtle"}
-        aria-label={`${isAsking ? "Confirm deletion of" : "Delete"} ${name}`}
+        variant={isConfirming ? "filled" : "subtle"}
+        aria-label={`${isConfirming ? "Confirm deletion of" : "Delete"} ${name}`}
         loading={remove.isPending}
         onBlur={() => {
-          setAsking(false);
+          setConfirming(false);
         }}
         onClick={() => {
-          if (isAsking) {
+          if (isConfirming) {
             remove.mutate(id);
           }
-          setAsking(!isAsking);
+          setConfirming(!isConfirming);
         }}
       >
-        {isAsking ? "Confirm deletion" : "Delete"}
+        {isConfirming ? "Confirm deletion" : "Delete"}
       </Button>
       <Failure problem={remove.error} />
     </li>

@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { ask, type Order, type Schema, send } from "../../api/client";
+import { callApi, type ApiRequest, type Schema, send } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { saveFile } from "../../base/save-file";
 import { tokenFor } from "../../state/tokens";
@@ -7,7 +7,7 @@ import { tokenFor } from "../../state/tokens";
 export type Incident = Schema<"Incident">;
 export type IncidentEvent = Incident["events"][number];
 export type Curve = Schema<"IncidentCurve">;
-export type Decision = Order<"/api/incidents/{incident}/decisions">["decisions"][number];
+export type Decision = ApiRequest<"/api/incidents/{incident}/decisions">["decisions"][number];
 
 interface Statuses {
   fit: Schema<"IncidentFit">;
@@ -22,12 +22,12 @@ type Route<K extends Kind> = `/api/incidents/{incident}/${K}`;
 const LIST = ["incidents"];
 const POLL_MILLIS = 400;
 
-const about = (incident: string) => ({ path: { incident }, token: tokenFor("server") });
+const detailsFor = (incident: string) => ({ path: { incident }, token: tokenFor("server") });
 
 export function useIncidents() {
   return useQuery<Schema<"IncidentList">, Problem>({
     queryKey: LIST,
-    queryFn: ({ signal }) => ask("/api/incidents", { token: tokenFor("server"), signal }),
+    queryFn: ({ signal }) => callApi("/api/incidents", { token: tokenFor("server"), signal }),
     staleTime: 0,
   });
 }
@@ -35,14 +35,14 @@ export function useIncidents() {
 export function useIncident(id: string) {
   return useQuery<Incident, Problem>({
     queryKey: ["incident", id],
-    queryFn: ({ signal }) => ask("/api/incidents/{incident}", { ...about(id), signal }),
+    queryFn: ({ signal }) => callApi("/api/incidents/{incident}", { ...detailsFor(id), signal }),
   });
 }
 
 export function useImport() {
   const queries = useQueryClient();
-  return useMutation<Incident, Problem, Order<"/api/incidents">>({
-    mutationFn: (body) => ask("/api/incidents", { body, token: tokenFor("server") }, "post"),
+  return useMutation<Incident, Problem, ApiRequest<"/api/incidents">>({
+    mutationFn: (body) => callApi("/api/incidents", { body, token: tokenFor("server") }, "post"),
     onSuccess: (incident) => {
       queries.setQueryData(["incident", incident.id], incident);
     },
@@ -52,7 +52,7 @@ export function useImport() {
 export function useDelete() {
   const queries = useQueryClient();
   return useMutation<unknown, Problem, string>({
-    mutationFn: (id) => ask("/api/incidents/{incident}", about(id), "delete"),
+    mutationFn: (id) => callApi("/api/incidents/{incident}", detailsFor(id), "delete"),
     onSuccess: () => queries.invalidateQueries({ queryKey: LIST }),
   });
 }
@@ -63,7 +63,11 @@ export function useDecide(id: string) {
   return useMutation<Incident, Problem, Decision[]>({
     scope: { id: `incident ${id}` },
     mutationFn: (decisions) =>
-      ask("/api/incidents/{incident}/decisions", { ...about(id), body: { decisions } }, "post"),
+      callApi(
+        "/api/incidents/{incident}/decisions",
+        { ...detailsFor(id), body: { decisions } },
+        "post",
+      ),
     onSuccess: (incident) => {
       queries.setQueryData(["incident", id], incident);
     },
@@ -73,7 +77,7 @@ export function useDecide(id: string) {
 export function useExport({ id }: Incident) {
   return useMutation<unknown, Problem>({
     mutationFn: async () => {
-      const response = await send("/api/incidents/{incident}/report", about(id));
+      const response = await send("/api/incidents/{incident}/report", detailsFor(id));
       saveFile(`incident-${id}.html`, await response.blob());
     },
   });
@@ -87,7 +91,7 @@ export function useAnalysis<K extends Kind>({ id, revision }: Incident, kind: K)
   const request = async (method: string, body?: unknown) => {
     const response = await send(
       `/api/incidents/{incident}/${kind}`,
-      { ...about(id), body },
+      { ...detailsFor(id), body },
       method,
     );
     return (await response.json()) as Status;
@@ -97,12 +101,12 @@ export function useAnalysis<K extends Kind>({ id, revision }: Incident, kind: K)
     queryFn: () => request("get"),
     refetchInterval: ({ state }) => (state.data?.state === "running" ? POLL_MILLIS : false),
   });
-  const start = useMutation<Status, Problem, Order<Route<K>>>({
+  const start = useMutation<Status, Problem, ApiRequest<Route<K>>>({
     mutationFn: (body) => request("post", body),
     onSuccess: () => queries.invalidateQueries({ queryKey }),
   });
   const stop = useMutation<unknown, Problem>({
-    mutationFn: () => send(`/api/incidents/{incident}/${kind}`, about(id), "delete"),
+    mutationFn: () => send(`/api/incidents/{incident}/${kind}`, detailsFor(id), "delete"),
     onSuccess: () => queries.invalidateQueries({ queryKey }),
   });
   return {

@@ -7,7 +7,7 @@ import styles from "./incidents.module.css";
 import { AnalysisState, Warnings } from "./messages";
 import { runTime } from "./times";
 
-/** The simulated incident beside what was recorded. It starts once for each revision. */
+/** Compares the simulated incident with the recorded one. It starts once for each revision. */
 export function Replay({ incident }: { incident: Incident }) {
   const replay = useAnalysis(incident, "replay");
   const { status, start } = replay;

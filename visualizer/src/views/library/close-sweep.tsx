@@ -1,6 +1,6 @@
 import { Link } from "wouter";
 
-/** Leads back to the library without a sweep. */
+/** A link back to the scenario list. */
 export function CloseSweep() {
   return <Link href="/scenarios">Close</Link>;
 }

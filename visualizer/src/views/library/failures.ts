@@ -3,28 +3,25 @@ import { stopwatch } from "../../base/time";
 
 type Run = Schema<"Report">;
 
-/** A promise that a run did not keep. */
-export interface Broken {
-  readonly promise: string;
+/** An invariant or expectation that a run failed. */
+export interface Failure {
+  readonly property: string;
   readonly detail: string;
 }
 
-/**
- * What a run broke: the violation that stopped it, or else whatever it was expected to come to and
- * did not.
- */
-export function brokenBy(run: Run): Broken[] {
+/** The violation that stopped a run, or else its unmet expectations. */
+export function failuresOf(run: Run): Failure[] {
   const last = run.violations.at(-1);
   if (last?.at === run.virtualSeconds) {
     const [detail = ""] = last.detail.split("\n"); // evidence follows
-    return [{ promise: last.invariant, detail: `at ${stopwatch(last.at)}: ${detail}` }];
+    return [{ property: last.invariant, detail: `at ${stopwatch(last.at)}: ${detail}` }];
   }
   return run.expectations
     .filter((each) => !each.met && each.seeds === "every-seed")
-    .map(({ what, detail }) => ({ promise: what, detail }));
+    .map(({ what, detail }) => ({ property: what, detail }));
 }
 
-/** The runs of an answer with one in each line. */
+/** Parses runs from JSON Lines. */
 export function runsOf(lines: string): Run[] {
   return lines
     .split("\n")

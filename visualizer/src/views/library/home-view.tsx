@@ -1,9 +1,9 @@
 import { Link, Redirect, useSearchParams } from "wouter";
 import { plural } from "../../base/plural";
 import { useScenarios } from "../../state/scenarios";
-import { sweepAddress } from "../../state/sweep";
+import { sweepUrl } from "../../state/sweep";
 import { TokenForm } from "../../widgets/token-form";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import styles from "./home.module.css";
 import { ControlOverHttp, ReplayIncident, TrainOnCall, ValidateAlerts } from "./jobs";
 import { RunningSandboxes } from "./running-sandboxes";
@@ -15,13 +15,13 @@ export default function HomeView() {
   const sweep = search.get("sweep");
   if (sweep !== null) {
     // Links to sweeps from earlier releases point here.
-    return <Redirect to={sweepAddress(sweep, search.get("scenario") ?? undefined)} replace />;
+    return <Redirect to={sweepUrl(sweep, search.get("scenario") ?? undefined)} replace />;
   }
   if (error) {
     return (
-      <Trouble problem={error} retry={refetch}>
-        {error.status === 401 && <TokenForm holder="server" />}
-      </Trouble>
+      <ErrorMessage problem={error} retry={refetch}>
+        {error.status === 401 && <TokenForm scope="server" />}
+      </ErrorMessage>
     );
   }
   const scenarios = data?.scenarios ?? [];

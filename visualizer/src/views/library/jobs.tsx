@@ -4,19 +4,19 @@ import { Link } from "wouter";
 import type { Schema } from "../../api/client";
 import { plural } from "../../base/plural";
 import { duration } from "../../base/time";
-import { type Start, USUAL_SPEED, useStart } from "../../state/start";
+import { type StartOptions, DEFAULT_SPEED, useStart } from "../../state/start";
 import { tokenFor } from "../../state/tokens";
 import { CopyText } from "../../widgets/copy-text";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import styles from "./home.module.css";
-import { FIRST, shortName } from "./kinds";
+import { STARTER, shortName } from "./kinds";
 
 type Scenarios = readonly Schema<"Scenario">[];
 
 const SEED = 42;
 
 export function TrainOnCall(props: { scenarios: Scenarios }) {
-  const [scenario, setScenario] = useState(FIRST);
+  const [scenario, setScenario] = useState(STARTER);
   return (
     <Job
       title="Train on-call engineers"
@@ -25,7 +25,7 @@ export function TrainOnCall(props: { scenarios: Scenarios }) {
       <ScenarioPicker
         label="Drill"
         kind="drills"
-        // Its description would give the faults away.
+        // The scenario's description would reveal the faults.
         describe={({ nodes, durationSeconds, detectionExercise }) =>
           detectionExercise
             ? `Detection exercise: ${plural(nodes, "node")}, ${duration(durationSeconds)} of virtual time; the faults heal by themselves`
@@ -40,7 +40,7 @@ export function TrainOnCall(props: { scenarios: Scenarios }) {
           Take the course
         </Button>
         <StartButton start={{ scenario, drill: true }}>Host a drill</StartButton>
-        <StartButton start={{ scenario, drill: true, alone: true, speed: 1 }}>
+        <StartButton start={{ scenario, drill: true, solo: true, speed: 1 }}>
           Practice solo
         </StartButton>
         <a href="/operations">Operations handbook</a>
@@ -64,7 +64,7 @@ export function ValidateAlerts() {
         <Button component={Link} href="/rules" size="xs">
           Evaluate alert rules
         </Button>
-        <StartButton start={{ scenario: FIRST, view: "alerts" }}>Watch alerts fire</StartButton>
+        <StartButton start={{ scenario: STARTER, view: "alerts" }}>Watch alerts fire</StartButton>
       </div>
     </Job>
   );
@@ -100,7 +100,7 @@ export function ControlOverHttp() {
   const command = [
     `curl ${location.origin}/api/sandboxes`,
     ...(tokenFor("server") === undefined ? [] : ['-H "Authorization: Bearer $SKEW_TOKEN"']),
-    `-d '${JSON.stringify({ scenario: FIRST, seed: SEED, speed: USUAL_SPEED })}'`,
+    `-d '${JSON.stringify({ scenario: STARTER, seed: SEED, speed: DEFAULT_SPEED })}'`,
   ].join(" \\\n  ");
   return (
     <Job
@@ -115,7 +115,7 @@ export function ControlOverHttp() {
         <Button component="a" href="/docs" size="xs">
           API reference
         </Button>
-        <StartButton start={{ scenario: FIRST }}>Create sandbox</StartButton>
+        <StartButton start={{ scenario: STARTER }}>Create sandbox</StartButton>
         <a href="/openapi.json">OpenAPI spec</a>
       </div>
     </Job>
@@ -160,7 +160,11 @@ function ScenarioPicker(props: {
   );
 }
 
-function StartButton(props: { start: Omit<Start, "seed">; isPrimary?: boolean; children: string }) {
+function StartButton(props: {
+  start: Omit<StartOptions, "seed">;
+  isPrimary?: boolean;
+  children: string;
+}) {
   const start = useStart();
   return (
     <>
@@ -176,7 +180,7 @@ function StartButton(props: { start: Omit<Start, "seed">; isPrimary?: boolean; c
       </Button>
       {start.error && (
         <div className={styles.error}>
-          <Trouble problem={start.error} />
+          <ErrorMessage problem={start.error} />
         </div>
       )}
     </>

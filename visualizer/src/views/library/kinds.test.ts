@@ -16,22 +16,22 @@ const SCENARIOS = [
   scenario("truth-crisis", "drills", "clocks, a partition and a liar"),
 ];
 
-it("puts drills first and what does not ship last", () => {
+it("puts drills first and custom kinds last", () => {
   expect(groups(SCENARIOS, "").map((group) => group.kind)).toEqual(["drills", "faults", "mine"]);
 });
 
-it("finds what has every word, whatever its case", () => {
+it("matches all keywords, ignoring case", () => {
   const found = groups(SCENARIOS, "Partition clock").flatMap((group) => group.scenarios);
 
   expect(found.map((each) => each.name)).toEqual(["truth-crisis"]);
 });
 
-it("leaves out folders that tell nothing apart", () => {
-  const kin = ["split-brain", "drills/split-brain", "drills/slow-disk"].map((name) =>
+it("omits the directory if the name is unambiguous", () => {
+  const siblings = ["split-brain", "drills/split-brain", "drills/slow-disk"].map((name) =>
     scenario(name, "drills", ""),
   );
 
-  expect(kin.map((each) => shortName(each, kin))).toEqual([
+  expect(siblings.map((each) => shortName(each, siblings))).toEqual([
     "split-brain",
     "drills/split-brain",
     "slow-disk",

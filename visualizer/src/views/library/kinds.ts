@@ -2,8 +2,8 @@ import type { Schema } from "../../api/client";
 
 type Scenario = Schema<"Scenario">;
 
-/** The kinds that ship, in the order in which one wants them. */
-const KINDS: readonly (readonly [kind: string, title: string, what: string])[] = [
+/** The built-in kinds, in display order. */
+const KINDS: readonly (readonly [kind: string, title: string, summary: string])[] = [
   ["course", "Course", "recovery drills; start them from the Course page to hide the seed"],
   ["drills", "Drills", "diagnose and remediate hidden faults"],
   ["faults", "Faults", "a single fault and the guarantees that survive it"],
@@ -15,20 +15,17 @@ const KINDS: readonly (readonly [kind: string, title: string, what: string])[] =
   ["safe", "Safe counterparts", "the same scenarios with the safeguard enabled"],
 ];
 
-/** With this one everybody begins. */
-export const FIRST = "truth-crisis";
+/** The scenario for new users. */
+export const STARTER = "truth-crisis";
 
 export interface Group {
   readonly kind: string;
   readonly title: string;
-  readonly what: string;
+  readonly summary: string;
   readonly scenarios: readonly Scenario[];
 }
 
-/**
- * The scenarios that have every word of the search in what is known of them, by kind; kinds that do
- * not ship come last.
- */
+/** The scenarios that match all keywords, grouped by kind, with custom kinds last. */
 export function groups(scenarios: readonly Scenario[], search: string): Group[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   const found = scenarios.filter((scenario) => {
@@ -38,21 +35,21 @@ export function groups(scenarios: readonly Scenario[], search: string): Group[] 
   const known = KINDS.map(([kind]) => kind);
   const others = [...new Set(found.map((each) => each.kind))].filter((k) => !known.includes(k));
   return [...KINDS, ...others.map((kind) => [kind, kind, ""] as const)]
-    .map(([kind, title, what]) => ({
+    .map(([kind, title, summary]) => ({
       kind,
       title,
-      what,
+      summary,
       scenarios: found
         .filter((scenario) => scenario.kind === kind)
-        .sort((a, b) => Number(b.name === FIRST) - Number(a.name === FIRST)),
+        .sort((a, b) => Number(b.name === STARTER) - Number(a.name === STARTER)),
     }))
     .filter((group) => group.scenarios.length > 0);
 }
 
-/** What a scenario is called among those of its kind: without its folder where that is enough. */
-export function shortName(scenario: Scenario, kin: readonly Scenario[]): string {
-  const short = last(scenario);
-  return kin.filter((each) => last(each) === short).length > 1 ? scenario.name : short;
+/** A scenario's name without its directory, if that is unique among its siblings. */
+export function shortName(scenario: Scenario, siblings: readonly Scenario[]): string {
+  const short = baseName(scenario);
+  return siblings.filter((each) => baseName(each) === short).length > 1 ? scenario.name : short;
 }
 
-const last = ({ name }: Scenario) => name.slice(name.indexOf("/") + 1);
+const baseName = ({ name }: Scenario) => name.slice(name.indexOf("/") + 1);

@@ -4,14 +4,14 @@ import { DEFAULT_MONITORING } from "../../state/monitoring";
 import { useScenarios } from "../../state/scenarios";
 import { NEW_SWEEP } from "../../state/sweep";
 import { TokenForm } from "../../widgets/token-form";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import styles from "./library.module.css";
 import { RunningSandboxes } from "./running-sandboxes";
 import { ScenarioList } from "./scenario-list";
 import { SweepForm } from "./sweep-form";
 import { SweepResult } from "./sweep-result";
 
-/** Start something, or go on with something. */
+/** The scenario catalog and the existing sandboxes. */
 export default function LibraryView() {
   const { data, error, refetch } = useScenarios();
   const [search] = useSearchParams();
@@ -19,9 +19,9 @@ export default function LibraryView() {
   const [monitoring, setMonitoring] = useState(DEFAULT_MONITORING);
   if (error) {
     return (
-      <Trouble problem={error} retry={refetch}>
-        {error.status === 401 && <TokenForm holder="server" />}
-      </Trouble>
+      <ErrorMessage problem={error} retry={refetch}>
+        {error.status === 401 && <TokenForm scope="server" />}
+      </ErrorMessage>
     );
   }
   return (

@@ -2,11 +2,10 @@ import { TextInput } from "@mantine/core";
 import { type Ref, useId } from "react";
 import styles from "./library.module.css";
 
-/** A number, with what it is for beside it, or what is wrong with it. */
+/** A number input with help text or a validation error. */
 export function NumberField(props: {
   label: string;
   purpose?: string;
-  /** As it was typed. */
   value: string;
   problem: string | undefined;
   disabled?: boolean;

@@ -1,7 +1,7 @@
 import type { useReplay } from "../../state/start";
 import { OpenFile } from "../../widgets/open-file";
 
-/** Takes the file of a recording, to have its history again. */
+/** Uploads a recording and replays it. */
 export function OpenRecording(props: { replay: ReturnType<typeof useReplay> }) {
   const { replay } = props;
   return (

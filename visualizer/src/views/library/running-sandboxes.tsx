@@ -4,18 +4,18 @@ import { useState } from "react";
 import { useSandboxes } from "../../state/sandboxes";
 import { useReplay } from "../../state/start";
 import { Panel } from "../../widgets/panel";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import styles from "./library.module.css";
 import { OpenRecording } from "./open-recording";
 import { SandboxLine } from "./sandbox-line";
 
-/** Each is asked for by itself, and there may be hundreds. */
-const SHOWN = 5;
+/** Each sandbox is polled separately, and there may be hundreds. */
+const PAGE_SIZE = 5;
 
-/** Sandboxes to go on with, the newest first. */
+/** The existing sandboxes, newest first. */
 export function RunningSandboxes() {
   const sandboxes = useSandboxes();
-  const [shown, setShown] = useState(SHOWN);
+  const [shown, setShown] = useState(PAGE_SIZE);
   const [nowMillis, setNowMillis] = useState(() => performance.now());
   useInterval(
     () => {
@@ -27,7 +27,7 @@ export function RunningSandboxes() {
   const replay = useReplay();
   return (
     <Panel title="Sandboxes" id="running" flush side={<OpenRecording replay={replay} />}>
-      {replay.error && <Trouble problem={replay.error} />}
+      {replay.error && <ErrorMessage problem={replay.error} />}
       {sandboxes?.length === 0 && (
         <p className={styles.none}>No sandboxes yet. Start a scenario to create one.</p>
       )}
@@ -42,7 +42,7 @@ export function RunningSandboxes() {
           variant="subtle"
           fullWidth
           onClick={() => {
-            setShown(shown + SHOWN);
+            setShown(shown + PAGE_SIZE);
           }}
         >
           Show more ({sandboxes.length - shown} older)

@@ -2,25 +2,25 @@ import { ActionIcon, Button, Menu } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Link } from "wouter";
-import { type Answer, ask, send } from "../../api/client";
+import { type ApiResponse, callApi, send } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { saveFile } from "../../base/save-file";
-import type { Reading } from "../../state/clock";
+import type { ClockReading } from "../../state/clock";
 import { useCopy } from "../../state/copy";
-import { useReading } from "../../state/sandbox";
+import { useClockReading } from "../../state/sandbox";
 import { invitation, tokenFor, tokenOfSandbox } from "../../state/tokens";
 import styles from "./library.module.css";
-import { age, silenceWords, stateWords } from "./sandbox-state";
+import { age, errorText, stateText } from "./sandbox-state";
 
-const LOOK_AGAIN_MILLIS = 5000;
+const POLL_MILLIS = 5000;
 
-type Sandbox = Answer<"/api/sandboxes">["sandboxes"][number];
+type Sandbox = ApiResponse<"/api/sandboxes">["sandboxes"][number];
 
-/** A sandbox to go on with, and what else can be done with it. */
+/** A link to a sandbox, with its state and a menu of actions. */
 export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
   const { id, scenario, drill, created, unreadable } = props.sandbox;
-  const { data, error } = useReading(id, LOOK_AGAIN_MILLIS);
-  const [isLeaving, setIsLeaving] = useState(false);
+  const { data, error } = useClockReading(id, POLL_MILLIS);
+  const [isDeleting, setIsDeleting] = useState(false);
   const download = useDownload(id);
   const isTrainer = data?.seed !== undefined;
   const name = data?.scenario ?? scenario ?? "Drill";
@@ -29,7 +29,7 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
       className={styles.sandbox}
       onKeyDown={(event) => {
         if (event.key === "Escape") {
-          setIsLeaving(false);
+          setIsDeleting(false);
         }
       }}
     >
@@ -70,7 +70,7 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
               <Menu.Item
                 className={styles.danger}
                 onClick={() => {
-                  setIsLeaving(true);
+                  setIsDeleting(true);
                 }}
               >
                 Delete…
@@ -79,15 +79,15 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
           )}
         </Menu.Dropdown>
       </Menu>
-      {unreadable !== undefined && <Complaint>{unreadable}</Complaint>}
+      {unreadable !== undefined && <ErrorText>{unreadable}</ErrorText>}
       {download.isPending && <p className={styles.note}>Preparing the recording…</p>}
-      {download.error && <Complaint>{download.error.message}</Complaint>}
-      {isLeaving && (
-        <Farewell
+      {download.error && <ErrorText>{download.error.message}</ErrorText>}
+      {isDeleting && (
+        <ConfirmDelete
           id={id}
           name={name}
-          keep={() => {
-            setIsLeaving(false);
+          onCancel={() => {
+            setIsDeleting(false);
           }}
         />
       )}
@@ -96,13 +96,13 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
 }
 
 function State(props: {
-  reading: Reading | undefined;
+  reading: ClockReading | undefined;
   problem: Problem | null;
   nowMillis: number;
 }) {
   const { reading, problem, nowMillis } = props;
   if (problem) {
-    return <span title={problem.message}>{silenceWords(problem)}</span>;
+    return <span title={problem.message}>{errorText(problem)}</span>;
   }
   if (!reading) {
     return (
@@ -111,7 +111,7 @@ function State(props: {
       </span>
     );
   }
-  return <span>{stateWords(reading, nowMillis)}</span>;
+  return <span>{stateText(reading, nowMillis)}</span>;
 }
 
 function CopyItems(props: { id: string }) {
@@ -134,19 +134,18 @@ function CopyItem(props: { text: string; children: string }) {
   );
 }
 
-/** Asks before a sandbox is gone for good. */
-function Farewell(props: { id: string; name: string; keep: () => void }) {
-  const { id, name, keep } = props;
+function ConfirmDelete(props: { id: string; name: string; onCancel: () => void }) {
+  const { id, name, onCancel } = props;
   const queries = useQueryClient();
   const removal = useMutation<unknown, Problem>({
     mutationFn: () =>
-      ask("/api/sandboxes/{id}", { path: { id }, token: tokenOfSandbox(id) }, "delete"),
+      callApi("/api/sandboxes/{id}", { path: { id }, token: tokenOfSandbox(id) }, "delete"),
     onSuccess: () => queries.invalidateQueries({ queryKey: ["sandboxes"] }),
   });
   return (
-    <div role="alert" className={styles.question}>
+    <div role="alert" className={styles.confirm}>
       <p>Delete {name} for all users? It can only be restored from a recording.</p>
-      {removal.error && <Complaint>{removal.error.message}</Complaint>}
+      {removal.error && <ErrorText>{removal.error.message}</ErrorText>}
       <Button
         size="compact-xs"
         variant="default"
@@ -158,22 +157,22 @@ function Farewell(props: { id: string; name: string; keep: () => void }) {
       >
         Delete
       </Button>
-      <Button size="compact-xs" variant="default" onClick={keep}>
+      <Button size="compact-xs" variant="default" onClick={onCancel}>
         Cancel
       </Button>
     </div>
   );
 }
 
-function Complaint(props: { children: ReactNode }) {
+function ErrorText(props: { children: ReactNode }) {
   return (
-    <p role="alert" className={styles.complaint}>
+    <p role="alert" className={styles.errorText}>
       {props.children}
     </p>
   );
 }
 
-/** Lives through the sandbox once more on the server, and saves what comes of that. */
+/** Downloads a recording, which the server creates by replaying the sandbox. */
 function useDownload(id: string) {
   return useMutation<unknown, Problem>({
     mutationFn: async () => {

@@ -1,9 +1,8 @@
 import type { Problem } from "../../api/problem";
 import { duration, speed, stopwatch } from "../../base/time";
-import { type Reading, virtualTime } from "../../state/clock";
+import { type ClockReading, virtualTime } from "../../state/clock";
 
-/** Where a sandbox stands, in few words. */
-export function stateWords(reading: Reading, nowMillis: number): string {
+export function stateText(reading: ClockReading, nowMillis: number): string {
   const time = stopwatch(virtualTime(reading, nowMillis), 0);
   switch (reading.state) {
     case "running":
@@ -17,8 +16,7 @@ export function stateWords(reading: Reading, nowMillis: number): string {
   }
 }
 
-/** Why nothing is known of it. */
-export function silenceWords({ status }: Problem): string {
+export function errorText({ status }: Problem): string {
   switch (status) {
     case 0:
       return "server unreachable";
@@ -35,7 +33,7 @@ export function silenceWords({ status }: Problem): string {
   }
 }
 
-/** How long ago something was made, in its largest unit. */
+/** Formats an age in its largest unit. */
 export function age(created: string, nowMillis: number): string {
   const seconds = (performance.timeOrigin + nowMillis - Date.parse(created)) / 1000;
   return seconds < 60 ? "created just now" : `created ${duration(seconds).split(" ")[0] ?? ""} ago`;

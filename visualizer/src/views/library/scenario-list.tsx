@@ -6,19 +6,19 @@ import { plural } from "../../base/plural";
 import { duration } from "../../base/time";
 import { useKeys } from "../../state/keys";
 import type { Monitoring } from "../../state/monitoring";
-import { USUAL_SPEED, useStart } from "../../state/start";
-import { NEW_SWEEP, sweepAddress } from "../../state/sweep";
+import { DEFAULT_SPEED, useStart } from "../../state/start";
+import { NEW_SWEEP, sweepUrl } from "../../state/sweep";
 import { Empty } from "../../widgets/empty";
 import { MonitoringFiles } from "../../widgets/monitoring-files";
-import { Trouble } from "../../widgets/trouble";
-import { FIRST, groups, shortName } from "./kinds";
+import { ErrorMessage } from "../../widgets/error-message";
+import { STARTER, groups, shortName } from "./kinds";
 import styles from "./library.module.css";
-import { wrongSeed, wrongSpeed } from "./numbers";
+import { seedError, speedError } from "./numbers";
 import { type Settings, StartSettings } from "./start-settings";
 
 type Scenario = Schema<"Scenario">;
 
-/** Every scenario, each a click away from running. */
+/** All scenarios, each with a start button. */
 export function ScenarioList(props: {
   scenarios: readonly Scenario[];
   monitoring: Monitoring;
@@ -27,22 +27,22 @@ export function ScenarioList(props: {
   const [search, setSearch] = useState("");
   const [settings, setSettings] = useState<Settings>({
     seed: "42",
-    speed: String(USUAL_SPEED),
+    speed: String(DEFAULT_SPEED),
     drill: false,
   });
   const seedField = useRef<HTMLInputElement>(null);
   const speedField = useRef<HTMLInputElement>(null);
   const start = useStart();
   const field = useRef<HTMLInputElement>(null);
-  useKeys("Scenarios", [{ key: "/", does: "Search", run: () => field.current?.focus() }]);
-  const begin = (scenario: string) => {
+  useKeys("Scenarios", [{ key: "/", label: "Search", run: () => field.current?.focus() }]);
+  const startScenario = (scenario: string) => {
     const { drill } = settings;
-    if (wrongSeed(settings.seed)) {
+    if (seedError(settings.seed)) {
       seedField.current?.focus();
-    } else if (!drill && wrongSpeed(settings.speed)) {
+    } else if (!drill && speedError(settings.speed)) {
       speedField.current?.focus();
     } else {
-      const speed = drill ? USUAL_SPEED : Number(settings.speed);
+      const speed = drill ? DEFAULT_SPEED : Number(settings.speed);
       start.mutate({
         scenario,
         seed: Number(settings.seed),
@@ -69,7 +69,7 @@ export function ScenarioList(props: {
             setSearch(event.currentTarget.value);
           }}
         />
-        <Button component={Link} href={sweepAddress(NEW_SWEEP)} variant="default" size="sm">
+        <Button component={Link} href={sweepUrl(NEW_SWEEP)} variant="default" size="sm">
           Seed sweep
         </Button>
         <StartSettings
@@ -82,12 +82,12 @@ export function ScenarioList(props: {
           value={props.monitoring}
           onChange={(chosen) => {
             props.onMonitoring(chosen);
-            start.reset(); // it may have been refused for the others
+            start.reset(); // the error may refer to the previous files
           }}
         />
         {start.error && (
-          <div className={styles.refusal}>
-            <Trouble problem={start.error} />
+          <div className={styles.startError}>
+            <ErrorMessage problem={start.error} />
           </div>
         )}
       </div>
@@ -99,7 +99,7 @@ export function ScenarioList(props: {
       {found.map((group) => (
         <section key={group.kind} className={styles.group}>
           <h2>
-            {group.title} <span className={styles.what}>{group.what}</span>
+            {group.title} <span className={styles.what}>{group.summary}</span>
           </h2>
           <ul>
             {group.scenarios.map((scenario) => (
@@ -109,7 +109,7 @@ export function ScenarioList(props: {
                 name={shortName(scenario, group.scenarios)}
                 isStarting={start.isPending && start.variables.scenario === scenario.name}
                 start={() => {
-                  begin(scenario.name);
+                  startScenario(scenario.name);
                 }}
               />
             ))}
@@ -136,14 +136,14 @@ function Line(props: { scenario: Scenario; name: string; isStarting: boolean; st
           {scenario.description}{" "}
           <Link href={`/editor?from=${encodeURIComponent(scenario.name)}`}>Edit a copy</Link>
           {" · "}
-          <Link href={sweepAddress(NEW_SWEEP, scenario.name)}>Run a sweep</Link>
+          <Link href={sweepUrl(NEW_SWEEP, scenario.name)}>Run a sweep</Link>
         </p>
       </details>
       <span className={styles.size}>{plural(scenario.nodes, "node")}</span>
       <span className={styles.size}>{duration(scenario.durationSeconds)}</span>
       <Button
         size="compact-xs"
-        variant={scenario.name === FIRST ? "filled" : "light"}
+        variant={scenario.name === STARTER ? "filled" : "light"}
         aria-label={`Start ${scenario.name}`}
         loading={props.isStarting}
         disabled={scenario.problem !== undefined}

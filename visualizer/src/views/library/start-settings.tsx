@@ -2,16 +2,16 @@ import { Checkbox } from "@mantine/core";
 import { type RefObject, useId } from "react";
 import styles from "./library.module.css";
 import { NumberField } from "./number-field";
-import { wrongSeed, wrongSpeed } from "./numbers";
+import { seedError, speedError } from "./numbers";
 
-/** How scenarios are started; numbers as they were typed. */
+/** The start options, with numbers as raw input. */
 export interface Settings {
   readonly seed: string;
   readonly speed: string;
   readonly drill: boolean;
 }
 
-/** What every start below it has in common. */
+/** The options that apply to every scenario in the list. */
 export function StartSettings(props: {
   settings: Settings;
   seedField: RefObject<HTMLInputElement | null>;
@@ -27,7 +27,7 @@ export function StartSettings(props: {
         label="Seed"
         purpose="the same seed reproduces a run"
         value={settings.seed}
-        problem={wrongSeed(settings.seed)}
+        problem={seedError(settings.seed)}
         onChange={(seed) => {
           onChange({ ...settings, seed });
         }}
@@ -37,7 +37,7 @@ export function StartSettings(props: {
         label="Speed"
         purpose={settings.drill ? "drills start paused" : "virtual seconds per second"}
         value={settings.speed}
-        problem={settings.drill ? undefined : wrongSpeed(settings.speed)}
+        problem={settings.drill ? undefined : speedError(settings.speed)}
         disabled={settings.drill}
         onChange={(speed) => {
           onChange({ ...settings, speed });

@@ -4,25 +4,25 @@ import type { Schema } from "../../api/client";
 import { type Monitoring, requestFields } from "../../state/monitoring";
 import { useSweep } from "../../state/sweep";
 import { Panel } from "../../widgets/panel";
-import { Trouble } from "../../widgets/trouble";
-import { FIRST } from "./kinds";
+import { ErrorMessage } from "../../widgets/error-message";
+import { STARTER } from "./kinds";
 import styles from "./library.module.css";
 import { NumberField } from "./number-field";
-import { wrongLastSeed, wrongSeed } from "./numbers";
+import { lastSeedError, seedError } from "./numbers";
 import { CloseSweep } from "./close-sweep";
 
-/** Asks which seeds of which scenario to run. */
+/** Selects the scenario and seeds of a sweep. */
 export function SweepForm(props: {
   scenarios: readonly Schema<"Scenario">[];
   scenario: string | undefined;
   monitoring: Monitoring;
 }) {
-  const [scenario, setScenario] = useState(props.scenario ?? FIRST);
+  const [scenario, setScenario] = useState(props.scenario ?? STARTER);
   const [first, setFirst] = useState("1");
   const [last, setLast] = useState("20");
   const sweep = useSweep();
-  const wrongFirst = wrongSeed(first);
-  const wrongLast = wrongLastSeed(first, last);
+  const firstError = seedError(first);
+  const lastError = lastSeedError(first, last);
   return (
     <Panel title="Seed sweep" side={<CloseSweep />} className={styles.above}>
       <p className={styles.lead}>
@@ -50,18 +50,18 @@ export function SweepForm(props: {
             setScenario(event.currentTarget.value);
           }}
         />
-        <NumberField label="First seed" value={first} problem={wrongFirst} onChange={setFirst} />
-        <NumberField label="Last seed" value={last} problem={wrongLast} onChange={setLast} />
+        <NumberField label="First seed" value={first} problem={firstError} onChange={setFirst} />
+        <NumberField label="Last seed" value={last} problem={lastError} onChange={setLast} />
         <Button
           size="xs"
           type="submit"
           loading={sweep.isPending}
-          disabled={wrongFirst !== undefined || wrongLast !== undefined}
+          disabled={firstError !== undefined || lastError !== undefined}
         >
           Run sweep
         </Button>
       </form>
-      {sweep.error && <Trouble problem={sweep.error} />}
+      {sweep.error && <ErrorMessage problem={sweep.error} />}
     </Panel>
   );
 }

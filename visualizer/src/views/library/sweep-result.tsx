@@ -1,41 +1,41 @@
 import { Button, Progress } from "@mantine/core";
 import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
-import { type Answer, type Schema, send } from "../../api/client";
+import { type ApiResponse, type Schema, send } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { plural } from "../../base/plural";
 import { monitoringOf } from "../../state/monitoring";
 import { useStart } from "../../state/start";
-import { NEW_SWEEP, sweepAddress } from "../../state/sweep";
+import { NEW_SWEEP, sweepUrl } from "../../state/sweep";
 import { tokenFor } from "../../state/tokens";
-import { useWork } from "../../state/work";
+import { useJob } from "../../state/job";
 import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { CloseSweep } from "./close-sweep";
-import { brokenBy, runsOf } from "./failures";
+import { failuresOf, runsOf } from "./failures";
 import styles from "./library.module.css";
-import { count, verdict } from "./verdict";
+import { seedCount, verdict } from "./verdict";
 
 const ROUTE = "/api/sweeps/{sweep}";
 
-type Sweep = Answer<typeof ROUTE>;
+type Sweep = ApiResponse<typeof ROUTE>;
 
-/** How far a sweep is, and which seeds broke what. */
+/** A sweep's progress and failing seeds. */
 export function SweepResult(props: { id: string }) {
-  const { data, error, stop, isStopping } = useWork("sweep", props.id);
+  const { data, error, stop, isStopping } = useJob("sweep", props.id);
   return (
     <Panel
-      title={data ? `${count(data.seeds)} of ${data.scenario}` : "Seed sweep"}
+      title={data ? `${seedCount(data.seeds)} of ${data.scenario}` : "Seed sweep"}
       side={<CloseSweep />}
       className={styles.above}
     >
       {error && !data && (
-        <Trouble problem={error}>
+        <ErrorMessage problem={error}>
           {error.status === 404 && <p>Sweeps are retained for 90 days.</p>}
-          <Link href={sweepAddress(NEW_SWEEP)}>New sweep</Link>
-        </Trouble>
+          <Link href={sweepUrl(NEW_SWEEP)}>New sweep</Link>
+        </ErrorMessage>
       )}
       {data && !data.over && (
         <div className={styles.progress}>
@@ -61,7 +61,7 @@ export function SweepResult(props: { id: string }) {
   );
 }
 
-/** The lowest seeds that failed, each a click away from being had again. */
+/** The lowest failing seeds, each with a button to reproduce it. */
 function Failures(props: { sweep: Sweep }) {
   const { id, failed, firstFailingSeed } = props.sweep;
   const details = { path: { sweep: id }, token: tokenFor("server") };
@@ -75,7 +75,7 @@ function Failures(props: { sweep: Sweep }) {
     staleTime: Infinity,
   });
   const start = useStart();
-  const again = useMutation<unknown, Problem, Schema<"Report">>({
+  const reproduce = useMutation<unknown, Problem, Schema<"Report">>({
     mutationFn: async ({ seed, virtualSeconds: until }) => {
       const scenario = await (await send(`${ROUTE}/scenario`, details)).text();
       await start.mutateAsync({
@@ -89,15 +89,15 @@ function Failures(props: { sweep: Sweep }) {
   });
   return (
     <>
-      {again.error && <Trouble problem={again.error} />}
+      {reproduce.error && <ErrorMessage problem={reproduce.error} />}
       <ul className={styles.failures}>
         {runs.map((run) => (
           <li key={run.seed}>
             <span>seed {run.seed}</span>
             <ul>
-              {brokenBy(run).map(({ promise, detail }) => (
-                <li key={promise}>
-                  <b>{promise}</b> <span className="dim">{detail}</span>
+              {failuresOf(run).map(({ property, detail }) => (
+                <li key={property}>
+                  <b>{property}</b> <span className="dim">{detail}</span>
                 </li>
               ))}
             </ul>
@@ -106,9 +106,9 @@ function Failures(props: { sweep: Sweep }) {
               variant={run.seed === firstFailingSeed ? "filled" : "light"}
               aria-label={`Reproduce seed ${run.seed}`}
               title="Reproduce this run in a sandbox and jump to its end"
-              loading={again.isPending && again.variables.seed === run.seed}
+              loading={reproduce.isPending && reproduce.variables.seed === run.seed}
               onClick={() => {
-                again.mutate(run);
+                reproduce.mutate(run);
               }}
             >
               Reproduce

@@ -1,20 +1,23 @@
-import type { Answer } from "../../api/client";
+import type { ApiResponse } from "../../api/client";
 import { plural } from "../../base/plural";
 
-type Sweep = Pick<Answer<"/api/sweeps/{sweep}">, "seeds" | "done" | "failed" | "over">;
+type Sweep = Pick<ApiResponse<"/api/sweeps/{sweep}">, "seeds" | "done" | "failed" | "over">;
 
-/** Seeds, as one says it. */
-export const count = (seeds: number) => plural(seeds, "seed");
+export const seedCount = (seeds: number) => plural(seeds, "seed");
 
-/** What a sweep says so far. */
+/** Summarizes a sweep so far. */
 export function verdict({ seeds, done, failed, over }: Sweep): string {
-  const kept = done - failed;
-  const what =
+  const passed = done - failed;
+  const summary =
     failed === 0
-      ? `${count(done)} passed`
-      : `${count(failed)} failed, ${kept === 0 ? "none" : count(kept)} passed`;
+      ? `${seedCount(done)} passed`
+      : `${seedCount(failed)} failed, ${passed === 0 ? "none" : seedCount(passed)} passed`;
   if (!over) {
-    return done === 0 ? "Running the first seeds…" : `${what}; ${count(seeds - done)} remaining.`;
+    return done === 0
+      ? "Running the first seeds…"
+      : `${summary}; ${seedCount(seeds - done)} remaining.`;
   }
-  return done < seeds ? `${what}; stopped with ${count(seeds - done)} remaining.` : `${what}.`;
+  return done < seeds
+    ? `${summary}; stopped with ${seedCount(seeds - done)} remaining.`
+    : `${summary}.`;
 }

@@ -1,6 +1,6 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
-import { type Answer, ask } from "../../api/client";
+import { type ApiResponse, callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { plural } from "../../base/plural";
 import { type MonitoringFields, requestFields } from "../../state/monitoring";
@@ -14,7 +14,7 @@ import styles from "./rules.module.css";
 
 const TYPING_PAUSE_MILLIS = 600;
 
-type Check = Answer<"/api/rules/check", "post">;
+type Check = ApiResponse<"/api/rules/check", "post">;
 
 /** Which of the rules in the editor can be tested, before any run. */
 export function Coverage(props: { draft: Draft; change: (change: Partial<Draft>) => void }) {
@@ -26,7 +26,7 @@ export function Coverage(props: { draft: Draft; change: (change: Partial<Draft>)
   const { data, error } = useQuery<Check, Problem>({
     queryKey: ["rule check", body],
     queryFn: ({ signal }) =>
-      ask("/api/rules/check", { body, signal, token: tokenFor("server") }, "post"),
+      callApi("/api/rules/check", { body, signal, token: tokenFor("server") }, "post"),
     enabled: body.rules !== undefined,
     staleTime: Infinity,
     gcTime: 0,

@@ -2,7 +2,7 @@ import { useState } from "react";
 import type { Schema } from "../../api/client";
 import { filesOf, type Monitoring, monitoringOf, type NamedFile } from "../../state/monitoring";
 
-/** What somebody wants to have judged, or searched around. */
+/** The form state of an evaluation or a search. */
 export interface Draft extends Monitoring {
   /** Another version to compare with; empty for none. */
   readonly against: readonly NamedFile[];
@@ -25,7 +25,7 @@ const KEY = "skew rules";
 /** Every seed runs all automatic faults, but only one fault of a scenario. */
 export const defaultSeeds = (scenario: string) => (scenario === "" ? 4 : 20);
 
-const BEGINNING: Omit<Draft, "rules"> = {
+const DEFAULTS: Omit<Draft, "rules"> = {
   routing: "",
   profile: "",
   against: [],
@@ -40,17 +40,16 @@ const BEGINNING: Omit<Draft, "rules"> = {
   searchSeed: 1,
 };
 
-/** What an order of the server says of it. */
-export function draftOf(order: Schema<"TuningOrder"> | Schema<"SearchOrder">): Partial<Draft> {
-  const { scenario = "" } = order;
+export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">): Partial<Draft> {
+  const { scenario = "" } = request;
   const common = {
     scenario: typeof scenario === "string" ? scenario : JSON.stringify(scenario, null, 2),
-    ...monitoringOf(order),
+    ...monitoringOf(request),
   };
-  if ("runs" in order || "promises" in order) {
-    return { ...common, runs: order.runs ?? BEGINNING.runs, searchSeed: order.seed ?? 1 };
+  if ("runs" in request || "promises" in request) {
+    return { ...common, runs: request.runs ?? DEFAULTS.runs, searchSeed: request.seed ?? 1 };
   }
-  const tuning = order as Schema<"TuningOrder">;
+  const tuning = request as Schema<"TuningOrder">;
   const { firstSeed = 1, baseline = "", require = "" } = tuning;
   return {
     ...common,
@@ -70,27 +69,25 @@ export function draftOf(order: Schema<"TuningOrder"> | Schema<"SearchOrder">): P
 }
 
 /**
- * What is in the form: that of the link that was opened, until somebody changes it. What was written
- * last is still there tomorrow.
+ * The form state: the opened job's request until the user edits it. Edits persist in the browser.
  *
- * @param id of what the link shows, null for none
- * @param asked what was asked for then, once that is known
- * @param usual rules to begin with
+ * @param id the opened job, or null
+ * @param requested that job's request, once loaded
  */
 export function useDraft(
   id: string | null,
-  asked: Partial<Draft> | undefined,
-  usual: readonly NamedFile[],
+  requested: Partial<Draft> | undefined,
+  defaultRules: readonly NamedFile[],
 ) {
-  const [own, setOwn] = useState(read);
+  const [edited, setEdited] = useState(read);
   const [changedFor, setChangedFor] = useState<string | null>();
-  const isOwn = changedFor === id || asked === undefined;
-  const draft: Draft = { rules: usual, ...own, ...(isOwn ? {} : asked) };
+  const isEdited = changedFor === id || requested === undefined;
+  const draft: Draft = { rules: defaultRules, ...edited, ...(isEdited ? {} : requested) };
   return {
     draft,
     change: (change: Partial<Draft>) => {
       const next = { ...draft, ...change };
-      setOwn(next);
+      setEdited(next);
       setChangedFor(id);
       save(next);
     },
@@ -111,16 +108,16 @@ type Saved = Partial<
   Omit<Draft, "rules" | "against"> & Record<"rules" | "against", Schema<"Rules">>
 >;
 
-function read(): typeof BEGINNING & Partial<Draft> {
+function read(): typeof DEFAULTS & Partial<Draft> {
   try {
     const { rules, against, ...rest } = JSON.parse(localStorage.getItem(KEY) ?? "{}") as Saved;
     return {
-      ...BEGINNING,
+      ...DEFAULTS,
       ...rest,
       against: filesOf(against),
       ...(rules !== undefined && { rules: filesOf(rules) }),
     };
   } catch {
-    return BEGINNING;
+    return DEFAULTS;
   }
 }

@@ -1,6 +1,6 @@
 import styles from "./rules.module.css";
 
-/** A figure, and between what it may lie. */
+/** A value with its confidence interval. */
 export function Estimated(props: { estimate: readonly [string, string]; unit?: string }) {
   const [value, range] = props.estimate;
   return (

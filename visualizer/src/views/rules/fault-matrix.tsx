@@ -1,10 +1,10 @@
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
-import { Why } from "../../widgets/why";
+import { InfoPopover } from "../../widgets/info-popover";
 import styles from "./rules.module.css";
-import { Wide } from "./wide";
-import { delay } from "./words";
+import { ScrollRegion } from "./scroll-region";
+import { delay } from "./format";
 
 type Row = Schema<"MatrixRow">;
 
@@ -27,14 +27,14 @@ export function FaultMatrix(props: { report: Schema<"TuningReport"> }) {
       title="Faults and alerts"
       flush
       side={
-        <Why about="Faults and alerts">
+        <InfoPopover about="Faults and alerts">
           A cell shows the median time from the fault until the alert fires, in minutes and seconds.
           An alert pages if it has severity page or critical and is delivered. Alerts that detected
           no fault have no column.
-        </Why>
+        </InfoPopover>
       }
     >
-      <Wide label="Fault-by-alert matrix">
+      <ScrollRegion label="Fault-by-alert matrix">
         <table className={`${styles.table ?? ""} ${styles.matrix ?? ""}`}>
           <thead>
             <tr>
@@ -63,7 +63,7 @@ export function FaultMatrix(props: { report: Schema<"TuningReport"> }) {
             ))}
           </tbody>
         </table>
-      </Wide>
+      </ScrollRegion>
       <p className={styles.none}>
         Time until the alert fires (min:s): <Severity {...OUTCOMES.pages} />,{" "}
         <Severity {...OUTCOMES.warns} />, <Severity {...OUTCOMES.undelivered} />

@@ -1,13 +1,13 @@
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
-import { Why } from "../../widgets/why";
+import { InfoPopover } from "../../widgets/info-popover";
 import { Estimated } from "./estimated";
 import styles from "./rules.module.css";
-import { Wide } from "./wide";
-import { delay, perWeek, share } from "./words";
+import { ScrollRegion } from "./scroll-region";
+import { delay, perWeek, percentage } from "./format";
 
-/** For each fault whether anybody is told, by all rules together. */
+/** The recall and time to detect of all rules together, by fault. */
 export function FaultTable(props: { report: Schema<"TuningReport"> }) {
   const { all, against, firstBy, seeds, runs, scenario, matrix } = props.report;
   return (
@@ -15,15 +15,15 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
       title="Recall and time to detect"
       flush
       side={
-        <Why about="Recall and time to detect">
+        <InfoPopover about="Recall and time to detect">
           Based on {runs} runs of {scenario} on seeds {seeds.first} to {seeds.last}, with one fault
           at a time. Every firing alert counts here, whether or not it is delivered, unless it also
           fires without the fault. p50 and p95 are percentiles of the time to detect. Brackets show
           95 % confidence intervals; more seeds narrow them.
-        </Why>
+        </InfoPopover>
       }
     >
-      <Wide label="Faults">
+      <ScrollRegion label="Faults">
         <table className={styles.table}>
           <thead>
             <tr>
@@ -64,7 +64,7 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
                     {fault}
                   </th>
                   <td>
-                    {found} of {of} <Estimated estimate={["", share(recall)[1]]} unit=" %" />
+                    {found} of {of} <Estimated estimate={["", percentage(recall)[1]]} unit=" %" />
                     <Was>{before && `${before.found}`}</Was>
                   </td>
                   <td>
@@ -90,12 +90,12 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
             </tr>
           </tfoot>
         </table>
-      </Wide>
+      </ScrollRegion>
     </Panel>
   );
 }
 
-/** What the rules say that these are compared with. */
+/** The corresponding value for the comparison rules. */
 function Was(props: { children: string | undefined }) {
   return props.children === undefined ? null : (
     <span className={styles.was}>, was {props.children}</span>

@@ -1,9 +1,9 @@
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
-import { Why } from "../../widgets/why";
+import { InfoPopover } from "../../widgets/info-popover";
 import styles from "./rules.module.css";
-import { Wide } from "./wide";
-import { perWeek } from "./words";
+import { ScrollRegion } from "./scroll-region";
+import { perWeek } from "./format";
 
 /** The false positives that each routine event causes. */
 export function Noise(props: { report: Schema<"TuningReport"> }) {
@@ -19,13 +19,13 @@ export function Noise(props: { report: Schema<"TuningReport"> }) {
       title="Noise by routine event"
       flush
       side={
-        <Why about="Noise by routine event">
+        <InfoPopover about="Noise by routine event">
           No alert should fire during a routine event. Firings per run are multiplied by the weekly
           rate of the event. An idle run has no event.
-        </Why>
+        </InfoPopover>
       }
     >
-      <Wide label="Routine events">
+      <ScrollRegion label="Routine events">
         <table className={styles.table}>
           <thead>
             <tr>
@@ -61,7 +61,7 @@ export function Noise(props: { report: Schema<"TuningReport"> }) {
             })}
           </tbody>
         </table>
-      </Wide>
+      </ScrollRegion>
     </Panel>
   );
 }

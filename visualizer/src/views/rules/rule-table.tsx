@@ -5,17 +5,17 @@ import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
 import { Estimated } from "./estimated";
 import styles from "./rules.module.css";
-import { Wide } from "./wide";
+import { ScrollRegion } from "./scroll-region";
 import { Settings } from "./settings";
-import { delay, findsAnything, perWeek, share } from "./words";
+import { delay, detectsAnyFault, perWeek, percentage } from "./format";
 
 type Rule = Schema<"JudgedRule">;
 
-/** What each rule does, and what other settings of the one that is chosen would have done. */
+/** The score of each rule, and alternative settings for the selected one. */
 export function RuleTable(props: { report: Schema<"TuningReport"> }) {
   const { rules, untested = [] } = props.report;
   const listed = untested.filter(({ cause }) => cause !== "partial").map(({ rule }) => rule);
-  const heard = rules.filter(({ name, silence }) => !silence && !listed.includes(name));
+  const fired = rules.filter(({ name, silence }) => !silence && !listed.includes(name));
   const silent = rules.filter(({ name, silence }) => silence && !listed.includes(name));
   const [chosen, setChosen] = useState<string>();
   const sweepable = rules.filter(({ tried }) => tried.length > 1);
@@ -26,10 +26,10 @@ export function RuleTable(props: { report: Schema<"TuningReport"> }) {
   return (
     <>
       <Panel title="Rules that fired" flush>
-        {heard.length === 0 ? (
+        {fired.length === 0 ? (
           <p className={styles.none}>No rule fired.</p>
         ) : (
-          <Wide label="Rules that fired">
+          <ScrollRegion label="Rules that fired">
             <table className={styles.table}>
               <thead>
                 <tr>
@@ -46,8 +46,8 @@ export function RuleTable(props: { report: Schema<"TuningReport"> }) {
                   </th>
                 </tr>
               </thead>
-              {heard.map((rule) => (
-                <Heard
+              {fired.map((rule) => (
+                <RuleRows
                   key={rule.name}
                   rule={rule}
                   isChosen={rule === shown}
@@ -55,7 +55,7 @@ export function RuleTable(props: { report: Schema<"TuningReport"> }) {
                 />
               ))}
             </table>
-          </Wide>
+          </ScrollRegion>
         )}
       </Panel>
       {silent.length > 0 && (
@@ -85,8 +85,8 @@ export function RuleTable(props: { report: Schema<"TuningReport"> }) {
   );
 }
 
-/** A line for each fault that it finds. */
-function Heard(props: {
+/** One row for each fault that the rule detects. */
+function RuleRows(props: {
   rule: Rule;
   isChosen: boolean;
   choose: ((name: string) => void) | undefined;
@@ -112,13 +112,13 @@ function Heard(props: {
         )}
       </td>
       <td rowSpan={lines}>
-        <Estimated estimate={share(score.precision)} />
+        <Estimated estimate={percentage(score.precision)} />
       </td>
     </>
   );
   return (
     <tbody data-chosen={props.isChosen || undefined}>
-      {!findsAnything(score) && (
+      {!detectsAnyFault(score) && (
         <tr>
           {first}
           <td colSpan={4} className="dim">
@@ -131,7 +131,7 @@ function Heard(props: {
           {i === 0 && first}
           <td>{fault}</td>
           <td>
-            <Estimated estimate={share(recall)} />
+            <Estimated estimate={percentage(recall)} />
           </td>
           <td>{delay(p50)}</td>
           <td>{delay(p95)}</td>
@@ -141,7 +141,7 @@ function Heard(props: {
   );
 }
 
-/** Shows the settings of a rule, where others were tried. */
+/** A rule's name, which opens its alternative settings if any were tested. */
 function Name(props: { rule: Rule; choose: ((name: string) => void) | undefined }) {
   const { rule, choose } = props;
   return choose ? (

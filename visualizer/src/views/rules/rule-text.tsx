@@ -3,17 +3,17 @@ import { NativeSelect } from "@mantine/core";
 import { useCallback, useState } from "react";
 import { useBuiltIns, withFiles } from "../../state/monitoring";
 import { CodeEditor } from "../../widgets/code-editor";
-import { marksOf, problemsIn } from "../../widgets/marks";
+import { diagnosticsOf, problemsIn } from "../../widgets/diagnostics";
 import { Panel } from "../../widgets/panel";
 import type { Draft } from "./draft";
 import styles from "./rules.module.css";
 
 const LANGUAGE = yaml();
 
-/** Where rules are chosen, pasted, or read from a file. */
+/** The rule file editor. */
 export function RuleText(props: {
   draft: Draft;
-  /** What a server found wrong in them. */
+  /** The server's validation errors. */
   problems: readonly string[];
   change: (change: Partial<Draft>) => void;
 }) {
@@ -26,7 +26,7 @@ export function RuleText(props: {
   const name = shown?.name ?? "rules";
   const text = shown?.text ?? "";
   const diagnose = useCallback(
-    (edited: string) => marksOf(problemsIn(name, problems), edited),
+    (edited: string) => diagnosticsOf(problemsIn(name, problems), edited),
     [name, problems],
   );
   const builtIn = useBuiltIns().files;

@@ -1,38 +1,38 @@
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import { useBuiltIns } from "../../state/monitoring";
-import { useWork } from "../../state/work";
+import { useJob } from "../../state/job";
 import { Panel } from "../../widgets/panel";
 import { Coverage } from "./coverage";
 import { draftOf, useDraft } from "./draft";
-import { Intent } from "./intent";
-import { Judgement } from "./judgement";
+import { JobForm } from "./job-form";
+import { TuningResult } from "./tuning-result";
 import { RuleText } from "./rule-text";
 import styles from "./rules.module.css";
 import { SearchResult } from "./search-result";
 
-/** Rules at the left, what many futures say of them at the right: `?tuning=` or `?search=` has it. */
+/** The rule editor, and the result of the job in `?tuning=` or `?search=`. */
 export default function RulesView() {
-  const [address, setAddress] = useSearchParams();
-  const tuning = address.get("tuning");
-  const search = address.get("search");
-  const judged = useWork("tuning", tuning);
-  const searched = useWork("search", search);
-  const order = tuning === null ? searched.data?.order : judged.data?.order;
+  const [params, setParams] = useSearchParams();
+  const tuning = params.get("tuning");
+  const search = params.get("search");
+  const tuningJob = useJob("tuning", tuning);
+  const searchJob = useJob("search", search);
+  const request = tuning === null ? searchJob.data?.order : tuningJob.data?.order;
   const { draft, change } = useDraft(
     tuning ?? search,
-    order && draftOf(order),
+    request && draftOf(request),
     useBuiltIns().files.slice(0, 1),
   );
   const [problems, setProblems] = useState<readonly string[]>([]);
-  const onBegun = (kind: "tuning" | "search", id: string) => {
-    setAddress({ [kind]: id });
+  const onStarted = (kind: "tuning" | "search", id: string) => {
+    setParams({ [kind]: id });
   };
   return (
     <div className={styles.rules} data-answered={(tuning ?? search) !== null || undefined}>
       <title>Rules · Skew</title>
       <h1 className="sr-only">Alert rules</h1>
-      <div className={styles.question}>
+      <div className={styles.inputs}>
         <RuleText
           draft={draft}
           problems={problems}
@@ -41,20 +41,20 @@ export default function RulesView() {
             change(next);
           }}
         />
-        <Intent draft={draft} change={change} onRefused={setProblems} onBegun={onBegun} />
+        <JobForm draft={draft} change={change} onRejected={setProblems} onStarted={onStarted} />
       </div>
-      <section className={styles.answer} aria-label="Results">
+      <section className={styles.result} aria-label="Results">
         {tuning !== null && (
-          <Judgement
+          <TuningResult
             key={tuning}
-            work={judged}
-            onBegun={(id) => {
-              onBegun("tuning", id);
+            job={tuningJob}
+            onStarted={(id) => {
+              onStarted("tuning", id);
             }}
             change={change}
           />
         )}
-        {tuning === null && search !== null && <SearchResult key={search} work={searched} />}
+        {tuning === null && search !== null && <SearchResult key={search} job={searchJob} />}
         {tuning === null && search === null && (
           <>
             <Explanation />

@@ -2,32 +2,32 @@ import type { ReactNode } from "react";
 import type { Schema } from "../../api/client";
 import { plural } from "../../base/plural";
 import { monitoringOf } from "../../state/monitoring";
-import type { useWork } from "../../state/work";
+import type { useJob } from "../../state/job";
 import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
-import { Why } from "../../widgets/why";
-import { WorkProgress } from "../../widgets/work-progress";
-import { Find } from "./find";
-import { Lost } from "./lost";
+import { InfoPopover } from "../../widgets/info-popover";
+import { JobProgress } from "../../widgets/job-progress";
+import { BlindSpot } from "./blind-spot";
+import { Unavailable } from "./unavailable";
 import styles from "./rules.module.css";
-import { Wide } from "./wide";
-import { list } from "./words";
+import { ScrollRegion } from "./scroll-region";
+import { list } from "./format";
 
 type Report = Schema<"SearchReport">;
 
-/** How far a search for blind spots is, and what it has found so far. */
-export function SearchResult(props: { work: ReturnType<typeof useWork<"search">> }) {
-  const { data, error, refetch, stop } = props.work;
+/** The progress and findings of a search for blind spots. */
+export function SearchResult(props: { job: ReturnType<typeof useJob<"search">> }) {
+  const { data, error, refetch, stop } = props.job;
   if (!data) {
-    return <Lost problem={error} retry={refetch} />;
+    return <Unavailable problem={error} retry={refetch} />;
   }
   const { result, over, runs, problem, order } = data;
   return (
     <>
-      {error && <Lost problem={error} retry={refetch} />}
+      {error && <Unavailable problem={error} retry={refetch} />}
       {!over && (
         <Panel title="Searching for blind spots">
-          <WorkProgress done={result?.runs ?? 0} of={runs} what="runs" onStop={stop} />
+          <JobProgress done={result?.runs ?? 0} of={runs} unit="runs" onStop={stop} />
           <p className={styles.small}>
             Each finding is shrunk before it is shown. The server runs one search at a time.
           </p>
@@ -44,11 +44,11 @@ export function SearchResult(props: { work: ReturnType<typeof useWork<"search">>
           <MonitoringNotes
             of={{ ...data, notes: [...(result.warnings ?? []), ...(data.notes ?? [])] }}
           />
-          {result.findings.map((find) => (
-            <Find key={find.name} find={find} monitoring={monitoringOf(order)} />
+          {result.findings.map((finding) => (
+            <BlindSpot key={finding.name} finding={finding} monitoring={monitoringOf(order)} />
           ))}
-          <Deaf report={result} />
-          <Tried report={result} />
+          <IneffectiveAlerts report={result} />
+          <SearchCoverage report={result} />
         </>
       )}
     </>
@@ -66,8 +66,8 @@ function verdict({ findings, broken, runs, failure }: Report, isOver: boolean): 
   return `${spots}: the SLO was violated without a page in ${broken} of ${plural(runs, "run")}.`;
 }
 
-/** Alerts that cannot help, whatever happens. */
-function Deaf(props: { report: Report }) {
+/** Alerts that cannot detect any outage in this scenario. */
+function IneffectiveAlerts(props: { report: Report }) {
   const { noise, blind } = props.report;
   const remarks: ReactNode[] = [
     ...(noise.length === 0
@@ -86,26 +86,26 @@ function Deaf(props: { report: Report }) {
   );
 }
 
-function Tried(props: { report: Report }) {
+function SearchCoverage(props: { report: Report }) {
   const tried = props.report.tried.filter(({ runs }) => runs > 0);
-  const never = props.report.tried.length - tried.length;
+  const untested = props.report.tried.length - tried.length;
   return (
     <Panel
       title="Search coverage"
       flush
       side={
-        <Why about="Search coverage">
+        <InfoPopover about="Search coverage">
           A search without findings does not prove that there are no blind spots. Each run injects
           one to four faults; another seed or more runs cover other combinations. An outage is an
           SLO violation. It is a blind spot if no alert pages within two minutes.
-        </Why>
+        </InfoPopover>
       }
     >
       <details className={styles.tried}>
         <summary>
-          {plural(tried.length, "fault")} tested{never > 0 && `, ${never} untested`}
+          {plural(tried.length, "fault")} tested{untested > 0 && `, ${untested} untested`}
         </summary>
-        <Wide label="Tested faults">
+        <ScrollRegion label="Tested faults">
           <table className={styles.table}>
             <thead>
               <tr>
@@ -130,7 +130,7 @@ function Tried(props: { report: Report }) {
               ))}
             </tbody>
           </table>
-        </Wide>
+        </ScrollRegion>
       </details>
     </Panel>
   );

@@ -1,39 +1,38 @@
 import { useElementSize } from "@mantine/hooks";
 import type { Schema } from "../../api/client";
-import { KIND_LABELS, type Mark } from "./front";
+import { KIND_LABELS, type Mark } from "./pareto-front";
 import styles from "./rules.module.css";
-import { changes, delay, perWeek } from "./words";
+import { changes, delay, perWeek } from "./format";
 
 const LEFT = 48;
 const RIGHT = 16;
 const TOP = 24;
 const BOTTOM = 24;
-/** For a label beside a mark. */
 const LABEL_WIDTH = 72;
 
 /**
- * Settings by how long faults go unnoticed and how often people are woken for nothing; along a line
- * where no setting wakes anybody for nothing. What it shows stands in words below it.
+ * Plots settings by detection time and false positives, or on one axis if none has false positives.
+ * The list below the plot is its text alternative.
  */
 export function SettingsPlot(props: {
   rule: Schema<"AlertSetting">;
-  /** The quickest first. */
+  /** Fastest first. */
   marks: readonly Mark[];
 }) {
   const { rule, marks } = props;
   const { ref: box, width } = useElementSize<HTMLDivElement>();
-  const mostInVain = Math.max(...marks.map(({ inVain }) => inVain));
-  const longest = Math.max(...marks.map(({ unnoticed }) => unnoticed), 1);
-  const isLine = mostInVain === 0;
+  const maxFalsePositives = Math.max(...marks.map(({ falsePositives }) => falsePositives));
+  const longest = Math.max(...marks.map(({ undetected }) => undetected), 1);
+  const isLine = maxFalsePositives === 0;
   const height = isLine ? 72 : 208;
   const right = Math.max(width - RIGHT, LEFT);
   const base = height - BOTTOM;
-  const place = ({ inVain, unnoticed }: Mark) => {
-    const share = isLine ? unnoticed / longest : inVain / mostInVain;
-    const x = LEFT + share * (right - LEFT);
-    return { x, y: isLine ? base : base - (unnoticed / longest) * (base - TOP) };
+  const position = ({ falsePositives, undetected }: Mark) => {
+    const fraction = isLine ? undetected / longest : falsePositives / maxFalsePositives;
+    const x = LEFT + fraction * (right - LEFT);
+    return { x, y: isLine ? base : base - (undetected / longest) * (base - TOP) };
   };
-  const front = marks.filter(({ isBest }) => isBest).map(place);
+  const front = marks.filter(({ isBest }) => isBest).map(position);
   return (
     <div ref={box} className={styles.plot}>
       <svg width="100%" height={height} aria-hidden>
@@ -56,7 +55,7 @@ export function SettingsPlot(props: {
         <text x={right} y={height - 4} textAnchor="end">
           {isLine
             ? delay(longest)
-            : `${perWeek({ value: mostInVain, low: null, high: null })[0]} false positives per week`}
+            : `${perWeek({ value: maxFalsePositives, low: null, high: null })[0]} false positives per week`}
         </text>
         {!isLine && (
           <polyline
@@ -65,7 +64,7 @@ export function SettingsPlot(props: {
           />
         )}
         {marks.map((mark) => {
-          const { x, y } = place(mark);
+          const { x, y } = position(mark);
           const isAtEnd = x > right - LABEL_WIDTH;
           return (
             <g key={`${mark.expr} ${mark.for}`}>

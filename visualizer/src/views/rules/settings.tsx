@@ -1,12 +1,12 @@
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
-import { Why } from "../../widgets/why";
-import { KIND_LABELS, marksOf } from "./front";
+import { InfoPopover } from "../../widgets/info-popover";
+import { KIND_LABELS, marksOf } from "./pareto-front";
 import styles from "./rules.module.css";
 import { SettingsPlot } from "./settings-plot";
-import { changes, delay, perWeek } from "./words";
+import { changes, delay, perWeek } from "./format";
 
-/** What other thresholds and holds of a rule would have done. */
+/** The results of alternative thresholds and `for` durations of a rule. */
 export function Settings(props: { rule: Schema<"JudgedRule"> }) {
   const { rule } = props;
   const marks = marksOf(rule);
@@ -15,12 +15,12 @@ export function Settings(props: { rule: Schema<"JudgedRule"> }) {
       id="settings"
       title={`Alternative settings for ${rule.name}`}
       side={
-        <Why about="Alternative settings">
+        <InfoPopover about="Alternative settings">
           Alternative thresholds and <code>for</code> durations were tested on the first half of the
           seeds. Each point is one outcome. The list shows the settings that no other beats on both
           detection time and false positives. A suggested setting was also validated on the second
           half.
-        </Why>
+        </InfoPopover>
       }
     >
       <SettingsPlot rule={rule} marks={marks} />
@@ -36,8 +36,9 @@ export function Settings(props: { rule: Schema<"JudgedRule"> }) {
                 ))}
               </span>
               <span>
-                undetected for {delay(mark.unnoticed)},{" "}
-                {perWeek({ value: mark.inVain, low: null, high: null })[0]} false positives per week
+                undetected for {delay(mark.undetected)},{" "}
+                {perWeek({ value: mark.falsePositives, low: null, high: null })[0]} false positives
+                per week
               </span>
             </li>
           ))}

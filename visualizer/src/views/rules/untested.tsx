@@ -1,9 +1,9 @@
 import { useMutation } from "@tanstack/react-query";
-import { ask, type Schema } from "../../api/client";
+import { callApi, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { tokenFor } from "../../state/tokens";
 import { Panel } from "../../widgets/panel";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { ProposedProfile } from "./proposed-profile";
 import { Reasons } from "./reasons";
 
@@ -11,14 +11,18 @@ import { Reasons } from "./reasons";
 export function Untested(props: {
   report: Schema<"TuningReport">;
   order: Schema<"TuningOrder">;
-  onBegun: (id: string) => void;
+  onStarted: (id: string) => void;
 }) {
   const { untested = [], proposedProfile } = props.report;
-  const again = useMutation<{ id: string }, Problem, string>({
+  const retry = useMutation<{ id: string }, Problem, string>({
     mutationFn: (profile) =>
-      ask("/api/tunings", { body: { ...props.order, profile }, token: tokenFor("server") }, "post"),
+      callApi(
+        "/api/tunings",
+        { body: { ...props.order, profile }, token: tokenFor("server") },
+        "post",
+      ),
     onSuccess: ({ id }) => {
-      props.onBegun(id);
+      props.onStarted(id);
     },
   });
   const lines = untested.map(({ rule, cause, reason }) => ({
@@ -31,11 +35,11 @@ export function Untested(props: {
         <ProposedProfile
           proposal={proposedProfile}
           action="Evaluate with this profile"
-          loading={again.isPending}
-          onUse={again.mutate}
+          loading={retry.isPending}
+          onUse={retry.mutate}
         />
       )}
-      {again.error && <Trouble problem={again.error} />}
+      {retry.error && <ErrorMessage problem={retry.error} />}
       <Reasons lines={lines} />
     </Panel>
   );

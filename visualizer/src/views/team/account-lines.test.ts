@@ -13,12 +13,12 @@ const account: Schema<"Account"> = {
   bankruptcy: { mean: "2027-06-19", low: "2027-03-10", high: null },
 };
 
-it("writes a mean with its interval", () => {
+it("formats a mean with its interval", () => {
   expect(estimate(account.totalDebt)).toBe("19,530 [4,337, 34,723]");
   expect(estimate({ mean: 0, low: 0, high: 0 })).toBe("0");
 });
 
-it("says never where a budget lasts", () => {
+it("shows never if the budget is not exhausted", () => {
   const bankruptcy = { mean: null, low: null, high: null };
   const found = lines({
     decision: "",

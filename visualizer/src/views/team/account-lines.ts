@@ -15,17 +15,17 @@ export function estimate({ mean, low, high }: Schema<"Estimate">): string {
   return low === high ? text(mean) : `${text(mean)} [${text(low)}, ${text(high)}]`;
 }
 
-function end({ mean, low, high }: Account["bankruptcy"]): string {
+function exhaustionDate({ mean, low, high }: Account["bankruptcy"]): string {
   const text = (day: string | null) => day ?? "never";
   return low === high ? text(mean) : `${text(mean)} [${text(low)}, ${text(high)}]`;
 }
 
-/** The two accounts side by side. */
+/** Rows that compare the accounts with and without the decision. */
 export function lines(ledger: Schema<"Ledger">): Line[] {
-  const line = (name: string, tell: (account: Account) => string): Line => ({
+  const line = (name: string, format: (account: Account) => string): Line => ({
     name,
-    without: tell(ledger.without),
-    with: tell(ledger.with),
+    without: format(ledger.without),
+    with: format(ledger.with),
   });
   return [
     line("conflicts per day", (account) => estimate(account.conflicts)),
@@ -34,6 +34,6 @@ export function lines(ledger: Schema<"Ledger">): Line[] {
     line("lost writes per day", (account) => estimate(account.lostWrites)),
     line("cost per day", (account) => estimate(account.dailyCost)),
     line(`debt after ${ledger.after}`, (account) => estimate(account.totalDebt)),
-    line("budget exhausted", (account) => end(account.bankruptcy)),
+    line("budget exhausted", (account) => exhaustionDate(account.bankruptcy)),
   ];
 }

@@ -2,7 +2,7 @@ import type { Schema } from "../../api/client";
 import { estimate, lines } from "./account-lines";
 import styles from "./team.module.css";
 
-/** What a decision costs, beside the same workload without it. */
+/** The cost of a decision, compared with the same workload without it. */
 export function Accounts(props: { ledger: Schema<"Ledger"> }) {
   const { ledger } = props;
   const end = ledger.with.bankruptcy.mean;

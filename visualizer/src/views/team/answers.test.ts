@@ -5,7 +5,7 @@ function item(name: Item["item"], source: Item["source"], points: number): Item 
   return { item: name, area: "response", title: "", points, source, evidence: "", next: "" };
 }
 
-it("keeps the other answers, and leaves out what was measured", () => {
+it("keeps the other answers and omits measured items", () => {
   const playbooks = item("playbooks", "answered", 2);
   const items = [
     playbooks,

@@ -1,8 +1,8 @@
-import type { Answer, Order } from "../../api/client";
+import type { ApiResponse, ApiRequest } from "../../api/client";
 
-export type Item = Answer<"/api/maturity">["items"][number];
+export type Item = ApiResponse<"/api/maturity">["items"][number];
 
-/** What a team says with each number of points. */
+/** The meaning of each self-assessment score. */
 export const MEANINGS = [
   "0: not implemented",
   "1: understood only",
@@ -12,12 +12,12 @@ export const MEANINGS = [
   "5: tested within 3 months",
 ] as const;
 
-/** All answers with a new one: the server takes them together. */
+/** All answers with one changed, because the server replaces them together. */
 export function answersWith(
   items: readonly Item[],
   changed: Item,
   points: number,
-): Order<"/api/maturity/answers", "put"> {
+): ApiRequest<"/api/maturity/answers", "put"> {
   const answered = items.filter((item) => item.source === "answered");
   return Object.fromEntries([
     ...answered.map((item) => [item.item, item.points]),

@@ -1,29 +1,33 @@
 import { Button } from "@mantine/core";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
-import { ask } from "../../api/client";
+import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { tokenFor } from "../../state/tokens";
 import { Panel } from "../../widgets/panel";
-import { Trouble } from "../../widgets/trouble";
-import { Why } from "../../widgets/why";
-import { Price } from "./price";
+import { ErrorMessage } from "../../widgets/error-message";
+import { InfoPopover } from "../../widgets/info-popover";
+import { CostEstimate } from "./cost-estimate";
 import styles from "./team.module.css";
 
 const SEEDS = 10;
 
-/** Decisions that trade truth for speed, and what one of them costs: `?debt=` says which. */
+/** Design decisions that trade consistency for speed, and the cost estimate in `?debt=`. */
 export function Ledger() {
   const [search, setSearch] = useSearchParams();
   const debt = search.get("debt");
   const { data } = useQuery({
     queryKey: ["decisions"],
-    queryFn: () => ask("/api/debts", { token: tokenFor("server") }),
+    queryFn: () => callApi("/api/debts", { token: tokenFor("server") }),
     staleTime: Infinity,
   });
-  const price = useMutation<{ id: string }, Problem, string>({
+  const estimate = useMutation<{ id: string }, Problem, string>({
     mutationFn: (decision) =>
-      ask("/api/debts", { body: { decision, lastSeed: SEEDS }, token: tokenFor("server") }, "post"),
+      callApi(
+        "/api/debts",
+        { body: { decision, lastSeed: SEEDS }, token: tokenFor("server") },
+        "post",
+      ),
     onSuccess: ({ id }) => {
       setSearch({ debt: id });
     },
@@ -33,11 +37,11 @@ export function Ledger() {
       title="Truth Debt Ledger"
       flush
       side={
-        <Why about="Truth Debt Ledger">
+        <InfoPopover about="Truth Debt Ledger">
           Truth debt is the ongoing cost of a design decision that trades consistency for speed.
           Skew runs the same workload and seeds with and without the decision and prices the
           difference.
-        </Why>
+        </InfoPopover>
       }
     >
       <ul>
@@ -50,10 +54,10 @@ export function Ledger() {
             <Button
               size="xs"
               variant="default"
-              loading={price.isPending && price.variables === name}
+              loading={estimate.isPending && estimate.variables === name}
               aria-label={`Estimate cost: ${decision}`}
               onClick={() => {
-                price.mutate(name);
+                estimate.mutate(name);
               }}
             >
               Estimate cost
@@ -61,14 +65,14 @@ export function Ledger() {
           </li>
         ))}
       </ul>
-      {price.error && <Trouble problem={price.error} />}
+      {estimate.error && <ErrorMessage problem={estimate.error} />}
       {debt === null ? (
         <p className={styles.hint}>
           Select a decision to estimate its daily cost and when its budget runs out. For your own
           decisions, run <code>skew debt FILE</code>
         </p>
       ) : (
-        <Price key={debt} id={debt} />
+        <CostEstimate key={debt} id={debt} />
       )}
     </Panel>
   );

@@ -1,17 +1,17 @@
 import { NativeSelect } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { ask } from "../../api/client";
+import { callApi } from "../../api/client";
 import { tokenFor } from "../../state/tokens";
 import { answersWith, type Item, MEANINGS } from "./answers";
 import styles from "./team.module.css";
 
-/** One item: its points, what they rest on, and what earns the next one. */
+/** One item: its points, the evidence, and how to earn the next point. */
 export function MaturityItem(props: { item: Item; all: readonly Item[] }) {
   const { item, all } = props;
   const queries = useQueryClient();
-  const answer = useMutation({
+  const save = useMutation({
     mutationFn: (points: number) =>
-      ask(
+      callApi(
         "/api/maturity/answers",
         { body: answersWith(all, item, points), token: tokenFor("server") },
         "put",
@@ -42,9 +42,9 @@ export function MaturityItem(props: { item: Item; all: readonly Item[] }) {
           className={styles.answer}
           aria-label={`Self-assessment: ${item.title}`}
           value={item.source === "open" ? "" : String(item.points)}
-          disabled={answer.isPending}
+          disabled={save.isPending}
           onChange={(event) => {
-            answer.mutate(Number(event.currentTarget.value));
+            save.mutate(Number(event.currentTarget.value));
           }}
           data={[
             { value: "", label: "not assessed", disabled: true },

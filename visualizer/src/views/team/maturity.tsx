@@ -1,7 +1,7 @@
-import type { Answer } from "../../api/client";
+import type { ApiResponse } from "../../api/client";
 import { LineChart } from "../../widgets/line-chart";
 import { Panel } from "../../widgets/panel";
-import { Why } from "../../widgets/why";
+import { InfoPopover } from "../../widgets/info-popover";
 import { MaturityItem } from "./maturity-item";
 import styles from "./team.module.css";
 
@@ -13,19 +13,19 @@ const AREAS = [
   { area: "response", title: "Response" },
 ] as const;
 
-/** How ready the team is, by what its runs have shown and by what it says itself. */
-export function Maturity(props: { score: Answer<"/api/maturity"> }) {
+/** The team's maturity score, from measured runs and self-assessment. */
+export function Maturity(props: { score: ApiResponse<"/api/maturity"> }) {
   const { points, most, words, items, history } = props.score;
   return (
     <Panel
       title="Operational Maturity Score"
       flush
       side={
-        <Why about="Operational Maturity Score">
+        <InfoPopover about="Operational Maturity Score">
           Each of the 15 items scores up to 5 points. An item covered by drills or runs from the
           last 30 days is measured: each of the last five cases can earn a point. The other items
           are self-assessed.
-        </Why>
+        </InfoPopover>
       }
     >
       <div className={styles.head}>

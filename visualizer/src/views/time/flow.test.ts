@@ -6,7 +6,7 @@ function bucket(label: string, value: number | null): Row {
   return { label, note: "", figures: [{ value, unit: "share", severity: "none", query: "" }] };
 }
 
-it("measures columns against the highest, and ends with what never came", () => {
+it("scales columns to the highest and ends with the no-response bucket", () => {
   const found = columns([
     bucket("up to 2.50 ms", 0.5),
     bucket("up to 100 ms", 0.25),
@@ -16,10 +16,10 @@ it("measures columns against the highest, and ends with what never came", () => 
   expect(found.map((column) => column.height)).toEqual([1, 0.5, 0.25]);
 });
 
-it("has no height where nothing was sent", () => {
-  expect(columns([bucket("never", null)])[0]).toMatchObject({ share: null, height: 0 });
+it("has zero height without requests", () => {
+  expect(columns([bucket("never", null)])[0]).toMatchObject({ fraction: null, height: 0 });
 });
 
-it("counts what is lost of a million", () => {
+it("converts a loss ratio to parts per million", () => {
   expect(perMillion(0.00393)).toBe("3,930");
 });

@@ -1,26 +1,26 @@
 import { quantity } from "../../base/quantity";
-import { type DashboardPanel, isTrouble } from "../../widgets/dashboard";
+import { type DashboardPanel, isUnhealthy } from "../../widgets/dashboard";
 import { MeasuredPanel } from "../../widgets/measured-panel";
 import { Severity } from "../../widgets/severity";
 import { columns } from "./flow";
-import { WORDS } from "./words";
+import { HELP } from "./help";
 import styles from "./time.module.css";
 
-/** How many calls took how long, up to those that never came back. */
+/** A latency histogram that includes requests without a response. */
 export function Latency(props: { panel: DashboardPanel; className: string | undefined }) {
   const { panel } = props;
   return (
-    <MeasuredPanel panel={panel} words={WORDS.distribution} className={props.className}>
+    <MeasuredPanel panel={panel} help={HELP.distribution} className={props.className}>
       <ol className={styles.histogram}>
-        {columns(panel.rows).map(({ label, share, height, severity }) => (
+        {columns(panel.rows).map(({ label, fraction, height, severity }) => (
           <li
             key={label}
             data-level={severity}
-            title={`${label} bucket: ${quantity(share, "share")} of requests`}
+            title={`${label} bucket: ${quantity(fraction, "share")} of requests`}
           >
             <span>
-              {isTrouble(severity) && <Severity level={severity} iconOnly />}{" "}
-              {quantity(share, "share")}
+              {isUnhealthy(severity) && <Severity level={severity} iconOnly />}{" "}
+              {quantity(fraction, "share")}
             </span>
             <svg aria-hidden>
               <rect y={`${100 - 100 * height}%`} width="100%" height="100%" />

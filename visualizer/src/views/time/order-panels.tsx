@@ -1,14 +1,14 @@
 import { UnstyledButton } from "@mantine/core";
 import { useState } from "react";
-import { useSeries } from "../../state/questions";
+import { useSeries } from "../../state/queries";
 import type { Dashboard, DashboardPanel } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { MeasuredPanel } from "../../widgets/measured-panel";
-import { WORDS } from "./words";
+import { HELP } from "./help";
 import styles from "./time.module.css";
-import { clocks, VECTOR_CLOCKS } from "./vector-clocks";
+import { withCounters, VECTOR_CLOCKS } from "./vector-clocks";
 
-/** What nodes know of each other's events, and whether effects came before their causes. */
+/** Vector clock gaps and logical clocks. */
 export function OrderPanels(props: { dashboard: Dashboard }) {
   const [gaps, nodes] = props.dashboard.panels;
   const [hasCounters, setCounters] = useState(false);
@@ -18,7 +18,7 @@ export function OrderPanels(props: { dashboard: Dashboard }) {
         <MeasuredPanel
           panel={gaps}
           title={hasCounters ? "Vector Clocks" : gaps.title}
-          words={WORDS.gaps}
+          help={HELP.gaps}
           flush
           className={styles.seven}
         >
@@ -36,7 +36,7 @@ export function OrderPanels(props: { dashboard: Dashboard }) {
         </MeasuredPanel>
       )}
       {nodes && (
-        <MeasuredPanel panel={nodes} words={WORDS.logicalClocks} flush className={styles.five}>
+        <MeasuredPanel panel={nodes} help={HELP.logicalClocks} flush className={styles.five}>
           <FigureTable panel={nodes} of="node" />
         </MeasuredPanel>
       )}
@@ -46,5 +46,5 @@ export function OrderPanels(props: { dashboard: Dashboard }) {
 
 function Counters(props: { panel: DashboardPanel }) {
   const { data } = useSeries(VECTOR_CLOCKS, 4, 60);
-  return <FigureTable panel={clocks(data?.series ?? [], props.panel)} of="node" />;
+  return <FigureTable panel={withCounters(data?.series ?? [], props.panel)} of="node" />;
 }

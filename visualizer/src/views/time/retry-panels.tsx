@@ -2,26 +2,26 @@ import type { Dashboard } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { FiguresPanel } from "../../widgets/figures-panel";
 import { MeasuredPanel } from "../../widgets/measured-panel";
-import { WORDS } from "./words";
+import { HELP } from "./help";
 import styles from "./time.module.css";
 
-/** Whether retries make more work than users do, and who should stop them. */
+/** Retry amplification and circuit breakers. */
 export function RetryPanels(props: { dashboard: Dashboard }) {
   const [storm, layers, breakers] = props.dashboard.panels;
   return (
     <>
       {storm && (
         <div className={styles.three}>
-          <FiguresPanel panel={storm} words={WORDS.retryRate} />
+          <FiguresPanel panel={storm} help={HELP.retryRate} />
         </div>
       )}
       {layers && (
-        <MeasuredPanel panel={layers} words={WORDS.layers} flush className={styles.four}>
+        <MeasuredPanel panel={layers} help={HELP.layers} flush className={styles.four}>
           <FigureTable panel={layers} of="layer" />
         </MeasuredPanel>
       )}
       {breakers && (
-        <MeasuredPanel panel={breakers} words={WORDS.breakers} flush className={styles.five}>
+        <MeasuredPanel panel={breakers} help={HELP.breakers} flush className={styles.five}>
           <FigureTable panel={breakers} of="calls to" />
         </MeasuredPanel>
       )}

@@ -1,26 +1,26 @@
 import type { Dashboard } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { MeasuredPanel } from "../../widgets/measured-panel";
-import { WORDS } from "./words";
+import { HELP } from "./help";
 import styles from "./time.module.css";
-import { step, withGivenUp } from "./timeouts";
+import { timeoutBar, withTimeouts } from "./timeouts";
 
-/** What became of calls, and whether those who wait do so for as long as they should. */
+/** Request outcomes, and configured versus recommended timeouts. */
 export function TimeoutPanels(props: { dashboard: Dashboard }) {
   const [outcomes, ladder] = props.dashboard.panels;
   return (
     <>
       {outcomes && (
-        <MeasuredPanel panel={outcomes} words={WORDS.outcomes} flush className={styles.five}>
-          <FigureTable panel={withGivenUp(outcomes)} of="call" />
+        <MeasuredPanel panel={outcomes} help={HELP.outcomes} flush className={styles.five}>
+          <FigureTable panel={withTimeouts(outcomes)} of="call" />
         </MeasuredPanel>
       )}
       {ladder && (
-        <MeasuredPanel panel={ladder} words={WORDS.ladder} flush className={styles.seven}>
+        <MeasuredPanel panel={ladder} help={HELP.ladder} flush className={styles.seven}>
           <FigureTable
             panel={ladder}
             of="call"
-            last={(row) => <Step {...step(row, ladder.rows)} />}
+            last={(row) => <TimeoutBar {...timeoutBar(row, ladder.rows)} />}
           />
           <p className={styles.remark}>recommended = p99 × 2 + downstream timeouts + 100ms</p>
         </MeasuredPanel>
@@ -29,7 +29,7 @@ export function TimeoutPanels(props: { dashboard: Dashboard }) {
   );
 }
 
-function Step(props: ReturnType<typeof step>) {
+function TimeoutBar(props: ReturnType<typeof timeoutBar>) {
   return (
     <svg className={styles.step} aria-hidden>
       <rect width={`${100 * props.configured}%`} height="6" y="4" />

@@ -1,7 +1,7 @@
 import type { DashboardPanel, Row } from "../../widgets/dashboard";
 
-/** The panel of outcomes in whole calls, with a column for those that were given up. */
-export function withGivenUp(panel: DashboardPanel): DashboardPanel {
+/** Rounds the outcomes to whole calls and adds a column of timeouts. */
+export function withTimeouts(panel: DashboardPanel): DashboardPanel {
   return {
     ...panel,
     columns: [...panel.columns, "timed out"],
@@ -10,19 +10,22 @@ export function withGivenUp(panel: DashboardPanel): DashboardPanel {
       if (!sent || !inTime) {
         return row;
       }
-      const givenUp =
+      const timedOut =
         sent.value === null || inTime.value === null ? null : sent.value * (1 - inTime.value);
-      const whole = (value: number | null) => ({ ...sent, value: value && Math.round(value) });
-      return { ...row, figures: [whole(sent.value), inTime, whole(givenUp)] };
+      const rounded = (value: number | null) => ({ ...sent, value: value && Math.round(value) });
+      return { ...row, figures: [rounded(sent.value), inTime, rounded(timedOut)] };
     }),
   };
 }
 
-/** A configured timeout beside the recommended one, as shares of the longest of all. */
-export function step(row: Row, rows: readonly Row[]): { configured: number; recommended: number } {
+/** The configured and recommended timeout, as fractions of the longest one. */
+export function timeoutBar(
+  row: Row,
+  rows: readonly Row[],
+): { configured: number; recommended: number } {
   const longest = Math.max(
     ...rows.flatMap((each) => each.figures.map((reading) => reading.value ?? 0)),
   );
-  const share = (index: number) => (row.figures[index]?.value ?? 0) / (longest || 1);
-  return { configured: share(0), recommended: share(1) };
+  const fraction = (index: number) => (row.figures[index]?.value ?? 0) / (longest || 1);
+  return { configured: fraction(0), recommended: fraction(1) };
 }

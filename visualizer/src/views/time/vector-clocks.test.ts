@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { DashboardPanel } from "../../widgets/dashboard";
-import { clocks } from "./vector-clocks";
+import { withCounters } from "./vector-clocks";
 
-it("shows the newest counter of each member that a node knows", () => {
+it("shows each node's latest counter for each member", () => {
   const panel: DashboardPanel = {
     title: "",
     form: "table",
@@ -12,6 +12,6 @@ it("shows the newest counter of each member that a node knows", () => {
     rows: [{ label: "a", note: "", figures: [] }],
   };
   const series = [{ labels: { instance: "a:9000", member: "b" }, values: [7, 8, null] }];
-  const [row] = clocks(series, panel).rows;
+  const [row] = withCounters(series, panel).rows;
   expect(row?.figures.map((reading) => reading.value)).toEqual([null, 8]);
 });

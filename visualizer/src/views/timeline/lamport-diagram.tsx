@@ -6,30 +6,33 @@ import { type Span, timeScale } from "../../base/time-scale";
 import { type Arrow, arrowPath, type Line, lineAt, linesOf, processesOf } from "./lamport";
 import styles from "./lamport-diagram.module.css";
 
-/** Few processes have more room each. */
+/** The preferred height, divided among the processes. */
 const HEIGHT = 280;
-const LEAST_ROW = 24;
-const MOST_ROW = 56;
+const MIN_ROW = 24;
+const MAX_ROW = 56;
 const TOP = 28;
-const NAMES = 72;
+const NAMES_WIDTH = 72;
 const TICKS = 5;
 
-/** A line for each process, time to the right, an arrow for each message. */
+/** A space-time diagram with a line per process and an arrow per message. */
 export function LamportDiagram(props: {
   arrows: readonly Arrow[];
   span: Span;
   at: Seconds;
-  colours: ReadonlyMap<string, string>;
-  go: (at: Seconds) => void;
+  colors: ReadonlyMap<string, string>;
+  seek: (at: Seconds) => void;
 }) {
-  const { arrows, at, colours, go } = props;
+  const { arrows, at, colors, seek } = props;
   const [from, to] = props.span;
   const { ref, width } = useElementSize<HTMLDivElement>();
   const [chosen, setChosen] = useState<string>();
-  const [read, setRead] = useState<Line>();
-  const scale = useMemo(() => timeScale([from, to], Math.max(width - NAMES, 0)), [from, to, width]);
+  const [hovered, setHovered] = useState<Line>();
+  const scale = useMemo(
+    () => timeScale([from, to], Math.max(width - NAMES_WIDTH, 0)),
+    [from, to, width],
+  );
   const processes = useMemo(() => processesOf(arrows), [arrows]);
-  const row = Math.min(Math.max(HEIGHT / processes.length, LEAST_ROW), MOST_ROW);
+  const row = Math.min(Math.max(HEIGHT / processes.length, MIN_ROW), MAX_ROW);
   const lines = useMemo(() => {
     const y = new Map(processes.map((name, i) => [name, TOP + i * row]));
     return linesOf(
@@ -44,11 +47,11 @@ export function LamportDiagram(props: {
     );
   }, [arrows, processes, row, scale, from, to, chosen]);
   const lost = lines.filter(({ arrow }) => arrow.arrived === undefined);
-  const height = TOP + (processes.length - 1) * row + LEAST_ROW / 2;
+  const height = TOP + (processes.length - 1) * row + MIN_ROW / 2;
   return (
     <div ref={ref} className={styles.diagram}>
       <p className={styles.note} aria-live="polite">
-        {read ? sentence(read.arrow) : hint(lines.length - lost.length, lost.length, chosen)}
+        {hovered ? describe(hovered.arrow) : hint(lines.length - lost.length, lost.length, chosen)}
       </p>
       <div className={styles.names}>
         {processes.map((name, i) => (
@@ -73,13 +76,13 @@ export function LamportDiagram(props: {
         aria-label={`Messages between ${processes.length} processes`}
         onPointerMove={(event) => {
           const box = event.currentTarget.getBoundingClientRect();
-          setRead(lineAt(lines, event.clientX - box.left, event.clientY - box.top));
+          setHovered(lineAt(lines, event.clientX - box.left, event.clientY - box.top));
         }}
         onPointerLeave={() => {
-          setRead(undefined);
+          setHovered(undefined);
         }}
         onClick={(event) => {
-          go(scale.at(event.clientX - event.currentTarget.getBoundingClientRect().left));
+          seek(scale.at(event.clientX - event.currentTarget.getBoundingClientRect().left));
         }}
       >
         {Array.from({ length: TICKS }, (_, i) => from + (i * (to - from)) / TICKS).map((tick) => (
@@ -93,25 +96,25 @@ export function LamportDiagram(props: {
         {processes.map((name, i) => (
           <path key={name} className={styles.process} d={`M0 ${TOP + i * row}H${scale.width}`} />
         ))}
-        {[...colours].map(([family, colour]) => (
+        {[...colors].map(([family, color]) => (
           <path
             key={family}
             className={styles.arrow}
-            stroke={colour}
+            stroke={color}
             d={arrowPath(
               lines.filter(({ arrow }) => arrow.family === family && arrow.arrived !== undefined),
             )}
           />
         ))}
         <path className={styles.lost} d={arrowPath(lost)} />
-        {read && <path className={styles.read} d={arrowPath([read])} />}
+        {hovered && <path className={styles.read} d={arrowPath([hovered])} />}
         <path className={styles.playhead} d={`M${scale.x(at)} 0V${height}`} />
       </svg>
     </div>
   );
 }
 
-function sentence({ from, to, kind, sent, arrived, reason }: Arrow): string {
+function describe({ from, to, kind, sent, arrived, reason }: Arrow): string {
   const what = `${stopwatch(sent, 3)} ${from} → ${to}: ${kind}`;
   return arrived === undefined
     ? `${what}, lost: ${reason ?? ""}`
@@ -119,6 +122,6 @@ function sentence({ from, to, kind, sent, arrived, reason }: Arrow): string {
 }
 
 function hint(arrived: number, lost: number, chosen: string | undefined): string {
-  const whose = chosen === undefined ? "" : ` to or from ${chosen}`;
-  return `${plural(arrived, "message")}${whose} delivered, ${lost} lost. Hover over one for details.`;
+  const suffix = chosen === undefined ? "" : ` to or from ${chosen}`;
+  return `${plural(arrived, "message")}${suffix} delivered, ${lost} lost. Hover over one for details.`;
 }

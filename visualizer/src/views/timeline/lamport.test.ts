@@ -17,7 +17,7 @@ const rows = new Map([
   ["a-2", 50],
 ]);
 
-it("gathers what arrived and what was lost, by protocol", () => {
+it("groups delivered and lost messages by protocol", () => {
   const route = { from: "a-1", to: "a-2", kind: "vote" };
   const arrows = arrowsOf({
     messages: [
@@ -34,13 +34,13 @@ it("gathers what arrived and what was lost, by protocol", () => {
   expect(arrows[2]).toMatchObject({ sent: 3, arrived: undefined, reason: "partitioned" });
 });
 
-it("puts processes in the order of their numbers", () => {
+it("sorts processes in natural order", () => {
   const arrows = [arrow("a-10", "a-2", 0, 1), arrow("a-2", "a-1", 0, 1)];
 
   expect(processesOf(arrows)).toEqual(["a-1", "a-2", "a-10"]);
 });
 
-it("has a lost message end on its way", () => {
+it("ends a lost message partway", () => {
   const [arrived, lost] = linesOf(
     [arrow("a-1", "a-2", 0.1, 0.3), arrow("a-1", "a-2", 0.1)],
     scale,
@@ -51,7 +51,7 @@ it("has a lost message end on its way", () => {
   expect(lost?.y2).toBeLessThan(50);
 });
 
-it("finds the message under the pointer, and none far from all", () => {
+it("finds a message only near the pointer", () => {
   const lines = linesOf([arrow("a-1", "a-2", 0, 0), arrow("a-1", "a-2", 0.5, 0.5)], scale, rows);
 
   expect(lineAt(lines, 47, 25)).toBe(lines[1]);

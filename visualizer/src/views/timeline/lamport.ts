@@ -1,23 +1,22 @@
-import type { Answer } from "../../api/client";
+import type { ApiResponse } from "../../api/client";
 import type { Seconds } from "../../base/time";
 import type { TimeScale } from "../../base/time-scale";
 
-type Traffic = Answer<"/api/sandboxes/{id}/network">;
+type Traffic = ApiResponse<"/api/sandboxes/{id}/network">;
 
-/** A message as an arrow; one that was lost never reaches the other side. */
+/** A message, drawn as an arrow. */
 export interface Arrow {
   readonly from: string;
   readonly to: string;
   readonly kind: string;
   readonly family: string;
   readonly sent: Seconds;
-  /** Undefined for one that never arrived. */
+  /** Undefined if the message was lost. */
   readonly arrived: Seconds | undefined;
-  /** Why it was lost. */
   readonly reason?: string;
 }
 
-/** All messages of a stretch of time; those of a family belong to one protocol. */
+/** Converts delivered and lost messages to arrows; a family is one protocol. */
 export function arrowsOf({ messages, lost }: Pick<Traffic, "messages" | "lost">): readonly Arrow[] {
   const family = (channel: string) => channel.replace(/-.*/, "");
   return [
@@ -31,7 +30,7 @@ export function arrowsOf({ messages, lost }: Pick<Traffic, "messages" | "lost">)
   ];
 }
 
-/** How many messages each family has, the most talkative last: it hides the others. */
+/** Message counts by family, in ascending order. */
 export function familiesOf(arrows: readonly Arrow[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { family } of arrows) {
@@ -40,7 +39,7 @@ export function familiesOf(arrows: readonly Arrow[]): ReadonlyMap<string, number
   return new Map([...counts].sort(([, a], [, b]) => a - b));
 }
 
-/** Everybody who sends or is sent to, in the order of names and numbers. */
+/** All senders and receivers, in natural order. */
 export function processesOf(arrows: readonly Arrow[]): readonly string[] {
   return [...new Set(arrows.flatMap(({ from, to }) => [from, to]))].sort((a, b) =>
     a.localeCompare(b, "en", { numeric: true }),
@@ -55,7 +54,7 @@ export interface Line {
   readonly y2: number;
 }
 
-/** How far a lost message gets on its way. */
+/** The fraction of its path at which a lost message ends. */
 const LOST_AT = 0.4;
 
 export function linesOf(
@@ -80,7 +79,7 @@ export function linesOf(
 
 const HEAD = 5;
 
-/** Arrows as the path of a drawing, crosses at the ends of those that were lost. */
+/** An SVG path of arrows, with crosses for lost messages. */
 export function arrowPath(lines: readonly Line[]): string {
   const at = (x: number, y: number) => `${x.toFixed(1)} ${y.toFixed(1)}`;
   return lines
@@ -97,17 +96,17 @@ export function arrowPath(lines: readonly Line[]): string {
     .join("");
 }
 
-/** The line nearest to a point, if one is near. */
-export function lineAt(lines: readonly Line[], x: number, y: number, reach = 8): Line | undefined {
+/** The line nearest to a point, if one is within `radius`. */
+export function lineAt(lines: readonly Line[], x: number, y: number, radius = 8): Line | undefined {
   let nearest: Line | undefined;
-  let least = reach;
+  let minDistance = radius;
   for (const line of lines) {
     const [dx, dy] = [line.x2 - line.x1, line.y2 - line.y1];
     const along = ((x - line.x1) * dx + (y - line.y1) * dy) / Math.max(dx * dx + dy * dy, 1e-9);
-    const share = Math.min(Math.max(along, 0), 1);
-    const distance = Math.hypot(x - line.x1 - share * dx, y - line.y1 - share * dy);
-    if (distance < least) {
-      least = distance;
+    const fraction = Math.min(Math.max(along, 0), 1);
+    const distance = Math.hypot(x - line.x1 - fraction * dx, y - line.y1 - fraction * dy);
+    if (distance < minDistance) {
+      minDistance = distance;
       nearest = line;
     }
   }

@@ -1,14 +1,14 @@
 import type { Seconds } from "../../base/time";
 import type { TimeScale } from "../../base/time-scale";
-import { beginningOf, type Item, place } from "./lanes";
+import { startOf, type Item, place } from "./lanes";
 import styles from "./lanes.module.css";
 
-/** As lanes.module.css has it. */
+/** Must match lanes.module.css. */
 const ROW_HEIGHT = 22;
 const BAR_TOP = 17;
-const MOST_ROWS = 8;
+const MAX_ROWS = 8;
 
-/** Waiting is thin, and what is worse is thicker. */
+/** Bars are thicker for higher severity. */
 const HEIGHTS = {
   pending: 1.5,
   moment: 3,
@@ -20,28 +20,28 @@ const HEIGHTS = {
   page: 5,
 } as const;
 
-/** The items of a lane, each with its name where it begins. */
+/** The items of a lane, each labeled at its start. */
 export function LaneRows(props: {
   items: readonly Item[];
   scale: TimeScale;
   now: Seconds;
-  go: (at: Seconds) => void;
+  seek: (at: Seconds) => void;
 }) {
-  const { scale, now, go } = props;
-  const placed = place(props.items, scale, now, MOST_ROWS);
+  const { scale, now, seek } = props;
+  const placed = place(props.items, scale, now, MAX_ROWS);
   const height = ROW_HEIGHT * Math.max(...placed.map(({ row }) => row + 1), 1);
   return (
     <div className={styles.rows} style={{ height }}>
       <svg width={scale.width} height={height} aria-hidden>
         {placed.flatMap(({ item, row, bars }, i) =>
-          bars.map(({ x, width, look }, j) => (
+          bars.map(({ x, width, style }, j) => (
             <rect
               key={`${i} ${j}`}
-              className={styles[look]}
+              className={styles[style]}
               x={x}
               y={row * ROW_HEIGHT + BAR_TOP}
               width={width}
-              height={HEIGHTS[look]}
+              height={HEIGHTS[style]}
             >
               <title>{item.detail}</title>
             </rect>
@@ -60,7 +60,7 @@ export function LaneRows(props: {
                     event.stopPropagation();
                   }}
                   onClick={() => {
-                    go(beginningOf(item));
+                    seek(startOf(item));
                   }}
                 >
                   {item.text}

@@ -6,18 +6,18 @@ import { alertItems, type Item, lanesOf, place } from "./lanes";
 const item = (text: string, from: number, to: number): Item => ({
   text,
   detail: text,
-  stretches: [{ from, to, look: "fault" }],
+  segments: [{ from, to, style: "fault" }],
 });
 
 const scale = timeScale([0, 1000], 1000);
 
-it("puts beside each other what has room, and the rest below", () => {
+it("packs items into a row and moves overlapping ones down", () => {
   const items = [item("one", 0, 100), item("two", 50, 150), item("three", 200, 300)];
 
   expect(place(items, scale, 1000, 8).map(({ row }) => row)).toEqual([0, 1, 0]);
 });
 
-it("leaves names out where the last row is crowded", () => {
+it("omits labels when the last row is full", () => {
   const placed = place([item("one", 0, 100), item("two", 50, 150)], scale, 1000, 1);
 
   expect(placed.map(({ row, left }) => [row, left])).toEqual([
@@ -26,7 +26,7 @@ it("leaves names out where the last row is crowded", () => {
   ]);
 });
 
-it("tells of machines that went down together once, and not of those that only booted", () => {
+it("groups nodes that went down together and ignores boot time", () => {
   const phase = (node: string, from: number, to: number) => ({
     node,
     state: "down" as const,
@@ -54,7 +54,7 @@ it("tells of machines that went down together once, and not of those that only b
   expect(lanes[0]?.items.map(({ text }) => text)).toEqual(["b, c down", "b down"]);
 });
 
-it("marks an alert as silenced only while nobody hears any of it", () => {
+it("marks an alert as silenced only while all its active instances are", () => {
   const alert = (instance: string, state: "firing" | "inactive") => ({
     alertname: "Skew",
     labels: { instance },

@@ -3,31 +3,30 @@ import type { TimeScale } from "../../base/time-scale";
 import {
   type Alerts,
   type Fault,
-  listed,
+  listNames,
   type Mark,
   marksOf,
-  plain,
+  shortCommand,
   type Run,
   severityOfAlert,
 } from "../../state/marks";
 import { silenceOf } from "../../state/silences";
 
-/** What a stretch looks like. */
-export type Look = "fault" | "pending" | "warn" | "alert" | "page" | "leader" | "down" | "moment";
+export type SegmentStyle =
+  "fault" | "pending" | "warn" | "alert" | "page" | "leader" | "down" | "moment";
 
-/** From an instant to another, or to null while it lasts. */
-export interface Stretch {
+/** A period; `to` is null while it is ongoing. */
+export interface Segment {
   readonly from: Seconds;
   readonly to: Seconds | null;
-  readonly look: Look;
+  readonly style: SegmentStyle;
 }
 
-/** Something that one reads of, and when it was so. */
+/** A labeled entry of a lane. */
 export interface Item {
   readonly text: string;
-  /** For whoever wants to know more. */
   readonly detail: string;
-  readonly stretches: readonly Stretch[];
+  readonly segments: readonly Segment[];
 }
 
 export interface Lane {
@@ -35,12 +34,12 @@ export interface Lane {
   readonly items: readonly Item[];
 }
 
-/** A run as lanes; those in which nothing happened are left out. */
+/** The non-empty lanes of a run. */
 export function lanesOf(run: Run, alerts: Alerts, faults: readonly Fault[]): readonly Lane[] {
   return [
     { title: "Faults", items: faults.map(faultItem) },
     { title: "Alerts", items: alertItems(alerts.alerts, alerts) },
-    { title: "Operators", items: peopleItems(marksOf(run, alerts, [])) },
+    { title: "Operators", items: operatorItems(marksOf(run, alerts, [])) },
     { title: "Leaders", items: leaderItems(run.phases) },
     { title: "Nodes", items: machineItems(run.phases) },
   ].filter((lane) => lane.items.length > 0);
@@ -48,16 +47,16 @@ export function lanesOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
 
 function faultItem({ command, nodes, from, to }: Fault): Item {
   return {
-    text: `${plain(command).replace(/ --.*/, "")}${nodes.length > 0 ? `: ${listed(nodes)}` : ""}`,
+    text: `${shortCommand(command).replace(/ --.*/, "")}${nodes.length > 0 ? `: ${listNames(nodes)}` : ""}`,
     detail: command,
-    stretches: [{ from, to, look: "fault" }],
+    segments: [{ from, to, style: "fault" }],
   };
 }
 
 /**
- * Each alert once, however many things it is about, with all times at which it was pending or fired.
+ * One item per alert name, with all its pending and firing periods.
  *
- * @param now which silences there are, for alerts that are still on
+ * @param now the current silences, for active alerts
  */
 export function alertItems(
   alerts: Alerts["alerts"],
@@ -71,42 +70,49 @@ export function alertItems(
       return {
         text: now && isSilenced(episodes, now) ? `${name} (silenced)` : name,
         detail: [...summaries].join("\n"),
-        stretches: episodes
-          .flatMap((each): Stretch[] => [
+        segments: episodes
+          .flatMap((each): Segment[] => [
             {
               from: each.activeAt ?? each.firedAt ?? 0,
               to: each.firedAt ?? each.resolvedAt,
-              look: "pending",
+              style: "pending",
             },
             ...(each.firedAt === null
               ? []
-              : [{ from: each.firedAt, to: each.resolvedAt, look: severityOfAlert(each) as Look }]),
+              : [
+                  {
+                    from: each.firedAt,
+                    to: each.resolvedAt,
+                    style: severityOfAlert(each) as SegmentStyle,
+                  },
+                ]),
           ])
-          // What fired is drawn over what waited to.
-          .sort((a, b) => Number(b.look === "pending") - Number(a.look === "pending")),
+          // Firing periods are drawn over pending ones.
+          .sort((a, b) => Number(b.style === "pending") - Number(a.style === "pending")),
       };
     })
-    .sort((a, b) => beginningOf(a) - beginningOf(b));
+    .sort((a, b) => startOf(a) - startOf(b));
 }
 
-/** Whether nobody hears any of those that are on. */
+/** Whether all active alerts are silenced. */
 function isSilenced(
   alerts: Alerts["alerts"],
   now: Pick<Alerts, "silences" | "virtualSeconds">,
 ): boolean {
-  const on = alerts.filter(({ state }) => state !== "inactive");
+  const active = alerts.filter(({ state }) => state !== "inactive");
   return (
-    on.length > 0 && on.every(({ labels }) => silenceOf(labels, now.silences, now.virtualSeconds))
+    active.length > 0 &&
+    active.every(({ labels }) => silenceOf(labels, now.silences, now.virtualSeconds))
   );
 }
 
-function peopleItems(marks: readonly Mark[]): readonly Item[] {
+function operatorItems(marks: readonly Mark[]): readonly Item[] {
   return marks
     .filter(({ kind }) => kind === "act" || kind === "claim")
     .map(({ text, at, until }) => ({
       text,
       detail: text,
-      stretches: [{ from: at, to: until, look: "moment" }],
+      segments: [{ from: at, to: until, style: "moment" }],
     }));
 }
 
@@ -119,15 +125,15 @@ function leaderItems(phases: readonly Phase[]): readonly Item[] {
     .map(({ node, from, to }) => ({
       text: node,
       detail: `${node} is leader`,
-      stretches: [{ from, to, look: "leader" }],
+      segments: [{ from, to, style: "leader" }],
     }));
 }
 
-/** A machine that only boots is there at once. */
+/** Shorter downtime, such as the initial boot, is omitted. */
 const BRIEF_SECONDS = 0.5;
 
-/** What befalls machines so soon after each other is one thing to read. */
-const TOGETHER_SECONDS = 10;
+/** State changes this close together form one item. */
+const GROUP_SECONDS = 10;
 
 function machineItems(phases: readonly Phase[]): readonly Item[] {
   const groups: Phase[][] = [];
@@ -135,7 +141,7 @@ function machineItems(phases: readonly Phase[]): readonly Item[] {
     const { state, from, to } = phase;
     if (state !== "leader" && (to === null || to - from > BRIEF_SECONDS)) {
       const group = groups.findLast(([first]) => first?.state === state);
-      if (group && from - (group.at(-1)?.from ?? 0) <= TOGETHER_SECONDS) {
+      if (group && from - (group.at(-1)?.from ?? 0) <= GROUP_SECONDS) {
         group.push(phase);
       } else {
         groups.push([phase]);
@@ -146,51 +152,54 @@ function machineItems(phases: readonly Phase[]): readonly Item[] {
     const nodes = [...new Set(group.map(({ node }) => node))];
     const state = group[0]?.state ?? "";
     return {
-      text: `${listed(nodes)} ${state}`,
+      text: `${listNames(nodes)} ${state}`,
       detail: `${nodes.join(", ")} ${state}`,
-      stretches: group.map(({ from, to }) => ({ from, to, look: "down" })),
+      segments: group.map(({ from, to }) => ({ from, to, style: "down" })),
     };
   });
 }
 
-/** When somebody who looks at it wants to be there: when it fired, or else when it began. */
-export function beginningOf({ stretches }: Item): Seconds {
-  const fired = stretches.filter(({ look }) => look !== "pending");
-  return Math.min(...(fired.length > 0 ? fired : stretches).map(({ from }) => from));
+/** The time to jump to: when the item fired, or else when it started. */
+export function startOf({ segments }: Item): Seconds {
+  const fired = segments.filter(({ style }) => style !== "pending");
+  return Math.min(...(fired.length > 0 ? fired : segments).map(({ from }) => from));
 }
 
-/** An item where there is room for it. */
 export interface Placed {
   readonly item: Item;
   readonly row: number;
-  /** Of its text; what is crowded has none. */
+  /** The position of the label; undefined if it does not fit. */
   readonly left: number | undefined;
-  readonly bars: readonly { readonly x: number; readonly width: number; readonly look: Look }[];
+  readonly bars: readonly {
+    readonly x: number;
+    readonly width: number;
+    readonly style: SegmentStyle;
+  }[];
 }
 
-const LETTER = 6.4;
+const CHAR_WIDTH = 6.4;
 const GAP = 12;
 
-/** Puts items into as few rows as their bars and texts allow; the last row takes what is too much. */
+/** Packs items into as few rows as possible; the last row takes the overflow. */
 export function place(
   items: readonly Item[],
   scale: TimeScale,
   now: Seconds,
-  mostRows: number,
+  maxRows: number,
 ): readonly Placed[] {
   const rows: { bars: number; text: number }[] = [];
   return items.map((item) => {
-    const bars = item.stretches.map(({ from, to, look }) => {
+    const bars = item.segments.map(({ from, to, style }) => {
       const x = scale.x(from);
-      return { x, width: Math.max(scale.x(Math.min(to ?? now, now)) - x, 2), look };
+      return { x, width: Math.max(scale.x(Math.min(to ?? now, now)) - x, 2), style };
     });
     const first = Math.min(...bars.map(({ x }) => x));
     const last = Math.max(...bars.map(({ x, width }) => x + width));
-    const length = item.text.length * LETTER;
+    const length = item.text.length * CHAR_WIDTH;
     const left = Math.max(Math.min(first, scale.width - length), 0);
     const free = rows.findIndex(({ bars: end, text }) => end <= first + 1 && text + GAP <= left);
-    const row = free >= 0 ? free : Math.min(rows.length, mostRows - 1);
-    const isCrowded = free < 0 && rows.length >= mostRows;
+    const row = free >= 0 ? free : Math.min(rows.length, maxRows - 1);
+    const isCrowded = free < 0 && rows.length >= maxRows;
     const old = rows[row] ?? { bars: 0, text: 0 };
     rows[row] = {
       bars: Math.max(old.bars, last),

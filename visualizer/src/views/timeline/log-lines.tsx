@@ -1,39 +1,39 @@
 import { SegmentedControl } from "@mantine/core";
 import { useEffect, useRef, useState } from "react";
-import { ask } from "../../api/client";
+import { callApi } from "../../api/client";
 import { stopwatch } from "../../base/time";
-import { useInstant } from "../../state/instant";
-import { useShown } from "../../state/questions";
+import { useSelectedTime } from "../../state/selected-time";
+import { useAtTime } from "../../state/queries";
 import { useClock } from "../../state/sandbox";
-import { useGo } from "../../state/scrub";
+import { useSeek } from "../../state/scrub";
 import { Panel } from "../../widgets/panel";
 import { Severity, severityOfLog } from "../../widgets/severity";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import styles from "./log-lines.module.css";
 
 type Level = "info" | "warn";
 
-/** The log around the instant that the page shows: what came later above, what led to it below. */
+/** The log around the selected time, newest first. */
 export function LogLines() {
   const now = useClock().virtualSeconds;
-  const [chosen] = useInstant();
+  const [chosen] = useSelectedTime();
   const at = chosen !== undefined && chosen <= now ? chosen : undefined;
-  const go = useGo();
+  const seek = useSeek();
   const [level, setLevel] = useState<Level>("info");
-  const { data, error } = useShown(["log", level], (details) =>
-    ask("/api/sandboxes/{id}/log", { ...details, query: { ...details.query, level } }),
+  const { data, error } = useAtTime(["log", level], (details) =>
+    callApi("/api/sandboxes/{id}/log", { ...details, query: { ...details.query, level } }),
   );
   const here = useRef<HTMLLIElement>(null);
-  const instant = at ?? Infinity;
+  const cutoff = at ?? Infinity;
   useEffect(() => {
-    // The page itself must not move.
+    // Scrolls only the list, not the page.
     const list = here.current?.parentElement;
     if (list && here.current) {
       list.scrollTop = here.current.offsetTop - list.clientHeight / 3;
     }
   }, [at, data]);
   const lines = [...(data?.lines ?? [])].reverse();
-  const later = lines.filter((line) => line.at > instant);
+  const later = lines.filter((line) => line.at > cutoff);
   const rows = (some: typeof lines) =>
     some.map((line) => (
       <li key={line.id} className={styles.line}>
@@ -41,12 +41,12 @@ export function LogLines() {
           type="button"
           title={line.timestamp}
           onClick={() => {
-            go(line.at);
+            seek(line.at);
           }}
         >
           {stopwatch(line.at, 3)}
         </button>
-        <Sign level={line.level} />
+        <LevelIcon level={line.level} />
         <span>
           <b>{line.node}:</b> {line.message}
         </span>
@@ -70,7 +70,7 @@ export function LogLines() {
         />
       }
     >
-      {error && !data && <Trouble problem={error} />}
+      {error && !data && <ErrorMessage problem={error} />}
       <ol className={styles.lines} tabIndex={0} aria-label="Log lines, newest first">
         {rows(later)}
         {at !== undefined && (
@@ -86,8 +86,7 @@ export function LogLines() {
   );
 }
 
-/** Only what is worth a look gets a sign. */
-function Sign(props: { level: string }) {
+function LevelIcon(props: { level: string }) {
   const severity = severityOfLog(props.level);
   return severity === "none" ? <span /> : <Severity level={severity} word={props.level} iconOnly />;
 }

@@ -1,39 +1,39 @@
 import { Loader, SegmentedControl } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
-import { ask } from "../../api/client";
-import { seriesColour } from "../../base/palette";
+import { callApi } from "../../api/client";
+import { seriesColor } from "../../base/palette";
 import { duration, type Seconds, stopwatch } from "../../base/time";
 import type { Span } from "../../base/time-scale";
-import { useInstant } from "../../state/instant";
-import { useOnce } from "../../state/questions";
+import { useSelectedTime } from "../../state/selected-time";
+import { useOnce } from "../../state/queries";
 import { useClock } from "../../state/sandbox";
-import { useGo } from "../../state/scrub";
+import { useSeek } from "../../state/scrub";
 import { Empty } from "../../widgets/empty";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { arrowsOf, familiesOf } from "./lamport";
 import { LamportDiagram } from "./lamport-diagram";
 import styles from "./messages.module.css";
 
-/** Whoever only passes by does not have the history lived through again. */
-const PATIENCE_MILLIS = 500;
+/** Avoids a replay for each time passed while scrubbing. */
+const DEBOUNCE_MILLIS = 500;
 
-/** What one looks for first; all at once hide each other. */
-const FIRST = ["raft", "replication", "service", "store", "client"];
+/** Only the first of these families that occurs is shown by default, to avoid clutter. */
+const PREFERRED = ["raft", "replication", "service", "store", "client"];
 
-/** Who sent what to whom around the instant that the page shows. */
+/** The messages around the selected time. */
 export function Messages() {
   const now = useClock().virtualSeconds;
-  const [at] = useInstant();
-  const go = useGo();
+  const [at] = useSelectedTime();
+  const seek = useSeek();
   const [zoom, setZoom] = useState<"1" | "0.1">("1");
-  const [wanted, setWanted] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
   const second = Math.floor(at ?? 0);
-  const [settled] = useDebouncedValue(second, PATIENCE_MILLIS);
+  const [settled] = useDebouncedValue(second, DEBOUNCE_MILLIS);
   const { data, error } = useOnce(
     ["messages", settled],
     (details) =>
-      ask("/api/sandboxes/{id}/network", {
+      callApi("/api/sandboxes/{id}/network", {
         ...details,
         query: { from: String(settled), to: String(settled + 1) },
       }).then(arrowsOf),
@@ -47,7 +47,7 @@ export function Messages() {
           type="button"
           className={styles.link}
           onClick={() => {
-            go(Math.max(Math.floor(now) - 1, 0));
+            seek(Math.max(Math.floor(now) - 1, 0));
           }}
         >
           show the most recent second
@@ -56,7 +56,7 @@ export function Messages() {
     );
   }
   if (error) {
-    return <Trouble problem={error} />;
+    return <ErrorMessage problem={error} />;
   }
   if (!data || settled !== second) {
     return (
@@ -66,9 +66,9 @@ export function Messages() {
     );
   }
   const families = familiesOf(data);
-  const first = FIRST.find((family) => families.has(family));
-  const isShown = (family: string) => wanted.get(family) ?? family === first;
-  const colours = new Map([...families.keys()].sort().map((name, i) => [name, seriesColour(i)]));
+  const first = PREFERRED.find((family) => families.has(family));
+  const isShown = (family: string) => toggled.get(family) ?? family === first;
+  const colors = new Map([...families.keys()].sort().map((name, i) => [name, seriesColor(i)]));
   const shown = data.filter(({ family }) => isShown(family));
   return (
     <div className={styles.messages}>
@@ -78,9 +78,9 @@ export function Messages() {
             <input
               type="checkbox"
               checked={isShown(family)}
-              style={{ accentColor: colours.get(family) }}
+              style={{ accentColor: colors.get(family) }}
               onChange={(event) => {
-                setWanted(new Map([...wanted, [family, event.currentTarget.checked]]));
+                setToggled(new Map([...toggled, [family, event.currentTarget.checked]]));
               }}
             />
             {family} <span className="dim">{count}</span>
@@ -101,14 +101,14 @@ export function Messages() {
         arrows={shown}
         span={spanAround(at, Number(zoom))}
         at={at}
-        colours={colours}
-        go={go}
+        colors={colors}
+        seek={seek}
       />
     </div>
   );
 }
 
-/** The whole second, or the tenth of it. */
+/** The aligned span of the given length that contains a time. */
 function spanAround(at: Seconds, length: Seconds): Span {
   const from = Math.floor(at / length + 1e-6) * length;
   return [from, from + length];

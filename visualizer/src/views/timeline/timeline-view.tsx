@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useSandbox } from "../../state/sandbox";
 import { useTimeline } from "../../state/timeline";
 import { Panel } from "../../widgets/panel";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { LanesPanel } from "./lanes-panel";
 import { LogLines } from "./log-lines";
 import { Messages } from "./messages";
@@ -12,13 +12,13 @@ import { WhatIf } from "./what-if";
 
 type Part = "messages" | "what if";
 
-/** What happened in the whole run, what was logged and sent at one instant, and what could have been. */
+/** The run's history, its logs and messages at the selected time, and what-if analysis. */
 export default function TimelineView() {
   const { isTrainer } = useSandbox();
   const { timeline, problem } = useTimeline();
   const [part, setPart] = useState<Part>("messages");
   if (!timeline) {
-    return problem && <Trouble problem={problem} />;
+    return problem && <ErrorMessage problem={problem} />;
   }
   return (
     <div className={styles.timeline}>

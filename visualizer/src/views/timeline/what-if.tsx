@@ -2,19 +2,19 @@ import { Button, Checkbox, Progress, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { Link } from "wouter";
-import { ask } from "../../api/client";
+import { callApi } from "../../api/client";
 import { stopwatch } from "../../base/time";
-import { useInstant } from "../../state/instant";
-import { plain } from "../../state/marks";
-import { useNow } from "../../state/questions";
+import { useSelectedTime } from "../../state/selected-time";
+import { shortCommand } from "../../state/marks";
+import { useLive } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
-import { Trouble } from "../../widgets/trouble";
-import { ComparedFutures } from "./compared-futures";
-import { titleOf, useFutures } from "./futures";
+import { ErrorMessage } from "../../widgets/error-message";
+import { BranchComparison } from "./branch-comparison";
+import { titleOf, useBranches } from "./branches";
 import styles from "./what-if.module.css";
 
-/** What people try first; any command of a scenario will do. */
-const IDEAS = [
+/** Suggestions; any scenario command is accepted. */
+const SUGGESTIONS = [
   "chaos network heal",
   "chaos clear",
   "chaos node restart --nodes store-0",
@@ -23,40 +23,40 @@ const IDEAS = [
   "chaos writes freeze",
 ] as const;
 
-/** Another future of the same past: what is left out or added makes the difference. */
+/** Forks the run with actions removed or added, and compares the branch with the baseline. */
 export function WhatIf() {
   const { virtualSeconds } = useClock();
-  const at = useInstant()[0] ?? virtualSeconds;
-  const { data } = useNow(["acts"], (details) => ask("/api/sandboxes/{id}/forks", details), 5);
-  const { tried, attempt } = useFutures();
-  const [left, setLeft] = useState<readonly string[]>([]);
+  const at = useSelectedTime()[0] ?? virtualSeconds;
+  const { data } = useLive(["acts"], (details) => callApi("/api/sandboxes/{id}/forks", details), 5);
+  const { branches, fork } = useBranches();
+  const [removed, setRemoved] = useState<readonly string[]>([]);
   const [command, setCommand] = useState("");
   const [chosen, setChosen] = useState<number>();
-  const ideas = useId();
-  const shown = tried[chosen ?? tried.length - 1];
-  const isSame = left.length === 0 && command.trim() === "";
+  const listId = useId();
+  const shown = branches[chosen ?? branches.length - 1];
+  const isSame = removed.length === 0 && command.trim() === "";
   return (
     <div className={styles.whatIf}>
       <form
-        className={styles.wish}
+        className={styles.form}
         onSubmit={(event) => {
           event.preventDefault();
           setChosen(undefined);
-          attempt({
+          fork({
             at,
             command: command.trim(),
-            without: (data?.acts ?? []).filter(({ name }) => left.includes(name)),
+            without: (data?.acts ?? []).filter(({ name }) => removed.includes(name)),
           });
         }}
       >
-        <Checkbox.Group label="Remove faults or actions" value={[...left]} onChange={setLeft}>
+        <Checkbox.Group label="Remove faults or actions" value={[...removed]} onChange={setRemoved}>
           <div className={styles.acts}>
             {data?.acts.map(({ name, at: when, command: line }) => (
               <Checkbox
                 key={name}
                 size="xs"
                 value={name}
-                label={`${stopwatch(when, 0)} ${plain(line)}`}
+                label={`${stopwatch(when, 0)} ${shortCommand(line)}`}
               />
             ))}
             {data?.acts.length === 0 && (
@@ -68,61 +68,61 @@ export function WhatIf() {
           size="xs"
           label={`Add a command at ${stopwatch(at)}`}
           placeholder="chaos network heal"
-          list={ideas}
+          list={listId}
           value={command}
           onChange={(event) => {
             setCommand(event.currentTarget.value);
           }}
         />
-        <datalist id={ideas}>
-          {IDEAS.map((idea) => (
-            <option key={idea} value={idea} />
+        <datalist id={listId}>
+          {SUGGESTIONS.map((suggestion) => (
+            <option key={suggestion} value={suggestion} />
           ))}
         </datalist>
         <Button type="submit" size="xs">
           {isSame ? `Fork at ${stopwatch(at)}` : "Compare with baseline"}
         </Button>
       </form>
-      {tried.length > 1 && (
+      {branches.length > 1 && (
         <div className={styles.tried} role="group" aria-label="Branches">
-          {tried.map(({ wish }, i) => (
+          {branches.map(({ changes }, i) => (
             <button
               key={i}
               type="button"
-              aria-pressed={tried[i] === shown}
+              aria-pressed={branches[i] === shown}
               onClick={() => {
                 setChosen(i);
               }}
             >
-              {titleOf(wish)}
+              {titleOf(changes)}
             </button>
           ))}
         </div>
       )}
-      {shown?.problem && <Trouble problem={shown.problem} />}
-      {shown && !shown.problem && !shown.future && <Comparing />}
-      {shown?.future && (
+      {shown?.problem && <ErrorMessage problem={shown.problem} />}
+      {shown && !shown.problem && !shown.branch && <Comparing />}
+      {shown?.branch && (
         <>
           <p className={styles.open}>
-            <b>Branch: {titleOf(shown.wish)}</b>
-            <Link href={`/sandboxes/${shown.future.id}/cluster`}>Open branch</Link>
+            <b>Branch: {titleOf(shown.changes)}</b>
+            <Link href={`/sandboxes/${shown.branch.id}/cluster`}>Open branch</Link>
           </p>
-          {shown.future.comparison && <ComparedFutures comparison={shown.future.comparison} />}
+          {shown.branch.comparison && <BranchComparison comparison={shown.branch.comparison} />}
         </>
       )}
     </div>
   );
 }
 
-const LOOK_AGAIN_MILLIS = 500;
+const POLL_MILLIS = 500;
 
-/** How far the server is with living through both futures. */
+/** The progress of running the baseline and the branch. */
 function Comparing() {
   const { id, details } = useSandbox();
   const { data } = useQuery({
     queryKey: [id, "compared"],
-    queryFn: ({ signal }) => ask("/api/sandboxes/{id}/forks", { ...details, signal }),
-    refetchInterval: LOOK_AGAIN_MILLIS,
+    queryFn: ({ signal }) => callApi("/api/sandboxes/{id}/forks", { ...details, signal }),
+    refetchInterval: POLL_MILLIS,
     gcTime: 0,
   });
   const percent = Math.round(100 * (data?.compared ?? 0));

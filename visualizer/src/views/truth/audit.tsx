@@ -1,15 +1,15 @@
 import type { DashboardPanel } from "../../widgets/dashboard";
 import { Panel } from "../../widgets/panel";
 import { Question } from "./question";
-import { AUDIT } from "./words";
+import { AUDIT } from "./help";
 
-/** Four questions whose answers should all be none. */
+/** The four checks of the daily audit, each of which should find nothing. */
 export function Audit(props: { panels: readonly DashboardPanel[] }) {
   return (
     <Panel title="Daily Truth Audit" flush>
       <ul>
         {props.panels.map((panel, i) => (
-          <Question key={panel.title} panel={panel} words={AUDIT[i]} />
+          <Question key={panel.title} panel={panel} help={AUDIT[i]} />
         ))}
       </ul>
     </Panel>

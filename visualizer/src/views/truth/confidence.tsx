@@ -3,11 +3,11 @@ import type { DashboardPanel } from "../../widgets/dashboard";
 import { History } from "../../widgets/history";
 import { MeasuredPanel } from "../../widgets/measured-panel";
 import { Severity } from "../../widgets/severity";
-import { CONFIDENCE } from "./words";
-import { Shares } from "./shares";
+import { CONFIDENCE } from "./help";
+import { FractionBars } from "./fraction-bars";
 import styles from "./truth.module.css";
 
-/** How far the cluster's answers can be believed, and what pulls that down. */
+/** The confidence score and its factors. */
 export function Confidence(props: { panel: DashboardPanel }) {
   const { panel } = props;
   const [product, ...factors] = panel.rows;
@@ -16,13 +16,13 @@ export function Confidence(props: { panel: DashboardPanel }) {
     return null;
   }
   return (
-    <MeasuredPanel panel={panel} words={CONFIDENCE} className={styles.confidence}>
+    <MeasuredPanel panel={panel} help={CONFIDENCE} className={styles.confidence}>
       <p className={styles.score}>
         {quantity(score.value, score.unit)} <Severity level={score.severity} iconOnly />
       </p>
       <History reading={score} label={product.label} />
       <p className="dim">{`Target: ${panel.target}. The score is the product of:`}</p>
-      <Shares rows={factors} />
+      <FractionBars rows={factors} />
     </MeasuredPanel>
   );
 }

@@ -3,21 +3,21 @@ import { quantity } from "../../base/quantity";
 import {
   anchor,
   type DashboardPanel,
-  isMeasured,
-  isTrouble,
-  type Words,
+  hasData,
+  isUnhealthy,
+  type PanelHelp,
 } from "../../widgets/dashboard";
 import { PanelTools } from "../../widgets/panel-tools";
 import { Severity } from "../../widgets/severity";
 import styles from "./truth.module.css";
 
-/** A question that is asked each day, with its answers. */
+/** A daily question with its values. */
 export function Question(props: {
   panel: DashboardPanel;
-  words: Words | undefined;
+  help: PanelHelp | undefined;
   children?: ReactNode;
 }) {
-  const { panel, words } = props;
+  const { panel, help } = props;
   return (
     <li id={anchor(panel.title)} className={styles.question}>
       <div>
@@ -26,9 +26,9 @@ export function Question(props: {
         </h3>
         <p className={styles.small}>{`Target: ${panel.target}`}</p>
       </div>
-      {isMeasured(panel) ? <Answers panel={panel} /> : <p className="dim">{words?.silent}</p>}
+      {hasData(panel) ? <Answers panel={panel} /> : <p className="dim">{help?.noData}</p>}
       {props.children}
-      <PanelTools panel={panel} title={panel.title} why={words?.why} />
+      <PanelTools panel={panel} title={panel.title} why={help?.why} />
     </li>
   );
 }
@@ -40,7 +40,9 @@ function Answers(props: { panel: DashboardPanel }) {
         <p key={label}>
           <span className="dim">{label}:</span>{" "}
           <b>{quantity(reading?.value ?? null, reading?.unit ?? "")}</b>{" "}
-          {reading && isTrouble(reading.severity) && <Severity level={reading.severity} iconOnly />}
+          {reading && isUnhealthy(reading.severity) && (
+            <Severity level={reading.severity} iconOnly />
+          )}
         </p>
       ))}
     </div>

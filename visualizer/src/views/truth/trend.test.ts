@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { earlier } from "./trend";
+import { earlierRuns } from "./trend";
 
 const skew = "What is our largest clock skew?";
 
-function trend(...values: number[]): Parameters<typeof earlier>[0] {
+function trend(...values: number[]): Parameters<typeof earlierRuns>[0] {
   const figures = values.map((value) => ({
     value,
     unit: "seconds",
@@ -23,19 +23,19 @@ function trend(...values: number[]): Parameters<typeof earlier>[0] {
   };
 }
 
-it("tells how the last run ended", () => {
-  expect(earlier(trend(300, 0.08), skew, "")).toEqual({
-    words: "End of previous run: 80ms",
+it("reports the value at the end of the previous run", () => {
+  expect(earlierRuns(trend(300, 0.08), skew, "")).toEqual({
+    summary: "End of previous run: 80ms",
     values: "Earlier runs, oldest first: 5m, 80ms",
   });
 });
 
-it("does not take the run that is shown for an earlier one", () => {
-  expect(earlier(trend(300, 0.08), skew, "run-1")?.words).toContain("5m");
-  expect(earlier(trend(300), skew, "run-0")).toBeUndefined();
+it("excludes the current run", () => {
+  expect(earlierRuns(trend(300, 0.08), skew, "run-1")?.summary).toContain("5m");
+  expect(earlierRuns(trend(300), skew, "run-0")).toBeUndefined();
 });
 
-it("says nothing before the first run", () => {
-  expect(earlier({ runs: [], dashboard: null }, skew, "")).toBeUndefined();
-  expect(earlier(trend(), skew, "")).toBeUndefined();
+it("returns undefined without earlier runs", () => {
+  expect(earlierRuns({ runs: [], dashboard: null }, skew, "")).toBeUndefined();
+  expect(earlierRuns(trend(), skew, "")).toBeUndefined();
 });

@@ -1,21 +1,21 @@
 import { useQuery } from "@tanstack/react-query";
-import { type Answer, ask } from "../../api/client";
+import { type ApiResponse, callApi } from "../../api/client";
 import { quantity } from "../../base/quantity";
 import { useSandbox } from "../../state/sandbox";
 import { tokenFor } from "../../state/tokens";
 
-type Trend = Answer<"/api/trends/{name}">;
+type Trend = ApiResponse<"/api/trends/{name}">;
 
 /**
- * How a dashboard looked at the end of earlier runs of the same scenario. Only trainers know which
- * one it is; undefined for all others, and before there were any.
+ * A dashboard's values at the end of earlier runs of this scenario; undefined for on-call users,
+ * who cannot see the scenario.
  */
 export function useTrend(name: "standup" | "truth-audit"): Trend | undefined {
   const { scenario } = useSandbox();
   const { data } = useQuery({
     queryKey: ["trend", name, scenario],
     queryFn: ({ signal }) =>
-      ask("/api/trends/{name}", {
+      callApi("/api/trends/{name}", {
         path: { name },
         query: { scenario: scenario ?? "" },
         token: tokenFor("server"),
@@ -29,16 +29,16 @@ export function useTrend(name: "standup" | "truth-audit"): Trend | undefined {
 }
 
 /**
- * The first answer to a question at the end of the runs before.
+ * A panel's first value at the end of earlier runs.
  *
- * @param sandbox that is shown: once it is over, it is among the runs itself
+ * @param sandbox the current run, which is excluded
  */
-export function earlier(
+export function earlierRuns(
   trend: Trend,
-  question: string,
+  title: string,
   sandbox: string,
-): { words: string; values: string } | undefined {
-  const row = trend.dashboard?.panels.find((panel) => panel.title === question)?.rows[0];
+): { summary: string; values: string } | undefined {
+  const row = trend.dashboard?.panels.find((panel) => panel.title === title)?.rows[0];
   const values = (row?.figures ?? [])
     .filter((_, i) => trend.runs[i]?.sandbox !== sandbox)
     .map((reading) => quantity(reading.value, reading.unit));
@@ -46,7 +46,7 @@ export function earlier(
   return last === undefined
     ? undefined
     : {
-        words: `End of previous run: ${last}`,
+        summary: `End of previous run: ${last}`,
         values: `Earlier runs, oldest first: ${values.join(", ")}`,
       };
 }

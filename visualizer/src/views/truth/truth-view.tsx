@@ -1,23 +1,23 @@
-import { useDashboard } from "../../state/questions";
+import { useDashboard } from "../../state/queries";
 import { FiguresPanel } from "../../widgets/figures-panel";
 import { Findings } from "../../widgets/findings";
 import { MonitoringNotes } from "../../widgets/monitoring-notes";
-import { Trouble } from "../../widgets/trouble";
+import { ErrorMessage } from "../../widgets/error-message";
 import { Audit } from "./audit";
 import { Confidence } from "./confidence";
-import { Morning } from "./morning";
-import { HEALTH } from "./words";
+import { Standup } from "./standup";
+import { HEALTH } from "./help";
 import styles from "./truth.module.css";
 import { Versions } from "./versions";
 
-/** Whether the cluster agrees with itself. */
+/** The consistency of the cluster. */
 export default function TruthView() {
   const health = useDashboard("truth-health");
   const audit = useDashboard("truth-audit");
-  const morning = useDashboard("standup");
-  if (!health.data || !audit.data || !morning.data) {
-    const failed = [health, audit, morning].find((each) => each.error);
-    return failed?.error && <Trouble problem={failed.error} retry={failed.refetch} />;
+  const standup = useDashboard("standup");
+  if (!health.data || !audit.data || !standup.data) {
+    const failed = [health, audit, standup].find((each) => each.error);
+    return failed?.error && <ErrorMessage problem={failed.error} retry={failed.refetch} />;
   }
   const confidence = health.data.panels.at(-1);
   const panels = health.data.panels.filter((panel) => panel !== confidence);
@@ -25,14 +25,14 @@ export default function TruthView() {
     <div className={styles.truth}>
       <h1 className="sr-only">Truth health</h1>
       <MonitoringNotes
-        of={{ notes: [health, audit, morning].flatMap(({ data }) => data.warning ?? []) }}
+        of={{ notes: [health, audit, standup].flatMap(({ data }) => data.warning ?? []) }}
       />
       <Findings
-        topics={[...panels, ...audit.data.panels, ...morning.data.panels].map((panel) => ({
+        topics={[...panels, ...audit.data.panels, ...standup.data.panels].map((panel) => ({
           title: panel.title,
           panels: [panel],
         }))}
-        calm="All consistency metrics are within their thresholds."
+        healthyText="All consistency metrics are within their thresholds."
       />
       <div className={styles.health}>
         {confidence && <Confidence panel={confidence} />}
@@ -40,13 +40,13 @@ export default function TruthView() {
           panel.form === "bars" ? (
             <Versions key={panel.title} panel={panel} />
           ) : (
-            <FiguresPanel key={panel.title} panel={panel} words={HEALTH[i]} />
+            <FiguresPanel key={panel.title} panel={panel} help={HEALTH[i]} />
           ),
         )}
       </div>
       <div className={styles.questions}>
         <Audit panels={audit.data.panels} />
-        <Morning panels={morning.data.panels} />
+        <Standup panels={standup.data.panels} />
       </div>
     </div>
   );

@@ -1,14 +1,14 @@
 import type { DashboardPanel } from "../../widgets/dashboard";
 import { MeasuredPanel } from "../../widgets/measured-panel";
-import { VERSIONS } from "./words";
-import { Shares } from "./shares";
+import { VERSIONS } from "./help";
+import { FractionBars } from "./fraction-bars";
 
-/** Which versions run, and on how many of the nodes. */
+/** The fraction of nodes that run each version. */
 export function Versions(props: { panel: DashboardPanel }) {
   const { panel } = props;
   return (
-    <MeasuredPanel panel={panel} words={VERSIONS}>
-      <Shares rows={panel.rows} />
+    <MeasuredPanel panel={panel} help={VERSIONS}>
+      <FractionBars rows={panel.rows} />
       <p className="dim">{`Target: ${panel.target}`}</p>
     </MeasuredPanel>
   );

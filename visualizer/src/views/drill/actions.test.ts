@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import { actionsOf } from "./actions";
+
+const fault = (at: number, kind: string, fields: Readonly<Record<string, string>>) => ({
+  event: { type: "fault" as const, id: String(at), at, kind, fields },
+  count: 1,
+  until: at,
+});
+
+it("lists actions with their end times, newest first", () => {
+  const cut = { entry: "cut", command: "chaos network partition", nodes: "a,b" };
+  const jump = { entry: "jump", command: "chaos time jump --by +5m", nodes: "c" };
+  const actions = actionsOf([
+    fault(10, "fault-injected", cut),
+    fault(20, "fault-injected", jump),
+    fault(30, "fault-cleared", cut),
+  ]);
+
+  expect(actions).toMatchObject([
+    { command: "time jump --by +5m", nodes: "c", at: 20, until: undefined },
+    { command: "network partition", nodes: "a, b", at: 10, until: 30 },
+  ]);
+});
+
+it("includes the reason for a rejection", () => {
+  const [action] = actionsOf([
+    fault(5, "fault-refused", { entry: "x", command: "chaos node crash", reason: "no such node" }),
+  ]);
+
+  expect(action?.refused).toBe("no such node");
+});

@@ -1,0 +1,48 @@
+import type { EventGroup } from "../../state/event-groups";
+import type { Seconds } from "../../base/time";
+
+/** A fault or operator action, by the scenario, the trainer or the on-call engineer. */
+export interface Action {
+  readonly id: string;
+  readonly command: string;
+  readonly nodes: string;
+  readonly at: Seconds;
+  /** Undefined while ongoing, or if it has no end. */
+  readonly until: Seconds | undefined;
+  readonly refused: string | undefined;
+}
+
+/** Extracts the actions from the events, newest first. */
+export function actionsOf(eventGroups: readonly EventGroup[]): readonly Action[] {
+  const actions: (Action & { readonly entry: string })[] = [];
+  for (const { event } of eventGroups) {
+    if (event.type === "log") {
+      continue;
+    }
+    const entry = text(event.fields["entry"]);
+    if (event.kind === "fault-cleared") {
+      const index = actions.findIndex(
+        (action) => action.entry === entry && action.until === undefined,
+      );
+      const action = actions[index];
+      if (action) {
+        actions[index] = { ...action, until: event.at };
+      }
+    } else {
+      actions.unshift({
+        id: event.id,
+        entry,
+        command: text(event.fields["command"]).replace(/^chaos /, ""),
+        nodes: text(event.fields["nodes"]).replaceAll(",", ", "),
+        at: event.at,
+        until: undefined,
+        refused: event.kind === "fault-refused" ? text(event.fields["reason"]) : undefined,
+      });
+    }
+  }
+  return actions;
+}
+
+function text(value: unknown): string {
+  return typeof value === "string" ? value : "";
+}

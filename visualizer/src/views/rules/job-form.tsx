@@ -1,0 +1,242 @@
+import { Button, NativeSelect, NumberInput, Select } from "@mantine/core";
+import { useMutation } from "@tanstack/react-query";
+import { callApi } from "../../api/client";
+import type { Problem } from "../../api/problem";
+import { requestFields, useBuiltIns } from "../../state/monitoring";
+import { useScenarios } from "../../state/scenarios";
+import { tokenFor } from "../../state/tokens";
+import { loadScenarioDraft } from "../../state/scenario-draft";
+import { MonitoringFiles } from "../../widgets/monitoring-files";
+import { Panel } from "../../widgets/panel";
+import { TokenForm } from "../../widgets/token-form";
+import { ErrorMessage } from "../../widgets/error-message";
+import { defaultSeeds, type Draft } from "./draft";
+import styles from "./rules.module.css";
+import { TuningOptions } from "./tuning-options";
+
+/** A search generates its own faults, so it only needs a cluster. */
+const SEARCH_SCENARIO = "plain-cluster";
+const AUTOMATIC = "Automatic faults";
+
+/** The form that starts an evaluation or a search. */
+export function JobForm(props: {
+  draft: Draft;
+  change: (change: Partial<Draft>) => void;
+  onStarted: (kind: "tuning" | "search", id: string) => void;
+  /** Called with the validation errors of the files. */
+  onRejected: (problems: readonly string[]) => void;
+}) {
+  const { draft, change, onStarted } = props;
+  const onError = ({ problems }: Problem) => {
+    props.onRejected(problems);
+  };
+  const { rules, against, scenario, firstSeed, lastSeed, runs, searchSeed } = draft;
+  const builtIn = useBuiltIns().files;
+  const evaluate = useMutation<{ id: string }, Problem>({
+    mutationFn: () =>
+      callApi(
+        "/api/tunings",
+        {
+          body: {
+            ...requestFields(draft),
+            ...(against.length > 0 && { against }),
+            ...(scenario !== "" && { scenario }),
+            ...(draft.baseline.trim() !== "" && { baseline: draft.baseline }),
+            ...(draft.require.trim() !== "" && {
+              require: draft.require,
+              allowUntested: draft.allowUntested,
+              allowUndelivered: draft.allowUndelivered,
+            }),
+            firstSeed,
+            lastSeed,
+          },
+          token: tokenFor("server"),
+        },
+        "post",
+      ),
+    onSuccess: ({ id }) => {
+      onStarted("tuning", id);
+    },
+    onError,
+  });
+  const search = useMutation<{ id: string }, Problem>({
+    mutationFn: () =>
+      callApi(
+        "/api/searches",
+        {
+          body: {
+            ...requestFields(draft),
+            scenario: scenario || SEARCH_SCENARIO,
+            promises: ["alert"],
+            runs,
+            seed: searchSeed,
+          },
+          token: tokenFor("server"),
+        },
+        "post",
+      ),
+    onSuccess: ({ id }) => {
+      onStarted("search", id);
+    },
+    onError,
+  });
+  const problem = evaluate.error ?? search.error;
+  const other = builtIn.find(({ text }) => against.length === 1 && text === against[0]?.text);
+  return (
+    <Panel title="Test the rules">
+      <div className={styles.jobForm}>
+        <MonitoringFiles value={draft} onChange={change} />
+        <ScenarioChoice
+          scenario={scenario}
+          onChange={(next) => {
+            const isDefault = lastSeed - firstSeed + 1 === defaultSeeds(scenario);
+            change({
+              scenario: next,
+              ...(isDefault && { lastSeed: firstSeed + defaultSeeds(next) - 1 }),
+            });
+          }}
+        />
+        <fieldset>
+          <legend>Measure recall, time to detect and false positives</legend>
+          <div className={styles.fields}>
+            <Count
+              label="First seed"
+              value={firstSeed}
+              onChange={(value) => {
+                change({ firstSeed: value });
+              }}
+            />
+            <Count
+              label="Last seed"
+              value={lastSeed}
+              onChange={(value) => {
+                change({ lastSeed: value });
+              }}
+            />
+            <NativeSelect
+              size="xs"
+              label="Compare with"
+              value={other?.name ?? (against.length > 0 ? "older" : "")}
+              onChange={(event) => {
+                const name = event.currentTarget.value;
+                const files = builtIn.filter((each) => each.name === name);
+                change({ against: name === "present" ? rules : files });
+              }}
+            >
+              <option value="">none</option>
+              <option value="present">snapshot of current rules</option>
+              {against.length > 0 && !other && <option value="older">earlier version</option>}
+              {builtIn.map(({ name }) => (
+                <option key={name}>{name}</option>
+              ))}
+            </NativeSelect>
+            <Button
+              size="xs"
+              loading={evaluate.isPending}
+              onClick={() => {
+                search.reset();
+                evaluate.mutate();
+              }}
+            >
+              Evaluate
+            </Button>
+          </div>
+          <TuningOptions draft={draft} change={change} />
+        </fieldset>
+        <fieldset>
+          <legend>
+            Search for outages that trigger no page{scenario === "" && `, in ${SEARCH_SCENARIO}`}
+          </legend>
+          <div className={styles.fields}>
+            <Count
+              label="Runs"
+              value={runs}
+              onChange={(value) => {
+                change({ runs: value });
+              }}
+            />
+            <Count
+              label="Seed"
+              value={searchSeed}
+              onChange={(value) => {
+                change({ searchSeed: value });
+              }}
+            />
+            <Button
+              size="xs"
+              variant="default"
+              loading={search.isPending}
+              onClick={() => {
+                evaluate.reset();
+                search.mutate();
+              }}
+            >
+              Find blind spots
+            </Button>
+          </div>
+        </fieldset>
+        {problem && (
+          <ErrorMessage problem={problem}>
+            {problem.status === 401 && <TokenForm scope="server" />}
+          </ErrorMessage>
+        )}
+      </div>
+    </Panel>
+  );
+}
+
+function Count(props: { label: string; value: number; onChange: (value: number) => void }) {
+  return (
+    <NumberInput
+      size="xs"
+      className={styles.count}
+      label={props.label}
+      hideControls
+      allowDecimal={false}
+      min={0}
+      value={props.value}
+      onChange={(value) => {
+        if (typeof value === "number") {
+          props.onChange(value);
+        }
+      }}
+    />
+  );
+}
+
+/** Selects a built-in scenario or the editor's draft. */
+function ScenarioChoice(props: { scenario: string; onChange: (scenario: string) => void }) {
+  const { scenario, onChange } = props;
+  const { data } = useScenarios();
+  const saved = loadScenarioDraft();
+  const texts = [...new Set([...(saved === null ? [] : [saved]), scenario])].filter((text) =>
+    text.includes("\n"),
+  );
+  return (
+    <Select
+      size="xs"
+      label="Scenario"
+      searchable
+      allowDeselect={false}
+      nothingFoundMessage="No matching scenario"
+      data={[
+        AUTOMATIC,
+        ...texts.map((text) => ({
+          value: text,
+          label: `${/^name: *(.+)$/m.exec(text)?.[1] ?? "unnamed"} (${text === saved ? "from the editor" : "custom"})`,
+        })),
+        ...(data?.scenarios ?? [{ name: scenario, problem: undefined }])
+          .filter(
+            ({ name, problem }) => problem === undefined && name !== "" && !name.includes("\n"),
+          )
+          .map(({ name }) => name),
+      ]}
+      value={scenario || AUTOMATIC}
+      onChange={(value) => {
+        if (value !== null) {
+          onChange(value === AUTOMATIC ? "" : value);
+        }
+      }}
+    />
+  );
+}

@@ -1,0 +1,85 @@
+import { plural } from "../../base/plural";
+import { filesOf } from "../../state/monitoring";
+import type { useJob } from "../../state/job";
+import { MonitoringNotes } from "../../widgets/monitoring-notes";
+import { Panel } from "../../widgets/panel";
+import { JobProgress } from "../../widgets/job-progress";
+import { Recommendations } from "./recommendations";
+import type { Draft } from "./draft";
+import { FaultMatrix } from "./fault-matrix";
+import { FaultTable } from "./fault-table";
+import { Delivery, Requirements } from "./gate";
+import { Unavailable } from "./unavailable";
+import { DetectionErrors } from "./detection-errors";
+import { Noise } from "./noise";
+import { RuleTable } from "./rule-table";
+import styles from "./rules.module.css";
+import { Untested } from "./untested";
+import { verdict } from "./format";
+
+/** The progress and result of a tuning job. */
+export function TuningResult(props: {
+  job: ReturnType<typeof useJob<"tuning">>;
+  onStarted: (id: string) => void;
+  change: (change: Partial<Draft>) => void;
+}) {
+  const { data, error, refetch, stop } = props.job;
+  if (!data) {
+    return <Unavailable problem={error} retry={refetch} />;
+  }
+  const report = data.result;
+  const recommended = filesOf(data.betterFiles ?? data.better ?? undefined);
+  const notes = [...new Set([...(data.notes ?? []), ...(report?.notes ?? [])])];
+  return (
+    <>
+      {error && <Unavailable problem={error} retry={refetch} />}
+      {!data.over && (
+        <Panel title={`Running ${data.scenario}`}>
+          <JobProgress done={data.runsDone ?? 0} of={data.runs ?? 1} unit="runs" onStop={stop} />
+          <p className={styles.small}>
+            Each fault and routine event has its own runs. You can close this tab and return to the
+            same URL for the result.
+          </p>
+        </Panel>
+      )}
+      {data.problem !== null && (
+        <Panel title="No result">
+          <p>
+            After {data.done} of {plural(data.seeds, "seed")}: {data.problem}. Run the evaluation
+            again to get a result.
+          </p>
+        </Panel>
+      )}
+      {report && (
+        <>
+          <p className={styles.verdict}>{verdict(report)}</p>
+          <Requirements report={report} />
+          <FaultMatrix report={report} />
+          <Delivery report={report} />
+          <Noise report={report} />
+          <Untested report={report} order={data.order} onStarted={props.onStarted} />
+          <MonitoringNotes of={{ notes }} />
+        </>
+      )}
+      {report && report.runs > 0 && (
+        <>
+          <Recommendations
+            report={report}
+            files={recommended}
+            onApply={() => {
+              props.change({
+                rules: recommended,
+                against: filesOf(data.order.rules),
+                firstSeed: report.seeds.last + 1,
+                lastSeed: 2 * report.seeds.last - report.seeds.first + 1,
+              });
+            }}
+          />
+          <FaultTable report={report} />
+          <RuleTable report={report} />
+          <DetectionErrors report={report} job={data} />
+        </>
+      )}
+    </>
+  );
+}
