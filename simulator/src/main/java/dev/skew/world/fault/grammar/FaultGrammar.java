@@ -48,12 +48,12 @@ public final class FaultGrammar {
 
   /** Formats a line that {@link #parse} reads back to an equal script. */
   public static String render(FaultScript script) {
-    return CommandWriter.write(script);
+    return ChaosLine.write(script);
   }
 
   /** Formats one command, such as {@code chaos network partition --nodes 40% --duration 1m}. */
   public static String render(FaultCommand command) {
-    return CommandWriter.write(command);
+    return ChaosLine.write(command);
   }
 
   /**

@@ -31,12 +31,20 @@ public final class FaultTypes {
   /** The declaration of a fault. */
   @SuppressWarnings("unchecked") // the declaration is for the class of this fault
   public static <F extends Fault> FaultType<F> of(F fault) {
+    return (FaultType<F>) declaration(fault.getClass(), fault);
+  }
+
+  public static FaultType<?> of(Class<? extends Fault> faultClass) {
+    return declaration(faultClass, faultClass);
+  }
+
+  private static FaultType<?> declaration(Class<?> faultClass, Object subject) {
     for (FaultType<?> type : ALL) {
-      if (type.verb().type() == fault.getClass()) {
-        return (FaultType<F>) type;
+      if (type.verb().type() == faultClass) {
+        return type;
       }
     }
-    throw new IllegalArgumentException("no system declares the fault " + fault);
+    throw new IllegalArgumentException("no system declares the fault " + subject);
   }
 
   /** Whether a command acts once and leaves nothing to clear. */
