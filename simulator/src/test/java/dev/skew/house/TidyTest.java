@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +25,7 @@ class TidyTest {
       Pattern.compile("System\\.(out|err)\\b|printStackTrace\\(");
   private static final Pattern REGISTRY =
       Pattern.compile("https?://[^ \"<>]*(nex" + "us|artif" + "actory|verd" + "accio)");
-  private static final Pattern LINK = Pattern.compile("\\[[^\\]]*\\]\\(([^)#\\s]+)[^)]*\\)");
+  private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)#?([^)\\s]*)\\)");
 
   private static SourceTree tree = new SourceTree(Path.of(""), List.of());
 
@@ -90,16 +91,25 @@ class TidyTest {
   }
 
   private List<String> brokenLinks(SourceTree.File file) {
-    List<String> broken = new ArrayList<>();
-    for (String line : file.lines()) {
-      LINK.matcher(line)
-          .results()
-          .map(match -> match.group(1))
-          .filter(target -> !target.contains("://") && !target.startsWith("mailto:"))
-          .filter(target -> !Files.exists(tree.root().resolve(file.path()).resolveSibling(target)))
-          .forEach(target -> broken.add(file.path() + ": " + target));
+    return LINK.matcher(String.join("\n", file.lines()))
+        .results()
+        .filter(link -> !link.group(1).contains(":"))
+        .filter(link -> !resolves(file.path(), link.group(1), link.group(2)))
+        .map(link -> file.path() + ": " + link.group())
+        .toList();
+  }
+
+  private static boolean resolves(Path page, String target, String anchor) {
+    Path path = target.isEmpty() ? page : page.resolveSibling(target).normalize();
+    if (anchor.isEmpty()) {
+      return Files.exists(tree.root().resolve(path));
     }
-    return broken;
+    return tree.files().stream()
+        .filter(file -> file.path().equals(path))
+        .flatMap(file -> file.lines().stream())
+        .filter(line -> line.startsWith("#"))
+        .map(heading -> heading.toLowerCase(Locale.ROOT).replaceAll("^#+ |[^\\w -]", ""))
+        .anyMatch(heading -> heading.replace(' ', '-').equals(anchor));
   }
 
   /** Returns each violating line, with its location. */

@@ -291,7 +291,7 @@ final class TimelineTable {
 
     @Override
     public String type() {
-      return "[node selector](#node-selectors)";
+      return "[node selector](README.md#node-selectors)";
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 class CourseTest {
 
@@ -92,8 +93,9 @@ class CourseTest {
   }
 
   @Test
+  @ResourceLock("docs/drills.md")
   void theGuideListsEveryDrill() throws IOException {
-    Path file = Path.of("../docs/course.md");
+    Path file = Path.of("../docs/drills.md");
     String table =
         course.drills().stream()
             .map(

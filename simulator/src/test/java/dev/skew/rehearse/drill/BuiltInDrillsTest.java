@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Psoak -Dupdate=true} to regenerate the table in docs/drills.md.
  */
 @Order(3)
+@ResourceLock("docs/drills.md")
 class BuiltInDrillsTest {
 
   private static final Path SCENARIOS = Path.of("../scenarios");

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Checks the scenario table against the files. Run with {@code -Dupdate=true} to regenerate it. */
 class ScenarioCatalogPageTest {
@@ -23,7 +22,6 @@ class ScenarioCatalogPageTest {
   }
 
   @Test
-  @ResourceLock("scenarios/README.md")
   void scenarioTableMatchesTheFiles() throws IOException, ScenarioException {
     Path file = ScenarioSchemaTest.DIRECTORY.resolve("README.md");
     String page = Files.readString(file);

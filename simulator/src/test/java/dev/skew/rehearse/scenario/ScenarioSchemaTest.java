@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,9 +56,8 @@ class ScenarioSchemaTest {
   }
 
   @Test
-  @ResourceLock("scenarios/README.md")
   void keyReferenceIsUpToDate() throws IOException {
-    Path file = DIRECTORY.resolve("README.md");
+    Path file = DIRECTORY.resolve("reference.md");
     String page = Files.readString(file);
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     int end = page.indexOf(END);
@@ -74,7 +72,7 @@ class ScenarioSchemaTest {
         .isEqualTo("\n" + ScenarioSchema.reference() + "\n");
   }
 
-  /** These are tested by their responders, and listed in docs/course.md. */
+  /** These are tested by their responders, and listed in docs/drills.md. */
   static boolean isCourseDrill(Path file) {
     return DIRECTORY.relativize(file).startsWith("course");
   }
