@@ -17,7 +17,16 @@ public final class YamlText {
 
   private static final Pattern DURATION = Pattern.compile("\\d[\\dsmhdwy]*[smhdwy]");
 
+  /** A duration, a rate or a version, which starts like a number but is read as a string. */
+  private static final Pattern QUANTITY =
+      Pattern.compile("[+-]?\\d[\\d.nusmhdwy]*(/s|[smhdwy])|\\d+\\.\\d+\\.\\d+");
+
   private YamlText() {}
+
+  /** As {@link #blockValue}, but a quantity also has no quotes. */
+  static String scalar(String text) {
+    return QUANTITY.matcher(text).matches() ? text : blockValue(text);
+  }
 
   /** A string value of a block mapping, without quotes if it needs none. */
   public static String blockValue(String text) {

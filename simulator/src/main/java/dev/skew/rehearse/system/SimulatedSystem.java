@@ -3,6 +3,7 @@ package dev.skew.rehearse.system;
 import dev.skew.observe.lint.MetricFacts;
 import dev.skew.observe.log.LogSource;
 import dev.skew.observe.table.TableSource;
+import dev.skew.rehearse.incident.draft.VocabularySource;
 import dev.skew.rehearse.scene.SceneSource;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.simulation.SystemFactory;
@@ -24,4 +25,5 @@ public interface SimulatedSystem
         TableSource,
         SceneSource,
         ToolProvider,
+        VocabularySource,
         TuningSupport {}

@@ -2,6 +2,8 @@ package dev.skew.system.client;
 
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
 
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.incident.draft.VocabularySource;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.shell.Hosts;
@@ -15,7 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Clients and their load balancers. */
-public final class ClientSystem implements FaultProvider, TuningSupport, WorkloadProvider {
+public final class ClientSystem
+    implements FaultProvider, TuningSupport, VocabularySource, WorkloadProvider {
 
   @Override
   public String name() {
@@ -25,6 +28,11 @@ public final class ClientSystem implements FaultProvider, TuningSupport, Workloa
   @Override
   public int order() {
     return 1;
+  }
+
+  @Override
+  public String vocabulary() {
+    return BundledText.read(ClientSystem.class, "vocabulary.txt");
   }
 
   @Override

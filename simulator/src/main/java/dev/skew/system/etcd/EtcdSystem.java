@@ -1,6 +1,7 @@
 package dev.skew.system.etcd;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.Machine;
 import dev.skew.observe.table.SiteTables;
@@ -52,6 +53,11 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   @Override
   public int order() {
     return 10;
+  }
+
+  @Override
+  public String vocabulary() {
+    return BundledText.read(EtcdSystem.class, "vocabulary.txt");
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.skew.system.mysql;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
@@ -42,6 +43,11 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   @Override
   public int order() {
     return 30;
+  }
+
+  @Override
+  public String vocabulary() {
+    return BundledText.read(MysqlSystem.class, "vocabulary.txt");
   }
 
   @Override

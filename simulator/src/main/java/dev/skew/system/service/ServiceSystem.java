@@ -2,6 +2,7 @@ package dev.skew.system.service;
 
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
@@ -43,6 +44,11 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   @Override
   public int order() {
     return 40;
+  }
+
+  @Override
+  public String vocabulary() {
+    return BundledText.read(ServiceSystem.class, "vocabulary.txt");
   }
 
   @Override

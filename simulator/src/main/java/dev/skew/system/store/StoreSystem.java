@@ -1,6 +1,7 @@
 package dev.skew.system.store;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
@@ -52,6 +53,11 @@ public final class StoreSystem
   @Override
   public int order() {
     return 20;
+  }
+
+  @Override
+  public String vocabulary() {
+    return BundledText.read(StoreSystem.class, "vocabulary.txt");
   }
 
   @Override

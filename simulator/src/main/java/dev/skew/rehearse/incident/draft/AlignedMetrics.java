@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
 import dev.skew.rehearse.incident.metrics.Analysis;
@@ -110,11 +111,7 @@ record AlignedMetrics(
   }
 
   void writeCluster(YamlWriter yaml) {
-    analysis
-        .cluster()
-        .sections()
-        .values()
-        .forEach(section -> yaml.line("").line(section.stripTrailing()));
+    analysis.cluster().sections().values().forEach(section -> yaml.blankLine().source(section));
   }
 
   /** The recorded nodes, with the timeline's hosts matched to their names and addresses. */

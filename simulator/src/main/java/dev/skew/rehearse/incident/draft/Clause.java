@@ -1,9 +1,11 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A part of a sentence that can state one event. */
@@ -63,8 +65,11 @@ record Clause(List<RowToken> tokens, Mood mood) {
           postmortem retrospective ticket case monitoring
           """);
 
-  /** An etcd alarm is a state of the cluster, not a notification. */
-  private static final Set<String> ETCD_ALARM = Words.of("nospace disarm disarms disarmed");
+  /** With one of these, an alarm is a state of a system, not a notification. */
+  private static final Set<String> ALARMS =
+      SystemTerms.all().stream()
+          .flatMap(each -> each.words(Setting.ALARMS).stream())
+          .collect(Collectors.toSet());
 
   private static final Set<String> FOUND =
       Words.of(
@@ -152,7 +157,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
         || contains(part, HYPOTHETICAL)) {
       return Mood.HYPOTHESIS;
     }
-    if (inherited == Mood.ALERT || (contains(part, ALERTING) && !contains(part, ETCD_ALARM))) {
+    if (inherited == Mood.ALERT || (contains(part, ALERTING) && !contains(part, ALARMS))) {
       return Mood.ALERT;
     }
     if (contains(part, CONTINUING)) {

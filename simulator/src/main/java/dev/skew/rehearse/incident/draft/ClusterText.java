@@ -1,5 +1,11 @@
 package dev.skew.rehearse.incident.draft;
 
+import static dev.skew.kernel.text.YamlWriter.oneLine;
+import static dev.skew.rehearse.incident.draft.DraftInventory.ENTRY_SERVICE;
+
+import dev.skew.kernel.text.YamlFlow;
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import dev.skew.world.fault.Quantities;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -7,6 +13,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** Writes the topology, settings and workloads of an inventory. */
@@ -19,7 +26,7 @@ final class ClusterText {
 
   private static final double MAX_RATE = 5;
 
-  /** A long run lengthens etcd's heartbeat interval to stay within this number. */
+  /** A long run lengthens the heartbeat interval to stay within this number. */
   private static final long MAX_HEARTBEATS = 100_000;
 
   private static final List<Duration> HEARTBEATS =
@@ -41,11 +48,12 @@ final class ClusterText {
     if (!inventory.services().isEmpty()) {
       assumptions.add("The call graph is assumed: one entry service calls each of the others.");
     }
-    if (isHeartbeatSlowed()) {
-      assumptions.add(
-          "To keep a long run fast, etcd's election timeout is %s instead of 1s, so elections take longer and shorter faults cause none. Remove the consensus section for real timing."
-              .formatted(Quantities.duration(heartbeat().multipliedBy(10))));
-    }
+    slowedSystem()
+        .ifPresent(
+            system ->
+                assumptions.add(
+                    "To keep a long run fast, %s's election timeout is %s instead of 1s, so elections take longer and shorter faults cause none. Remove the %s section for real timing."
+                        .formatted(system.role(), electionTimeout(), system.text(Setting.TIMING))));
     return assumptions;
   }
 
@@ -59,8 +67,15 @@ final class ClusterText {
         + "/s";
   }
 
-  private boolean isHeartbeatSlowed() {
-    return inventory.sizes().containsKey(HostNames.ETCD) && !heartbeat().equals(HEARTBEATS.get(0));
+  /** The system whose heartbeat interval is lengthened, if any. */
+  private Optional<SystemTerms> slowedSystem() {
+    return inventory
+        .systemWith(Setting.TIMING)
+        .filter(any -> !heartbeat().equals(HEARTBEATS.get(0)));
+  }
+
+  private String electionTimeout() {
+    return Quantities.duration(heartbeat().multipliedBy(10));
   }
 
   private Duration heartbeat() {
@@ -72,79 +87,83 @@ final class ClusterText {
 
   void write(YamlWriter yaml) {
     topology(yaml);
-    if (isHeartbeatSlowed()) {
-      String interval = Quantities.duration(heartbeat());
-      yaml.line("")
-          .line(
-              "consensus: { tick: %s, heartbeat: %s, election: %s }"
-                  .formatted(
-                      interval, interval, Quantities.duration(heartbeat().multipliedBy(10))));
-    }
+    slowedSystem().ifPresent(system -> timing(yaml, system));
     if (!inventory.services().isEmpty()) {
       services(yaml);
     }
-    yaml.line("").line("workloads:");
-    workload(yaml, inventory.sizes().containsKey(HostNames.ETCD), "consensus", "linearizable");
-    workload(yaml, inventory.sizes().containsKey(HostNames.STORE), "store", "quorum");
-    workload(yaml, inventory.sizes().containsKey(HostNames.MYSQL), "replicas", "one");
-    workload(yaml, !inventory.services().isEmpty(), "services", "read");
+    yaml.blankLine().begin("workloads");
+    for (SystemTerms system : inventory.systems()) {
+      workload(yaml, system.words(Setting.WORKLOAD).get(0), system.words(Setting.WORKLOAD).get(1));
+    }
+    if (!inventory.services().isEmpty()) {
+      workload(yaml, "services", "read");
+    }
+    yaml.end();
   }
 
   private void topology(YamlWriter yaml) {
-    yaml.line("").line("topology:").line("  nodes:");
-    inventory
-        .sizes()
-        .forEach(
-            (group, size) -> {
-              for (String node : inventory.nodes(group)) {
-                inventory.hosts().entrySet().stream()
-                    .filter(host -> host.getValue().equals(node) && !host.getKey().equals(node))
-                    .forEach(host -> yaml.comment("    ", node + " is your " + host.getKey()));
-              }
-              String role =
-                  HostNames.isRole(group)
-                      ? group
-                      : "service, service: " + YamlWriter.quote(group, 63);
-              yaml.line(
-                  "    - { role: %s, count: %d }%s"
-                      .formatted(
-                          role,
-                          size,
-                          group.equals(HostNames.MYSQL) ? " # mysql-0 starts as the primary" : ""));
-            });
+    yaml.blankLine().begin("topology").begin("nodes");
+    inventory.sizes().forEach((group, size) -> group(yaml, group, size));
     if (!inventory.services().isEmpty()) {
-      yaml.line("    - { role: service, service: %s }".formatted(DraftInventory.ENTRY_SERVICE));
+      yaml.item(new YamlFlow().put("role", "service").put("service", ENTRY_SERVICE));
     }
-    yaml.line("    - { role: client }");
+    yaml.item(new YamlFlow().put("role", "client")).end().end();
+  }
+
+  private void group(YamlWriter yaml, String group, int size) {
+    for (String node : inventory.nodes(group)) {
+      inventory.hosts().entrySet().stream()
+          .filter(host -> host.getValue().equals(node) && !host.getKey().equals(node))
+          .forEach(host -> yaml.comment(node + " is your " + host.getKey()));
+    }
+    YamlFlow nodes =
+        SystemTerms.isRole(group)
+            ? new YamlFlow().put("role", group)
+            : new YamlFlow().put("role", "service").quoted("service", oneLine(group, 63));
+    yaml.item(nodes.put("count", size));
+    if (SystemTerms.of(group).has(Setting.PRIMARY)) {
+      yaml.remark(group + "-0 starts as the primary");
+    }
+  }
+
+  private void timing(YamlWriter yaml, SystemTerms system) {
+    YamlFlow timing = new YamlFlow();
+    system
+        .words(Setting.HEARTBEAT_KEYS)
+        .forEach(key -> timing.put(key, Quantities.duration(heartbeat())));
+    timing.put(system.text(Setting.ELECTION_KEY), electionTimeout());
+    yaml.blankLine().put(system.text(Setting.TIMING), timing);
   }
 
   private void services(YamlWriter yaml) {
-    List<String> names =
-        inventory.services().stream().map(name -> YamlWriter.quote(name, 63)).toList();
-    yaml.line("").line("services:").line("  graph:");
-    yaml.line("    - { name: %s }".formatted(DraftInventory.ENTRY_SERVICE));
-    names.forEach(
-        name ->
-            yaml.line(
-                "    - { name: %s, concurrency: 8, work: %dms }"
-                    .formatted(name, SERVICE_WORK_MILLIS)));
-    yaml.line("  edges:");
-    names.forEach(
-        name ->
-            yaml.line(
-                "    - { from: %s, to: %s, timeout: 1s }"
-                    .formatted(DraftInventory.ENTRY_SERVICE, name)));
+    List<String> names = inventory.services().stream().map(name -> oneLine(name, 63)).toList();
+    yaml.blankLine()
+        .begin("services")
+        .begin("graph")
+        .item(new YamlFlow().put("name", ENTRY_SERVICE));
+    for (String name : names) {
+      yaml.item(
+          new YamlFlow()
+              .quoted("name", name)
+              .put("concurrency", 8)
+              .put("work", SERVICE_WORK_MILLIS + "ms"));
+    }
+    yaml.end().begin("edges");
+    for (String name : names) {
+      yaml.item(new YamlFlow().put("from", ENTRY_SERVICE).quoted("to", name).put("timeout", "1s"));
+    }
+    yaml.end().end();
   }
 
-  private void workload(YamlWriter yaml, boolean isPresent, String target, String read) {
-    if (isPresent) {
-      Duration firstElection =
-          isHeartbeatSlowed() ? heartbeat().multipliedBy(21) : Duration.ofSeconds(5);
-      yaml.line("  - name: %s-clients".formatted(target))
-          .line("    target: " + target)
-          .line("    open: { rate: %s, sessions: 20 }".formatted(rate()))
-          .line("    mix: { %s: 1, write: 1 }".formatted(read))
-          .line("    start: " + Quantities.duration(firstElection));
-    }
+  private void workload(YamlWriter yaml, String target, String read) {
+    Duration firstElection =
+        slowedSystem().isPresent() ? heartbeat().multipliedBy(21) : Duration.ofSeconds(5);
+    yaml.beginItem()
+        .put("name", target + "-clients")
+        .put("target", target)
+        .put("open", new YamlFlow().put("rate", rate()).put("sessions", 20))
+        .put("mix", new YamlFlow().put(read, 1).put("write", 1))
+        .put("start", Quantities.duration(firstElection))
+        .end();
   }
 }

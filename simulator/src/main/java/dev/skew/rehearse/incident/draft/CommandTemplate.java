@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,18 +55,20 @@ final class CommandTemplate {
   }
 
   private String value(String name, @Nullable String fallback) {
+    SystemTerms system = SystemTerms.of(target.group());
     return switch (name) {
       case "nodes" -> nodes(target.selector());
       case "node" -> nodes(target.nodes().get(0));
       case "successor" ->
           nodes(
-              !target.isStated() && target.group().equals(HostNames.ETCD)
-                  ? "follower"
+              !target.isStated() && system.has(Setting.SUCCESSOR)
+                  ? system.text(Setting.SUCCESSOR)
                   : target.nodes().get(0));
       case "all" ->
           target.isStated()
               ? target.selector()
-              : nodes(HostNames.isRole(target.group()) ? "role:" + target.group() : "role:service");
+              : nodes(
+                  SystemTerms.isRole(target.group()) ? "role:" + target.group() : "role:service");
       case "old-primary" -> target.isStated() ? target.selector() : nodes(targets.formerPrimary());
       case "primary" -> targets.primary();
       case "service" -> target.isStated() ? target.group() : assume("service", target.group());
@@ -75,8 +78,7 @@ final class CommandTemplate {
               : "";
       case "peers" ->
           target.peers().isEmpty() ? "" : " --peers " + String.join(",", target.peers());
-      case "clients" ->
-          target.peers().isEmpty() && !target.group().equals(HostNames.ETCD) ? " --clients" : "";
+      case "clients" -> target.peers().isEmpty() && !system.has(Setting.LEADER) ? " --clients" : "";
       case "force" -> isPrimaryLost || clause.has("forced") ? " --force" : "";
       default -> size(name).orElseGet(() -> fallback == null ? "" : assume("size", fallback));
     };

@@ -1,10 +1,12 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param sizes the number of nodes of each role or service, the most mentioned first
  * @param hosts the node that represents each of the timeline's hosts
- * @param leader the etcd member that the timeline calls the leader; empty if it names none
+ * @param leader the node that the timeline calls the leader; empty if it names none
  * @param assumptions shown to the user
  */
 record DraftInventory(
@@ -35,15 +37,9 @@ record DraftInventory(
   private static final Pattern NODE = Pattern.compile("([a-z][a-z0-9-]*)-(\\d{1,3})");
   private static final Pattern GROUPS =
       Pattern.compile("(?:role:|--role[ =]|--service[ =]|--edge[ =][a-z0-9-]+:)([a-z][a-z0-9-]*)");
-  private static final Map<String, String> VERBS =
-      new TreeMap<>(
-          Map.of(
-              "chaos (raft|etcd) .*|.*--nodes[ =](leader|follower).*", HostNames.ETCD,
-              "chaos (store|deploy|node quarantine|node lie) .*", HostNames.STORE,
-              "chaos (replication|mysql|throttle) .*", HostNames.MYSQL));
 
   static int defaultSize(String group) {
-    return HostNames.isRole(group) ? 3 : 2;
+    return SystemTerms.isRole(group) ? 3 : 2;
   }
 
   /** The role or service of a node. */
@@ -62,11 +58,21 @@ record DraftInventory(
   }
 
   String mainGroup() {
-    return sizes.keySet().stream().findFirst().orElse(HostNames.ETCD);
+    return sizes.keySet().stream().findFirst().orElse(SystemTerms.defaultRole());
+  }
+
+  /** In the order of the plugins. */
+  List<SystemTerms> systems() {
+    return SystemTerms.all().stream().filter(each -> sizes.containsKey(each.role())).toList();
+  }
+
+  /** The first of its systems that has a setting. */
+  Optional<SystemTerms> systemWith(Setting setting) {
+    return systems().stream().filter(each -> each.has(setting)).findFirst();
   }
 
   List<String> services() {
-    return sizes.keySet().stream().filter(group -> !HostNames.isRole(group)).toList();
+    return sizes.keySet().stream().filter(group -> !SystemTerms.isRole(group)).toList();
   }
 
   List<String> nodes(String group) {
@@ -79,27 +85,31 @@ record DraftInventory(
   DraftInventory including(List<String> commands) {
     Map<String, Integer> grown = new LinkedHashMap<>(sizes);
     for (String command : commands) {
-      VERBS.forEach((verb, role) -> grow(grown, command.matches(verb) ? role : "", 0));
+      SystemTerms.all().stream()
+          .filter(each -> command.matches(each.text(Setting.COMMANDS)))
+          .forEach(each -> grow(grown, each.role(), 0));
       GROUPS.matcher(command).results().forEach(found -> grow(grown, found.group(1), 0));
       nodesIn(command).stream()
           .map(NODE::matcher)
           .filter(Matcher::matches)
-          .filter(node -> HostNames.isRole(node.group(1)) || grown.containsKey(node.group(1)))
+          .filter(node -> SystemTerms.isRole(node.group(1)) || grown.containsKey(node.group(1)))
           .forEach(node -> grow(grown, node.group(1), Integer.parseInt(node.group(2)) + 1));
       if (command.startsWith("chaos service")
-          && grown.keySet().stream().allMatch(HostNames::isRole)) {
+          && grown.keySet().stream().allMatch(SystemTerms::isRole)) {
         grow(grown, DEFAULT_SERVICE, 0);
       }
     }
     List<String> all = new ArrayList<>(assumptions);
     if (sizes.isEmpty()) {
-      grow(grown, grown.isEmpty() ? HostNames.ETCD : "", 0);
-      all.add(
-          "The rows name no system that Skew simulates; the draft uses "
-              + String.join(" and ", grown.keySet())
-              + ".");
+      grow(grown, grown.isEmpty() ? SystemTerms.defaultRole() : "", 0);
+      all.add(assumedSystems(grown.keySet()));
     }
     return new DraftInventory(grown, hosts, leader, all);
+  }
+
+  static String assumedSystems(Collection<String> groups) {
+    return "The rows name no system that Skew simulates; the draft uses %s."
+        .formatted(String.join(" and ", groups));
   }
 
   private static void grow(Map<String, Integer> sizes, String group, int size) {

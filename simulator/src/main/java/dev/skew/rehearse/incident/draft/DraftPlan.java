@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.Row;
 import java.time.Duration;
 import java.time.Instant;

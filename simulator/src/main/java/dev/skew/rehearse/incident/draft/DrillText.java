@@ -1,8 +1,10 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,33 +40,35 @@ final class DrillText {
       throw new IllegalArgumentException(
           "a drill needs a fault; give at least one row a fault command");
     }
-    YamlWriter timeline = new YamlWriter().line("").line("timeline:");
-    Duration at = FIRST_FAULT;
-    for (DraftPlan.Setup setup : plan.setup().stream().limit(1).toList()) {
-      timeline
-          .line("  - at: " + Quantities.duration(FIRST_FAULT.dividedBy(4)))
-          .line("    fault: " + YamlWriter.command(setup.command()));
-    }
-    for (int i = 0; i < faults.size(); i++) {
-      Duration gap =
-          Duration.ofNanos(faults.get(i).atNanos() - faults.get(Math.max(0, i - 1)).atNanos());
-      at = at.plus(gap.compareTo(MAX_GAP) < 0 ? gap : MAX_GAP);
-      timeline.line("  - id: fault-" + (i + 1)).line("    at: " + Quantities.duration(at));
-      timeline.line(
-          "    fault: " + YamlWriter.command(Commands.withoutDuration(faults.get(i).command())));
+    List<Duration> times = new ArrayList<>(List.of(FIRST_FAULT));
+    for (int i = 1; i < faults.size(); i++) {
+      Duration gap = Duration.ofNanos(faults.get(i).atNanos() - faults.get(i - 1).atNanos());
+      times.add(times.get(i - 1).plus(gap.compareTo(MAX_GAP) < 0 ? gap : MAX_GAP));
     }
     YamlWriter yaml =
         new YamlWriter()
-            .comment("", "For the trainer only: the timeline and the debrief give the cause.");
-    yaml.line("name: incident-drill").line("description: A drill based on a real incident.");
-    yaml.line("duration: " + Quantities.duration(at.plus(MAX_GAP)));
+            .comment("For the trainer only: the timeline and the debrief give the cause.")
+            .put("name", "incident-drill")
+            .put("description", "A drill based on a real incident.")
+            .put("duration", Quantities.duration(times.get(times.size() - 1).plus(MAX_GAP)));
     new ClusterText(plan.inventory(), NOMINAL_DURATION).write(yaml);
-    yaml.line(timeline.toString())
-        .line("drill:")
-        .line("  title: An incident from your own history");
-    yaml.line(
-        "  briefing: You are on call. When something goes wrong, find the cause and repair it.");
-    yaml.line("  debrief: " + YamlWriter.quote(debrief(plan), 9_000));
+    yaml.blankLine().begin("timeline");
+    for (DraftPlan.Setup setup : plan.setup().stream().limit(1).toList()) {
+      yaml.beginItem().put("at", Quantities.duration(FIRST_FAULT.dividedBy(4)));
+      ScenarioText.fault(yaml, setup.command());
+    }
+    for (int i = 0; i < faults.size(); i++) {
+      yaml.beginItem().put("id", "fault-" + (i + 1)).put("at", Quantities.duration(times.get(i)));
+      ScenarioText.fault(yaml, Commands.withoutDuration(faults.get(i).command()));
+    }
+    yaml.end()
+        .blankLine()
+        .begin("drill")
+        .put("title", "An incident from your own history")
+        .put(
+            "briefing", "You are on call. When something goes wrong, find the cause and repair it.")
+        .quoted("debrief", YamlWriter.oneLine(debrief(plan), 9_000))
+        .end();
     ScenarioText.expectations(yaml, plan);
     return yaml.toString();
   }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,26 +11,9 @@ import java.util.stream.Stream;
 /** Recognizes the names of hosts, services and systems. */
 final class HostNames {
 
-  static final String ETCD = "etcd";
-  static final String STORE = "store";
-  static final String MYSQL = "mysql";
-
-  private static final Set<String> CONSENSUS = Words.of("etcd etcdctl consul zookeeper zk raft");
-  private static final Set<String> STORES =
-      Words.of("cassandra cass scylla scylladb riak nodetool sstables");
-  private static final Set<String> DATABASES =
-      Words.of("mysql mysqld mariadb postgres postgresql pg aurora rds database db binlog");
   private static final Set<String> TIERS = Words.of("web api app frontend backend gateway proxy");
   private static final Set<String> MACHINES =
       Words.of("node host server srv vm ip member worker master cp replica primary");
-
-  /** Systems that Skew does not simulate. */
-  private static final Set<String> UNSIMULATED =
-      Words.of(
-          """
-          kafka redis memcached memcache elasticsearch opensearch rabbitmq rabbit mongo mongodb nginx
-          haproxy jenkins ceph hadoop hdfs spark clickhouse prometheus grafana laptop browser mobile
-          """);
 
   /** Numbered things that are not servers. */
   private static final Set<String> OTHER_THINGS =
@@ -73,7 +57,7 @@ final class HostNames {
                 && !OTHER_THINGS.contains(first)));
   }
 
-  /** As in etcd-a. */
+  /** As in node-a. */
   private static boolean endsWithLetter(String name) {
     return name.charAt(name.length() - 2) == '-';
   }
@@ -105,30 +89,26 @@ final class HostNames {
 
   /** The simulated role that represents a product. */
   static Optional<String> systemOf(String word) {
-    if (CONSENSUS.contains(word)) {
-      return Optional.of(ETCD);
-    }
-    if (STORES.contains(word)) {
-      return Optional.of(STORE);
-    }
-    return DATABASES.contains(word) ? Optional.of(MYSQL) : Optional.empty();
+    return SystemTerms.find(each -> each.isCalled(word)).map(SystemTerms::role);
   }
 
   /** The role or service that a host's name implies. */
   static Optional<String> groupOf(String host) {
     List<String> parts = List.of(PARTS.split(host));
     return parts.stream()
-        .flatMap(part -> (part.equals(STORE) ? Optional.of(STORE) : systemOf(part)).stream())
-        .min(Comparator.comparing(MYSQL::equals))
+        .flatMap(
+            part ->
+                SystemTerms.find(
+                    each -> each.isCalled(part) || each.words(Setting.HOST_NAMES).contains(part))
+                    .stream())
+        .min(Comparator.comparing(each -> each.has(Setting.WEAK_HOST_NAMES)))
+        .map(SystemTerms::role)
         .or(() -> parts.stream().filter(TIERS::contains).findFirst());
   }
 
   /** Whether a word or host name belongs to a system that Skew does not simulate. */
   static boolean isUnsimulated(String name) {
-    return Stream.of(PARTS.split(name)).anyMatch(UNSIMULATED::contains) && groupOf(name).isEmpty();
-  }
-
-  static boolean isRole(String group) {
-    return group.equals(ETCD) || group.equals(STORE) || group.equals(MYSQL);
+    return Stream.of(PARTS.split(name)).anyMatch(Vocabulary.STANDARD::isUnsimulated)
+        && groupOf(name).isEmpty();
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,8 +23,6 @@ final class InventoryBuilder {
   private static final Set<String> PRIMARY = Words.of("primary master");
   private static final Set<String> REPLICA = Words.of("replica standby secondary slave");
   private static final Set<String> MEMBERS = Words.of("node member nodes members");
-  private static final Set<String> SIMULATED =
-      Words.of("etcd etcdctl raft mysql mysqld binlog database db nodetool sstables");
 
   private final Map<String, Integer> mentions = new LinkedHashMap<>();
   private final Map<String, Integer> statedSizes = new HashMap<>();
@@ -62,7 +62,7 @@ final class InventoryBuilder {
     Optional<String> system = HostNames.systemOf(token.word());
     if (system.isPresent()) {
       count(system.get());
-      if (!SIMULATED.contains(token.word())) {
+      if (SystemTerms.of(system.get()).words(Setting.STAND_INS).contains(token.word())) {
         substitutes.put(token.word(), system.get());
       }
     } else if (token.is(RowToken.SERVICE) && rule.isPresent()) {
@@ -71,7 +71,7 @@ final class InventoryBuilder {
         && (isRelevant || HostNames.groupOf(token.value()).isPresent())) {
       addHost(clause, index, rule);
     } else if (isRelevant && (PRIMARY.contains(token.word()) || REPLICA.contains(token.word()))) {
-      count(clause.system().orElse(HostNames.MYSQL));
+      count(clause.system().orElse(SystemTerms.replicatedRole()));
     } else if (token.is(RowToken.NUMBER)
         && token.value().matches("[3-9]")
         && isClusterSize(clause, index)) {
@@ -87,8 +87,8 @@ final class InventoryBuilder {
   }
 
   private void count(String group) {
-    long services = mentions.keySet().stream().filter(each -> !HostNames.isRole(each)).count();
-    if (HostNames.isRole(group) || mentions.containsKey(group) || services < MAX_SERVICES) {
+    long services = mentions.keySet().stream().filter(each -> !SystemTerms.isRole(each)).count();
+    if (SystemTerms.isRole(group) || mentions.containsKey(group) || services < MAX_SERVICES) {
       mentions.merge(group, 1, Integer::sum);
     }
   }
@@ -112,14 +112,13 @@ final class InventoryBuilder {
         HostNames.groupOf(host)
             .or(clause::system)
             .or(() -> rule.flatMap(PhraseRule::role))
-            .orElse(isReplica || label.has("primary") ? HostNames.MYSQL : "");
+            .orElse(isReplica || label.has("primary") ? SystemTerms.replicatedRole() : "");
     hosts.merge(host, group, (known, implied) -> known.isEmpty() ? implied : known);
     if (!group.isEmpty()) {
       count(group);
     }
     boolean isSource = clause.word(index - 1).matches("from|behind");
-    boolean actsOnReplica =
-        rule.filter(each -> each.system().equals(PhraseRule.REPLICA)).isPresent();
+    boolean actsOnReplica = rule.filter(each -> each.scope() == Scope.REPLICA).isPresent();
     boolean isOldPrimary =
         hasFailover && rule.filter(each -> each.topic().equals("promote")).isEmpty();
     if (isPrimary && primary.isEmpty() && !hasFailover && !actsOnReplica) {
@@ -136,16 +135,16 @@ final class InventoryBuilder {
     Map<String, Integer> sizes = new LinkedHashMap<>();
     List<String> groups = new ArrayList<>(mentions.keySet());
     groups.sort(
-        Comparator.comparing(HostNames::isRole)
+        Comparator.comparing(SystemTerms::isRole)
             .thenComparing(group -> mentions.getOrDefault(group, 0))
             .reversed());
     if (groups.isEmpty() && !hosts.isEmpty()) {
-      groups.add(HostNames.ETCD);
+      groups.add(SystemTerms.defaultRole());
     }
     Map<String, String> nodes = new LinkedHashMap<>();
     List<String> assumptions = new ArrayList<>();
     if (mentions.isEmpty() && !hosts.isEmpty()) {
-      assumptions.add("The rows name no system that Skew simulates; the draft uses etcd.");
+      assumptions.add(DraftInventory.assumedSystems(groups));
     }
     substitutes.forEach(
         (product, role) ->
@@ -176,29 +175,30 @@ final class InventoryBuilder {
     return new DraftInventory(
         sizes,
         nodes,
-        DraftInventory.groupOf(leaderNode).equals(HostNames.ETCD) ? leaderNode : "",
+        SystemTerms.of(DraftInventory.groupOf(leaderNode)).has(Setting.LEADER) ? leaderNode : "",
         assumptions);
   }
 
   private int size(String group, List<String> members, int stated) {
-    boolean needsPrimary = group.equals(HostNames.MYSQL) && primaryOf(members).isEmpty();
+    boolean needsPrimary =
+        SystemTerms.of(group).has(Setting.PRIMARY) && primaryOf(group, members).isEmpty();
     int needed = members.size() + (needsPrimary ? 1 : 0);
     int size = Math.max(needed, stated > 0 ? stated : DraftInventory.defaultSize(group));
-    if (group.equals(HostNames.ETCD) && stated == 0) {
-      boolean impliesFive = members.contains("etcd-4") || members.contains("etcd-5");
+    if (SystemTerms.of(group).has(Setting.LEADER) && stated == 0) {
+      boolean impliesFive = members.contains(group + "-4") || members.contains(group + "-5");
       size = Math.max(size | 1, impliesFive ? 5 : 0);
     }
     return Math.min(size, MAX_GROUP_SIZE);
   }
 
   /** If no host is called the primary, it is the first that is not called a replica. */
-  private Optional<String> primaryOf(List<String> members) {
+  private Optional<String> primaryOf(String group, List<String> members) {
     if (members.contains(primary)) {
       return Optional.of(primary);
     }
     List<String> candidates = members.stream().filter(host -> !replicas.contains(host)).toList();
-    return candidates.contains("mysql-0")
-        ? Optional.of("mysql-0")
+    return candidates.contains(group + "-0")
+        ? Optional.of(group + "-0")
         : candidates.stream().findFirst();
   }
 
@@ -211,10 +211,10 @@ final class InventoryBuilder {
       List<String> assumptions) {
     List<String> free =
         new ArrayList<>(IntStream.range(0, size).mapToObj(index -> group + "-" + index).toList());
-    if (group.equals(HostNames.MYSQL)) {
+    if (SystemTerms.of(group).has(Setting.PRIMARY)) {
       String first = free.remove(0);
-      primaryOf(members).ifPresent(host -> nodes.put(host, first));
-      primaryOf(members)
+      primaryOf(group, members).ifPresent(host -> nodes.put(host, first));
+      primaryOf(group, members)
           .filter(host -> !host.equals(primary))
           .ifPresent(host -> assumptions.add(host + " is assumed to be the primary."));
     }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +55,7 @@ record Mention(PhraseRule rule, Clause clause, String skipReason) {
       effective = rule.ending(PhraseRule.Kind.ACTION);
     }
     if (clause.hasAny(USER_FACING)
-        && !rule.system().equals(PhraseRule.SERVICE)
+        && rule.scope() != Scope.SERVICE
         && !rule.topic().equals("load")
         && !clause.has(RowToken.HOST)) {
       return new Mention(effective, clause, "about the product, not its infrastructure");

@@ -48,12 +48,12 @@ final class Phrase {
   }
 
   /** Replaces each {@code $name} with the words of its set. */
-  static List<String> expand(List<String> words, Map<String, List<String>> sets) {
+  private static List<String> expand(List<String> words, Map<String, List<String>> sets) {
     return words.stream()
         .flatMap(
             word ->
                 word.startsWith("$")
-                    ? Objects.requireNonNull(sets.get(word), word).stream()
+                    ? expand(Objects.requireNonNull(sets.get(word), word), sets).stream()
                     : Stream.of(word))
         .toList();
   }

@@ -7,15 +7,26 @@ import java.util.Optional;
  * The meaning of a group of phrases. {@code vocabulary.txt} describes the fields.
  *
  * @param topic two mentions of one topic on the same nodes are the same event
+ * @param system the one whose vocabulary declares it; empty for a shared rule
  * @param after empty if it needs no earlier command
  * @param template empty if it only ends faults
  */
 record PhraseRule(
-    Kind kind, String topic, String system, List<String> ends, String after, String template) {
+    Kind kind,
+    String topic,
+    Scope scope,
+    String system,
+    List<String> ends,
+    String after,
+    String template) {
 
-  static final String ANY = "any";
-  static final String REPLICA = "replica";
-  static final String SERVICE = "service";
+  /** The nodes that it applies to. */
+  enum Scope {
+    ANY,
+    SERVER,
+    REPLICA,
+    SERVICE
+  }
 
   enum Kind {
     FAULT,
@@ -30,11 +41,11 @@ record PhraseRule(
 
   /** The role that it requires, if any. */
   Optional<String> role() {
-    return Optional.of(system.equals(REPLICA) ? HostNames.MYSQL : system).filter(HostNames::isRole);
+    return scope == Scope.SERVER || scope == Scope.REPLICA ? Optional.of(system) : Optional.empty();
   }
 
   /** The rule for the end of this fault. */
   PhraseRule ending(Kind endKind) {
-    return new PhraseRule(endKind, "-", system, List.of(topic), "", "");
+    return new PhraseRule(endKind, "-", scope, system, List.of(topic), "", "");
   }
 }

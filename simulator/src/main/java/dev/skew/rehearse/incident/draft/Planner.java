@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +132,9 @@ final class Planner {
         : List.of(
             new DraftPlan.Setup(
                 Duration.ofSeconds(110),
-                "chaos raft move-leader --to " + inventory.leader(),
+                SystemTerms.of(DraftInventory.groupOf(inventory.leader())).text(Setting.LEADER)
+                    + " "
+                    + inventory.leader(),
                 "the rows call this member the leader"));
   }
 

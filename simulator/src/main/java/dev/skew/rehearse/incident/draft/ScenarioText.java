@@ -1,16 +1,19 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.kernel.text.YamlFlow;
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +26,8 @@ final class ScenarioText {
   static final String DESCRIPTION = "Replay of an incident, drafted from its records.";
 
   private static final int MAX_TEXT = 200;
-  private static final String INDENT = "  ";
+  private static final Pattern SIMPLE_COMMAND =
+      Pattern.compile("[a-z][\\w +%/.,=-]*(:[\\w/][\\w +%/.,=-]*){0,9}");
 
   private final DraftPlan plan;
   private final YamlWriter yaml = new YamlWriter();
@@ -43,19 +47,17 @@ final class ScenarioText {
   }
 
   private String write() {
-    yaml.comment(
-        "", "Drafted by skew import. Review each suggestion before you rely on the results.");
+    yaml.comment("Drafted by skew import. Review each suggestion before you rely on the results.");
     if (!plan.assumptions().isEmpty()) {
-      yaml.comment("", "").comment("", "Assumptions:");
+      yaml.comment("").comment("Assumptions:");
     }
-    plan.assumptions().forEach(assumption -> yaml.comment("", "- " + assumption));
-    yaml.line("name: " + YamlWriter.quote(plan.name(), 63));
-    yaml.line("description: " + DESCRIPTION);
+    plan.assumptions().forEach(assumption -> yaml.comment("- " + assumption));
+    yaml.quoted("name", plan.name()).put("description", DESCRIPTION);
     Instant start = plan.start();
     if (start != null) {
-      yaml.line("start: " + start.plusNanos(plan.window().originNanos()));
+      yaml.put("start", start.plusNanos(plan.window().originNanos()));
     }
-    yaml.line("duration: " + Quantities.duration(plan.window().duration()));
+    yaml.put("duration", Quantities.duration(plan.window().duration()));
     plan.cluster().accept(yaml);
     timeline();
     expectations(yaml, plan);
@@ -63,12 +65,13 @@ final class ScenarioText {
   }
 
   private void timeline() {
-    yaml.line("")
-        .line(plan.entries().isEmpty() && plan.setup().isEmpty() ? "timeline: []" : "timeline:");
+    yaml.blankLine().begin("timeline");
+    if (plan.entries().isEmpty() && plan.setup().isEmpty()) {
+      yaml.emptyList();
+    }
     for (DraftPlan.Setup setup : plan.setup()) {
-      yaml.comment(INDENT, "Setup: " + setup.reason());
-      yaml.line("  - at: " + Quantities.duration(setup.at()))
-          .line("    fault: " + YamlWriter.command(setup.command()));
+      yaml.comment("Setup: " + setup.reason());
+      fault(yaml.beginItem().put("at", Quantities.duration(setup.at())), setup.command());
     }
     Set<Integer> withEntry =
         plan.entries().stream().map(DraftEntry::row).collect(Collectors.toSet());
@@ -85,9 +88,9 @@ final class ScenarioText {
     entries.forEach(this::entry);
     if (omitted > 0) {
       yaml.comment(
-          INDENT,
           omitted + " more annotations are omitted, because a scenario is limited to 1 MiB.");
     }
+    yaml.end();
   }
 
   private static boolean isBefore(DraftEntry entry, long atNanos, int row) {
@@ -106,7 +109,6 @@ final class ScenarioText {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; "));
     yaml.comment(
-        INDENT,
         Quantities.duration(Duration.ofNanos(atNanos))
             + ", "
             + source(row)
@@ -130,23 +132,30 @@ final class ScenarioText {
   private void entry(DraftEntry entry) {
     if (entry.row() >= 0) {
       RowDecision decision = plan.decisions().get(entry.row());
-      yaml.comment(INDENT, label(decision.origin()) + " " + source(entry.row()));
+      yaml.comment(label(decision.origin()) + " " + source(entry.row()));
       if (!decision.reason().isEmpty() && entry.evidence().isEmpty()) {
-        yaml.comment(INDENT, "Note: " + decision.reason());
+        yaml.comment("Note: " + decision.reason());
       }
     }
     if (!entry.evidence().isEmpty()) {
-      yaml.comment(INDENT, "SUGGESTED by the metrics: " + entry.evidence());
+      yaml.comment("SUGGESTED by the metrics: " + entry.evidence());
     }
-    yaml.line("  - id: " + entry.id());
-    yaml.line(
-        "    at: "
-            + Quantities.duration(Duration.ofNanos(plan.window().virtualNanos(entry.atNanos()))));
+    yaml.beginItem().put("id", entry.id());
+    yaml.put(
+        "at", Quantities.duration(Duration.ofNanos(plan.window().virtualNanos(entry.atNanos()))));
     if (entry.end() != null && plan.window().contains(entry.lastNanos())) {
-      yaml.line(
-          "    for: " + Quantities.duration(Duration.ofNanos(entry.lastNanos() - entry.atNanos())));
+      yaml.put("for", Quantities.duration(Duration.ofNanos(entry.lastNanos() - entry.atNanos())));
     }
-    yaml.line("    fault: " + YamlWriter.command(entry.command()));
+    fault(yaml, entry.command());
+  }
+
+  /** Ends a timeline entry with its command. An unusual command is quoted and put on one line. */
+  static void fault(YamlWriter yaml, String command) {
+    if (SIMPLE_COMMAND.matcher(command).matches()) {
+      yaml.put("fault", command).end();
+    } else {
+      yaml.quoted("fault", YamlWriter.oneLine(command, 4_096)).end();
+    }
   }
 
   private static String label(Origin origin) {
@@ -159,24 +168,16 @@ final class ScenarioText {
 
   /** A violation is a result of the incident; it must not stop the run. */
   static void expectations(YamlWriter yaml, DraftPlan plan) {
-    Set<String> groups = plan.inventory().sizes().keySet();
-    List<String> invariants = new ArrayList<>();
-    if (groups.contains(HostNames.ETCD)) {
-      invariants.addAll(
-          List.of(
-              "one-leader-per-term",
-              "log-matching",
-              "committed-agreement",
-              "commit-monotone",
-              "leader-completeness",
-              "linearizability"));
-    }
-    if (groups.stream().anyMatch(HostNames::isRole)) {
-      invariants.addAll(List.of("acknowledged-writes", "phantom-writes", "duplicate-writes"));
-      yaml.line("")
-          .comment("", "Violations are reported, but do not stop the run.")
-          .line("expect:");
-      invariants.forEach(name -> yaml.line("  - { invariant: %s, verdict: open }".formatted(name)));
+    List<String> invariants =
+        plan.inventory().systems().stream()
+            .flatMap(each -> each.words(Setting.INVARIANTS).stream())
+            .distinct()
+            .toList();
+    if (!invariants.isEmpty()) {
+      yaml.blankLine().comment("Violations are reported, but do not stop the run.").begin("expect");
+      invariants.forEach(
+          name -> yaml.item(new YamlFlow().put("invariant", name).put("verdict", "open")));
+      yaml.end();
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -247,7 +248,7 @@ final class Suggester {
 
   /** As when traffic is readmitted in steps. */
   private static boolean isAdjustment(Mention mention) {
-    return mention.rule().system().equals(PhraseRule.SERVICE)
+    return mention.rule().scope() == Scope.SERVICE
         && (mention.clause().has(RowToken.PERCENT) || mention.clause().has(RowToken.DURATION));
   }
 
@@ -322,7 +323,7 @@ final class Suggester {
                         new ClauseTarget(target.group(), event.target().nodes(), List.of(), false))
                 .filter(
                     found ->
-                        !(rule.system().equals(PhraseRule.REPLICA)
+                        !(rule.scope() == Scope.REPLICA
                             && found.nodes().contains(targets.primary())))
             : Optional.of(target);
     if (resolved.isEmpty()) {

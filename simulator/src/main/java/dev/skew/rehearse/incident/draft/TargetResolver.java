@@ -1,9 +1,10 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Finds the simulated nodes that a clause refers to, and follows the primary through failovers. */
 final class TargetResolver {
@@ -17,11 +18,22 @@ final class TargetResolver {
   private static final Set<String> LINK_WORDS = Words.of("from to reach and");
 
   private final DraftInventory inventory;
-  private String primary = "mysql-0";
-  private String formerPrimary = "mysql-0";
+
+  /** The role whose primary it follows. */
+  private final String replicated;
+
+  private String primary;
+  private String formerPrimary;
 
   TargetResolver(DraftInventory inventory) {
     this.inventory = inventory;
+    this.replicated =
+        inventory
+            .systemWith(Setting.PRIMARY)
+            .map(SystemTerms::role)
+            .orElseGet(SystemTerms::replicatedRole);
+    this.primary = replicated + "-0";
+    this.formerPrimary = primary;
   }
 
   String primary() {
@@ -54,14 +66,14 @@ final class TargetResolver {
   }
 
   private static boolean fits(PhraseRule rule, String group) {
-    return rule.system().equals(PhraseRule.SERVICE)
-        ? !HostNames.isRole(group)
+    return rule.scope() == Scope.SERVICE
+        ? !SystemTerms.isRole(group)
         : rule.role().map(group::equals).orElse(true);
   }
 
   private String group(PhraseRule rule, Clause clause) {
     Optional<String> service = clause.values(RowToken.SERVICE).stream().findFirst();
-    if (rule.system().equals(PhraseRule.SERVICE)) {
+    if (rule.scope() == Scope.SERVICE) {
       boolean isFault = rule.isFault() || rule.topic().equals("timeout");
       Optional<String> other =
           isFault && inventory.services().isEmpty() && !inventory.sizes().isEmpty()
@@ -72,15 +84,18 @@ final class TargetResolver {
           .or(() -> inventory.services().stream().findFirst())
           .orElse(DraftInventory.DEFAULT_SERVICE);
     }
+    boolean hasOwnWord =
+        SystemTerms.of(rule.role().orElse("")).words(Setting.OWN_WORDS).stream()
+            .anyMatch(clause::has);
     boolean isDatabase = clause.hasAny(REPLICA) || clause.has("primary");
     return clause
         .system()
-        .filter(system -> !(rule.system().equals(HostNames.ETCD) && clause.has("database")))
+        .filter(system -> !hasOwnWord)
         .or(() -> service)
         .or(() -> rule.role().filter(role -> isPlausible(rule, role)))
         .orElse(
-            isDatabase && inventory.sizes().containsKey(HostNames.MYSQL)
-                ? HostNames.MYSQL
+            isDatabase && inventory.sizes().containsKey(replicated)
+                ? replicated
                 : inventory.mainGroup());
   }
 
@@ -114,7 +129,7 @@ final class TargetResolver {
       if (isPredecessor || nodes.contains(primary)) {
         return Optional.of(assumed(rule, DraftInventory.groupOf(nodes.get(0))));
       }
-    } else if (rule.system().equals(PhraseRule.REPLICA)) {
+    } else if (rule.scope() == Scope.REPLICA) {
       nodes = nodes.stream().filter(node -> !node.equals(primary)).toList();
     }
     return nodes.isEmpty()
@@ -140,10 +155,8 @@ final class TargetResolver {
   private Optional<ClauseTarget> described(Clause clause, PhraseRule rule, String group) {
     List<String> nodes = inventory.nodes(group);
     boolean isReplica =
-        rule.system().equals(PhraseRule.REPLICA)
-            || clause.hasAny(REPLICA)
-            || clause.has("replicas");
-    List<String> candidates = group.equals(HostNames.MYSQL) && isReplica ? replicas() : nodes;
+        rule.scope() == Scope.REPLICA || clause.hasAny(REPLICA) || clause.has("replicas");
+    List<String> candidates = group.equals(replicated) && isReplica ? replicas() : nodes;
     int count = count(clause, candidates.size());
     if (rule.template().contains("{successor}")) {
       return Optional.empty();
@@ -153,19 +166,19 @@ final class TargetResolver {
           ClauseTarget.stated(
               group, candidates.subList(candidates.size() - count, candidates.size())));
     }
-    if (group.equals(HostNames.ETCD)) {
-      return Stream.of("leader", "followers", "follower")
+    if (SystemTerms.of(group).has(Setting.SELECTORS)) {
+      return SystemTerms.of(group).words(Setting.SELECTORS).stream()
           .filter(clause::has)
           .findFirst()
           .map(word -> ClauseTarget.stated(group, List.of(word)));
     }
-    if (group.equals(HostNames.MYSQL)
+    if (group.equals(replicated)
         && clause.hasAny(PRIMARY)
         && (!isReplica || clause.hasAny(FORMER))) {
       return Optional.of(
           ClauseTarget.stated(group, List.of(clause.hasAny(FORMER) ? formerPrimary : primary)));
     }
-    if (group.equals(HostNames.MYSQL) && clause.hasAny(REPLICA)) {
+    if (group.equals(replicated) && clause.hasAny(REPLICA)) {
       return Optional.of(new ClauseTarget(group, candidates.subList(0, 1), List.of(), false));
     }
     return clause.has(RowToken.SERVICE)
@@ -191,17 +204,15 @@ final class TargetResolver {
   }
 
   private List<String> replicas() {
-    return inventory.nodes(HostNames.MYSQL).stream().filter(node -> !node.equals(primary)).toList();
+    return inventory.nodes(replicated).stream().filter(node -> !node.equals(primary)).toList();
   }
 
   private ClauseTarget assumed(PhraseRule rule, String group) {
     List<String> nodes = inventory.nodes(group);
     String node = nodes.get(nodes.size() - 1);
-    if (group.equals(HostNames.MYSQL)) {
+    if (group.equals(replicated)) {
       node =
-          rule.system().equals(PhraseRule.REPLICA)
-              ? replicas().stream().findFirst().orElse(primary)
-              : primary;
+          rule.scope() == Scope.REPLICA ? replicas().stream().findFirst().orElse(primary) : primary;
     }
     return new ClauseTarget(group, List.of(node), List.of(), false);
   }

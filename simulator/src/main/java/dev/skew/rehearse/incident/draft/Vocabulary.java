@@ -1,12 +1,12 @@
 package dev.skew.rehearse.incident.draft;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,53 +15,88 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The rules of {@code vocabulary.txt}, indexed by the first letters of their phrases. */
+/**
+ * The settings and rules of the shared {@code vocabulary.txt} and of each system's. Rules are
+ * indexed by the first letters of their phrases.
+ */
 final class Vocabulary {
 
   private static final int KEY_LENGTH = 3;
   private static final Pattern HEADER =
       Pattern.compile("(\\w+) (\\S+) (\\w+)(?: ends (\\S+))?(?: after (\\S+))?: ?(.*)");
 
-  static final Vocabulary STANDARD = new Vocabulary(resource());
+  private static final int DEFAULT_PRIORITY = 250;
+  private static final Pattern DEFINITION = Pattern.compile("(\\$?[a-z-]+) = (.+)");
+
+  static final Vocabulary STANDARD = new Vocabulary(Plugins.of(VocabularySource.class));
+
+  private record Declaration(int priority, PhraseRule rule, List<String> phrases) {}
 
   private record Entry(int rule, Phrase phrase) {}
 
+  private final List<SystemTerms> systems = new ArrayList<>();
+  private final Map<String, List<String>> sets = new HashMap<>();
   private final List<PhraseRule> rules = new ArrayList<>();
   private final Map<String, List<Entry>> index = new HashMap<>();
 
-  private Vocabulary(String text) {
-    Map<String, List<String>> sets = new HashMap<>();
-    for (String line : text.lines().toList()) {
-      if (line.startsWith("$")) {
-        List<String> words = List.of(line.split(" "));
-        sets.put(words.get(0), Phrase.expand(words.subList(2, words.size()), sets));
-      } else if (line.startsWith(" ")) {
-        Stream.of(line.split(";")).forEach(phrase -> add(new Phrase(phrase, sets)));
-      } else if (!line.isEmpty() && !line.startsWith("#")) {
-        rules.add(rule(line));
+  Vocabulary(List<VocabularySource> sources) {
+    List<Declaration> declared = read("", BundledText.read(Vocabulary.class, "vocabulary.txt"));
+    sources.forEach(source -> declared.addAll(read(source.name(), source.vocabulary())));
+    declared.sort(Comparator.comparingInt(Declaration::priority));
+    for (Declaration each : declared) {
+      rules.add(each.rule());
+      each.phrases().forEach(phrase -> add(new Phrase(phrase, sets)));
+    }
+  }
+
+  /** Records the settings and word sets of a file, and returns its rules. */
+  private List<Declaration> read(String system, String text) {
+    List<Declaration> declared = new ArrayList<>();
+    Map<Setting, List<String>> settings = new EnumMap<>(Setting.class);
+    int priority = DEFAULT_PRIORITY;
+    for (String line : text.lines().filter(each -> !each.matches("\\s*(#.*)?")).toList()) {
+      Matcher definition = DEFINITION.matcher(line);
+      try {
+        if (definition.matches()) {
+          String name = definition.group(1);
+          List<String> words = List.of(definition.group(2).split(" +"));
+          if (name.startsWith("$")) {
+            sets.computeIfAbsent(name, absent -> new ArrayList<>()).addAll(words);
+          } else {
+            settings.put(Setting.valueOf(constant(name)), words);
+          }
+        } else if (line.startsWith("priority ")) {
+          priority = Integer.parseInt(line.substring("priority ".length()));
+        } else if (line.startsWith(" ") && !declared.isEmpty()) {
+          declared.get(declared.size() - 1).phrases().addAll(List.of(line.split(";")));
+        } else {
+          declared.add(new Declaration(priority, rule(system, line), new ArrayList<>()));
+        }
+      } catch (IllegalArgumentException e) {
+        throw new IllegalStateException("invalid vocabulary of " + system + ": " + line, e);
       }
     }
-  }
-
-  private static String resource() {
-    try (InputStream in = Vocabulary.class.getResourceAsStream("vocabulary.txt")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (settings.containsKey(Setting.WORKLOAD)) {
+      systems.add(new SystemTerms(system, settings));
     }
+    return declared;
   }
 
-  private static PhraseRule rule(String line) {
+  private static String constant(String word) {
+    return word.toUpperCase(Locale.ROOT).replace('-', '_');
+  }
+
+  private static PhraseRule rule(String system, String line) {
     Matcher header = HEADER.matcher(line);
     if (!header.matches()) {
-      throw new IllegalStateException("invalid rule: " + line);
+      throw new IllegalArgumentException("expected a rule");
     }
     return new PhraseRule(
-        PhraseRule.Kind.valueOf(header.group(1).toUpperCase(Locale.ROOT)),
+        PhraseRule.Kind.valueOf(constant(header.group(1))),
         header.group(2),
-        header.group(3),
+        PhraseRule.Scope.valueOf(constant(header.group(3))),
+        system,
         header.group(4) == null ? List.of() : List.of(header.group(4).split(",")),
         Objects.requireNonNullElse(header.group(5), ""),
         header.group(6));
@@ -79,11 +114,19 @@ final class Vocabulary {
     return word.substring(0, Math.min(word.length(), KEY_LENGTH));
   }
 
+  List<SystemTerms> systems() {
+    return Collections.unmodifiableList(systems);
+  }
+
+  boolean isUnsimulated(String word) {
+    return sets.getOrDefault("$unsimulated", List.of()).contains(word);
+  }
+
   List<PhraseRule> rules() {
     return Collections.unmodifiableList(rules);
   }
 
-  /** The rules that match a clause, in the order of the file, except that symptoms come last. */
+  /** The rules that match a clause, by priority, except that symptoms come last. */
   List<Mention> find(Clause clause) {
     Map<Integer, Mention> found = new TreeMap<>();
     for (int position = 0; position < clause.tokens().size(); position++) {

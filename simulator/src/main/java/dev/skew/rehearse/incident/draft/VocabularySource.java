@@ -1,0 +1,15 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.world.plugin.Plugin;
+
+/** The words with which incident timelines describe a system, for {@code skew import}. */
+public interface VocabularySource extends Plugin {
+
+  /**
+   * The system's names, default workload, node selectors and phrases, in the syntax that the {@code
+   * vocabulary.txt} of this package describes.
+   */
+  default String vocabulary() {
+    return "";
+  }
+}
