@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +55,8 @@ record Builtin(String name, String summary, String usage, boolean isProgram, Bod
     try {
       return options.parse(words);
     } catch (OptionException e) {
-      throw Jump.failure(options.settings.exitCode(), String.valueOf(e.getMessage()));
+      Optional<String> help = e.isHelp() ? Manual.find(options.tool()) : Optional.empty();
+      throw Jump.failure(options.exitCode(), help.orElse(String.valueOf(e.getMessage())));
     }
   }
 

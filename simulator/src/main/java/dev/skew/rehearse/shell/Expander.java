@@ -53,7 +53,7 @@ final class Expander {
   private List<WordFragment> counted(List<WordFragment> pieces) {
     long length = pieces.stream().mapToLong(piece -> piece.text().length() + 1L).sum();
     characters += length;
-    if (characters > Job.MAX_CHARACTERS) {
+    if (characters > WorkMeter.MAX_CHARACTERS) {
       throw Jump.limit("the command is too long after expansion; the limit is 4 MB");
     }
     context.job().spendOn(length + 20L * pieces.size());

@@ -15,7 +15,7 @@ final class FileText implements Supplier<String> {
   }
 
   void append(String more) {
-    meter.add(more.length() / Job.CHARACTERS_PER_STEP);
+    meter.add(more.length() / WorkMeter.CHARACTERS_PER_STEP);
     text.append(more);
     bytes += more.getBytes(StandardCharsets.UTF_8).length;
   }
@@ -30,7 +30,7 @@ final class FileText implements Supplier<String> {
 
   @Override
   public String get() {
-    meter.add(text.length() / Job.CHARACTERS_PER_STEP);
+    meter.add(text.length() / WorkMeter.CHARACTERS_PER_STEP);
     return text.toString();
   }
 }

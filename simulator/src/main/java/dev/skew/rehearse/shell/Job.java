@@ -16,14 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** A running command line: its output, clock and limits. */
 final class Job {
 
-  static final int MAX_CHARACTERS = 4_000_000;
   static final int MAX_STEPS = 100_000;
   static final Duration MAX_TIME = Duration.ofHours(2);
 
   /** A loop that waits between iterations does not run out of steps. */
   private static final long NANOS_PER_REFUNDED_STEP = 5 * SimTime.MILLISECOND;
-
-  static final int CHARACTERS_PER_STEP = 2_000;
 
   final ToolSpec.Session session;
   final Commands commands;
@@ -63,16 +60,12 @@ final class Job {
 
   /** Adds to what the terminal shows. */
   void print(boolean isError, String text) {
-    int length = (int) Math.min(text.length(), Math.max(0, MAX_CHARACTERS - characters));
+    int length = (int) Math.min(text.length(), Math.max(0, WorkMeter.MAX_CHARACTERS - characters));
     chunks.add(new Chunk(isError, text.substring(0, length)));
     characters += length;
     if (length < text.length()) {
-      throw tooMuchOutput();
+      throw Jump.tooMuchOutput();
     }
-  }
-
-  static Jump tooMuchOutput() {
-    return Jump.limit("output limit of 4 MB exceeded; filter with head, tail or grep");
   }
 
   ShellAnswer output() {
@@ -99,7 +92,7 @@ final class Job {
 
   /** Charges for handling a text. */
   void spendOn(long length) {
-    spend(length / CHARACTERS_PER_STEP);
+    spend(length / WorkMeter.CHARACTERS_PER_STEP);
   }
 
   /** Charges for a match before it runs: the matcher may try each part of a pattern everywhere. */

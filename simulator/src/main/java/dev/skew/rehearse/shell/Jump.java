@@ -67,4 +67,8 @@ final class Jump extends RuntimeException {
     }
     return this;
   }
+
+  static Jump tooMuchOutput() {
+    return limit("output limit of 4 MB exceeded; filter with head, tail or grep");
+  }
 }

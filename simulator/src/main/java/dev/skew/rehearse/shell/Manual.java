@@ -76,15 +76,8 @@ public final class Manual {
   public static Optional<String> find(String tool) {
     Builtin builtin = Builtin.all().get(tool);
     return builtin != null
-        ? Optional.of(page(tool, builtin.summary(), builtin.usage()))
-        : StandardTools.ALL.stream()
-            .filter(each -> each.name().equals(tool))
-            .findFirst()
-            .map(each -> page(tool, each.about(), each.usage()));
-  }
-
-  private static String page(String tool, String summary, String usage) {
-    return tool + " - " + summary + "\n\n" + usage;
+        ? Optional.of(StandardTools.page(tool, builtin.summary(), builtin.usage()))
+        : StandardTools.findPage(tool);
   }
 
   /** {@code man}. A section number before the name is ignored. */
@@ -102,7 +95,10 @@ public final class Manual {
             .or(
                 () ->
                     Optional.ofNullable(commands.tools.get(name))
-                        .map(each -> page(name, each.spec().about(), each.spec().usage())));
+                        .map(
+                            each ->
+                                StandardTools.page(
+                                    name, each.spec().about(), each.spec().usage())));
     if (tool.isPresent()) {
       return ShellAnswer.of(tool.get());
     }

@@ -76,7 +76,8 @@ final class OptionReader {
 
   private String unabbreviated(String typed) throws OptionException {
     if (typed.equals("--help")) {
-      throw new OptionException(Manual.find(options.tool).orElse("see man " + options.tool), true);
+      throw new OptionException(
+          StandardTools.findPage(options.tool).orElse("see man " + options.tool), true);
     }
     if (!isGnu) {
       throw undeclared("unknown flag: " + typed);
@@ -127,7 +128,8 @@ final class OptionReader {
       return undeclared("invalid option -- '" + letter + "'");
     }
     return letter == 'h'
-        ? new OptionException(Manual.find(options.tool).orElse("see man " + options.tool), true)
+        ? new OptionException(
+            StandardTools.findPage(options.tool).orElse("see man " + options.tool), true)
         : undeclared("unknown shorthand flag: '" + letter + "' in -" + rest);
   }
 

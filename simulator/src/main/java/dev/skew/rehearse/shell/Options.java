@@ -127,6 +127,16 @@ public final class Options {
   }
 
   /** The first name of the option that has this alias. */
+  /** The name of the tool. */
+  public String tool() {
+    return tool;
+  }
+
+  /** The exit status of a usage error. */
+  public int exitCode() {
+    return settings.exitCode();
+  }
+
   String name(String alias) {
     Option option = declared.get(alias);
     if (option == null) {
@@ -146,7 +156,8 @@ public final class Options {
       return handler.run(parse(call.words()));
     } catch (OptionException e) {
       return e.isHelp()
-          ? Turn.print(Manual.find(call.tool()).orElse("Options: " + String.join(" ", names())))
+          ? Turn.print(
+              StandardTools.findPage(call.tool()).orElse("Options: " + String.join(" ", names())))
           : Turn.fail(settings.exitCode(), String.valueOf(e.getMessage()));
     }
   }

@@ -77,7 +77,7 @@ final class OutputBuiltins {
     }
     context.job().spend(words.size() / 10);
     Printf.Result result =
-        Printf.format(arguments.operand(0), arguments.operandsFrom(1), Job.MAX_CHARACTERS);
+        Printf.format(arguments.operand(0), arguments.operandsFrom(1), WorkMeter.MAX_CHARACTERS);
     if (arguments.has("-v")) {
       Assignments.set(context, arguments.value("-v", ""), "0", result.text(), false);
     }

@@ -164,7 +164,7 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
           case "#", "##" -> glob.removePrefix(value, operator.length() == 2);
           case "%", "%%" -> glob.removeSuffix(value, operator.length() == 2);
           case "^", "^^", ",", ",," -> recased(value, glob);
-          default -> glob.replace(value, operator, replacement, Job.MAX_CHARACTERS);
+          default -> glob.replace(value, operator, replacement, WorkMeter.MAX_CHARACTERS);
         };
     context.job().spendOn(10L * edited.length());
     return edited;

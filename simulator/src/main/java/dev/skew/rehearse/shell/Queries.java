@@ -287,8 +287,8 @@ public final class Queries {
 
   /** Stops before a huge text is built: padding repeats the widest cell of a table in every row. */
   private static void requirePrintable(long characters) {
-    if (characters > 2L * Job.MAX_CHARACTERS) {
-      throw Job.tooMuchOutput();
+    if (characters > 2L * WorkMeter.MAX_CHARACTERS) {
+      throw Jump.tooMuchOutput();
     }
   }
 

@@ -42,8 +42,8 @@ interface Sink {
       if (linesWanted <= 0) {
         throw new Jump(Jump.Kind.ABORT, Jump.BROKEN_PIPE);
       }
-      if (text.length() + more.length() > Job.MAX_CHARACTERS) {
-        throw Job.tooMuchOutput();
+      if (text.length() + more.length() > WorkMeter.MAX_CHARACTERS) {
+        throw Jump.tooMuchOutput();
       }
       text.append(more);
       linesWanted -= more.chars().filter(c -> c == '\n').count();

@@ -3,6 +3,7 @@ package dev.skew.rehearse.shell;
 import dev.skew.rehearse.runbook.Checklists;
 import dev.skew.world.plugin.Plugins;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The tools of every shell: those of the toolboxes, {@code chaos} and {@code runbook}. */
@@ -53,6 +54,18 @@ final class StandardTools {
           ToolSpec::name);
 
   private StandardTools() {}
+
+  /** The manual page of a standard tool. */
+  static Optional<String> findPage(String tool) {
+    return ALL.stream()
+        .filter(each -> each.name().equals(tool))
+        .findFirst()
+        .map(each -> page(tool, each.about(), each.usage()));
+  }
+
+  static String page(String tool, String summary, String usage) {
+    return tool + " - " + summary + "\n\n" + usage;
+  }
 
   private static Checklists checklists(ToolSpec.Session session) {
     return ((ToolSession) session).checklists();

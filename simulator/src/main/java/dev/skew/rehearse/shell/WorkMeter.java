@@ -6,6 +6,11 @@ import java.util.function.LongSupplier;
 /** Collects the steps that the tools and files of a session spend, until a job is charged. */
 final class WorkMeter {
 
+  /** The most text that a command line may print or expand. */
+  static final int MAX_CHARACTERS = 4_000_000;
+
+  static final int CHARACTERS_PER_STEP = 2_000;
+
   /** Well above what the step limit allows, and below the timeout of a request to a sandbox. */
   static final Duration MAX_CPU_TIME = Duration.ofSeconds(10);
 

@@ -71,7 +71,7 @@ final class Xargs {
     }
     long length =
         (long) String.join("", command).length() * batch.get(0).length() / marker.length();
-    if (length > 10L * Job.MAX_CHARACTERS) {
+    if (length > 10L * WorkMeter.MAX_CHARACTERS) {
       throw Jump.failure(1, "xargs: argument line too long");
     }
     return command.stream().map(word -> word.replace(marker, batch.get(0))).toList();

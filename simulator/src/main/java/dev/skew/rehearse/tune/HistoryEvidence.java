@@ -44,7 +44,7 @@ final class HistoryEvidence {
             .map(evaluator -> new HistoryEvidence(history, evaluator).evaluate())
             .toList();
     long millis =
-        results.get(TuningAnalysis.TUNED).rules().stream()
+        results.get(RuleRuns.TUNED).rules().stream()
             .mapToLong(Observation::observedMillis)
             .max()
             .orElse(0);

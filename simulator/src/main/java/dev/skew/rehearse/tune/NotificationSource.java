@@ -41,7 +41,7 @@ record NotificationSource(List<RuleRuns> rules, Predicate<SentNotification> filt
 
   private List<FiringPeriod> alarms(TrialOutcome outcome, Predicate<SentNotification> counts) {
     return FiringPeriod.merged(
-        outcome.results().get(TuningAnalysis.TUNED).pages().stream()
+        outcome.results().get(RuleRuns.TUNED).pages().stream()
             .filter(counts)
             .filter(page -> !isStartup(outcome, page))
             .map(

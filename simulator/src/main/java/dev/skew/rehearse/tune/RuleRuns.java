@@ -24,6 +24,11 @@ record RuleRuns(
     Optional<String> untested,
     List<TrialOutcome> outcomes) {
 
+  /** The index of the rules under test in {@link TrialOutcome#results}. */
+  static final int TUNED = 0;
+
+  static final int BUILT_IN = 1;
+
   private static final long STARTUP_MILLIS = 5 * 60_000;
 
   static List<RuleRuns> of(RuleEvaluator rules, int setIndex, List<TrialOutcome> outcomes) {
@@ -38,7 +43,7 @@ record RuleRuns(
   /** The rules under test and those that they are compared with. */
   static List<RuleRuns> ofUser(List<RuleEvaluator> evaluators, List<TrialOutcome> outcomes) {
     return IntStream.range(0, evaluators.size())
-        .filter(setIndex -> setIndex != TuningAnalysis.BUILT_IN)
+        .filter(setIndex -> setIndex != BUILT_IN)
         .mapToObj(setIndex -> of(evaluators.get(setIndex), setIndex, outcomes))
         .flatMap(List::stream)
         .toList();

@@ -32,10 +32,6 @@ import java.util.stream.Stream;
 /** Turns the outcomes of all runs into a {@link Tuning}. */
 final class TuningAnalysis {
 
-  /** The index of the rules under test in {@link TrialOutcome#results}. */
-  static final int TUNED = 0;
-
-  static final int BUILT_IN = 1;
   private static final int OLD = 2;
 
   private final List<RuleEvaluator> evaluators;
@@ -49,12 +45,12 @@ final class TuningAnalysis {
   /** Takes the rules under test, the built-in rules and, optionally, rules to compare with. */
   TuningAnalysis(List<RuleEvaluator> evaluators, List<TrialOutcome> all) {
     this.evaluators = evaluators;
-    this.ruleSet = evaluators.get(TUNED).ruleSet();
+    this.ruleSet = evaluators.get(RuleRuns.TUNED).ruleSet();
     this.names = ruleSet.names();
     this.simulated = all.stream().filter(each -> each.trial().isPresent()).toList();
     this.outcomes = all.stream().filter(each -> each.defect().isEmpty()).toList();
     this.discarded = all.stream().filter(each -> each.defect().isPresent()).toList();
-    this.rules = rules(TUNED);
+    this.rules = rules(RuleRuns.TUNED);
   }
 
   private List<RuleRuns> rules(int index) {
@@ -65,7 +61,8 @@ final class TuningAnalysis {
     Score overall = Score.of(outcomes, RuleRuns.alarmSources(rules));
     List<RuleTuning> results = results();
     Map<NamedFault, Addition> additions =
-        new BuiltInRuleAdvisor(evaluators.get(BUILT_IN).ruleSet(), rules(BUILT_IN), ruleSet)
+        new BuiltInRuleAdvisor(
+                evaluators.get(RuleRuns.BUILT_IN).ruleSet(), rules(RuleRuns.BUILT_IN), ruleSet)
             .additionsFor(Tuning.undetected(overall, results));
     List<String> notes = new ArrayList<>(notes(overall));
     history.ifPresent(each -> notes.addAll(historyNotes(each, results, additions.values())));
@@ -271,7 +268,7 @@ final class TuningAnalysis {
   private Map<String, Score> receivers() {
     Map<String, Score> scores = new TreeMap<>();
     for (TrialOutcome outcome : outcomes) {
-      for (SentNotification each : outcome.results().get(TUNED).pages()) {
+      for (SentNotification each : outcome.results().get(RuleRuns.TUNED).pages()) {
         scores.computeIfAbsent(
             each.receiver(), name -> scoreNotifications(page -> page.receiver().equals(name)));
       }

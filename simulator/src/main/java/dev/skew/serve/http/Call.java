@@ -1,6 +1,7 @@
 package dev.skew.serve.http;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.exposition.TextFormat;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -141,5 +142,12 @@ record Call(
   <T> CompletionStage<T> json(Class<T> type) {
     return body()
         .thenApply(bytes -> Bodies.read(bytes.length == 0 ? new byte[] {'{', '}'} : bytes, type));
+  }
+
+  /** The exposition format that the Accept header selects. */
+  TextFormat expositionFormat() {
+    return header("Accept").orElse("").contains("application/openmetrics-text")
+        ? TextFormat.OPEN_METRICS
+        : TextFormat.PROMETHEUS;
   }
 }

@@ -346,7 +346,7 @@ final class DrillEndpoints {
         .thenCompose(
             stored ->
                 stored.isPresent()
-                    ? ServerEndpoints.respond("application/json", stored.get())
+                    ? Responses.text("application/json", stored.get())
                     : scoreSoFar(call));
   }
 
@@ -415,8 +415,8 @@ final class DrillEndpoints {
       return CompletableFuture.completedFuture(Bodies.json(json -> ReviewJson.write(json, review)));
     }
     return accepted.contains("text/markdown")
-        ? ServerEndpoints.respond("text/markdown; charset=UTF-8", ReviewMarkdown.of(review))
-        : ServerEndpoints.respond("text/html; charset=UTF-8", ReviewPage.of(review));
+        ? Responses.text("text/markdown; charset=UTF-8", ReviewMarkdown.of(review))
+        : Responses.text("text/html; charset=UTF-8", ReviewPage.of(review));
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpMethod;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
@@ -34,7 +35,13 @@ record Endpoint(HttpMethod method, String path, Access access, Handler handler) 
     CompletionStage<HttpResponse> handle(Call call);
   }
 
+  static final String SANDBOX = "/api/sandboxes/{id}";
+
   private static final String REST = "...}";
+
+  boolean deletesSandbox() {
+    return method.equals(HttpMethods.DELETE) && path.equals(SANDBOX);
+  }
 
   /**
    * Matches a request path.

@@ -39,7 +39,7 @@ record GrafanaDashboardEndpoints(GrafanaDashboards dashboards) {
     String name = call.variable("name");
     for (GrafanaDashboards.File each : dashboards.files()) {
       if (each.name().equals(name)) {
-        return ServerEndpoints.respond("application/json", each.json());
+        return Responses.text("application/json", each.json());
       }
     }
     List<String> names = dashboards.files().stream().map(GrafanaDashboards.File::name).toList();

@@ -107,7 +107,7 @@ record HistoryEndpoints(
               return text.toString();
             },
             blocking)
-        .thenCompose(text -> ServerEndpoints.respond("application/x-ndjson", text))
+        .thenCompose(text -> Responses.text("application/x-ndjson", text))
         .thenApply(
             response ->
                 response.addHeader(
@@ -227,9 +227,9 @@ record HistoryEndpoints(
         .thenCompose(
             evaluation ->
                 switch (format) {
-                  case "junit" -> ServerEndpoints.respond("application/xml", evaluation.junit());
+                  case "junit" -> Responses.text("application/xml", evaluation.junit());
                   case "openmetrics" ->
-                      ServerEndpoints.respond(
+                      Responses.text(
                           "application/openmetrics-text; version=1.0.0; charset=utf-8",
                           evaluation.telemetry());
                   default -> Responses.completed(evaluation.json());

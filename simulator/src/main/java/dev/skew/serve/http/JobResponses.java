@@ -25,7 +25,7 @@ final class JobResponses {
   }
 
   static CompletionStage<HttpResponse> of(String contentType, CompletionStage<String> body) {
-    return body.thenCompose(text -> ServerEndpoints.respond(contentType, text))
+    return body.thenCompose(text -> Responses.text(contentType, text))
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(

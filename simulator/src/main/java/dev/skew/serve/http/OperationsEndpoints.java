@@ -55,8 +55,7 @@ record OperationsEndpoints(Handbook handbook) {
         call.variables().getOrDefault("page", "").endsWith(EXTENSION)
             || call.header("Accept").orElse("").contains(MARKDOWN);
     return isMarkdown
-        ? ServerEndpoints.respond(MARKDOWN + "; charset=UTF-8", page.markdown())
-        : ServerEndpoints.respond(
-            "text/html; charset=UTF-8", OperationsHtml.of(handbook, page, basePath));
+        ? Responses.text(MARKDOWN + "; charset=UTF-8", page.markdown())
+        : Responses.text("text/html; charset=UTF-8", OperationsHtml.of(handbook, page, basePath));
   }
 }

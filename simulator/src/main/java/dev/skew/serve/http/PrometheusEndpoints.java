@@ -41,10 +41,10 @@ record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTimeout) {
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {
-    TextFormat format = ServerEndpoints.format(call);
+    TextFormat format = call.expositionFormat();
     return sandboxes
         .query(call.id(), run -> run.monitoring().page(format))
-        .thenCompose(page -> ServerEndpoints.respond(format.contentType(), page));
+        .thenCompose(page -> Responses.text(format.contentType(), page));
   }
 
   private CompletionStage<HttpResponse> query(Call call, boolean usesVirtualClock) {

@@ -224,7 +224,7 @@ final class RequestRouter {
         .exceptionallyCompose(
             failure -> {
               if (!SandboxException.isCauseOf(failure, SandboxException.Kind.UNREADABLE)
-                  || !SandboxEndpoints.isDeletion(endpoint)) {
+                  || !endpoint.deletesSandbox()) {
                 return CompletableFuture.failedFuture(failure);
               }
               // The sandbox's tokens are unreadable too, so the server token is required.

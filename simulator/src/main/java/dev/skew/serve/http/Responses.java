@@ -5,9 +5,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Location;
+import org.apache.pekko.util.ByteString;
 
 /** Responses that several endpoints share. */
 final class Responses {
@@ -39,5 +41,12 @@ final class Responses {
                           notes.writeTo(json);
                         })
                     .addHeader(Location.create(collection + "/" + id)));
+  }
+
+  /** A text response with an arbitrary content type. */
+  static CompletionStage<HttpResponse> text(String contentType, String text) {
+    return completed(
+        HttpResponse.create()
+            .withEntity(ContentTypes.parse(contentType), ByteString.fromString(text)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.http;
 
+import static dev.skew.serve.http.Endpoint.SANDBOX;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
@@ -53,8 +54,6 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints that create and delete sandboxes, control their clocks and run commands. */
 final class SandboxEndpoints {
 
-  private static final String SANDBOX = "/api/sandboxes/{id}";
-
   /** How long a deletion waits for the run to be added to the team's record. */
   private static final int RECORD_TIMEOUT_SECONDS = 10;
 
@@ -88,10 +87,6 @@ final class SandboxEndpoints {
             "/api/sandboxes/{id}/commands",
             Access.ON_CALL,
             pacer.withStepCost(this::command)));
-  }
-
-  static boolean isDeletion(Endpoint endpoint) {
-    return endpoint.method().equals(DELETE) && endpoint.path().equals(SANDBOX);
   }
 
   /**

@@ -109,15 +109,6 @@ record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, MemoryBud
     }
   }
 
-  /** The model that a request's field {@code model} selects; null if the field is absent. */
-  static @Nullable Model model(@Nullable Integer number) {
-    try {
-      return number == null ? null : Model.of(number);
-    } catch (IllegalArgumentException e) {
-      throw HttpProblem.badRequest(e);
-    }
-  }
-
   /** Creates a sandbox and responds with its ID, tokens and location. */
   CompletionStage<HttpResponse> createAndRespond(
       SandboxSpec spec, Pace pace, InheritedHistory past) {

@@ -77,7 +77,7 @@ final class ScenarioDirectory {
 
     /** The same scenario under the model that a request's field {@code model} selects. */
     ScenarioSource withModel(@Nullable Integer number) {
-      return new ScenarioSource(file, text, SandboxFactory.model(number));
+      return new ScenarioSource(file, text, selectedModel(number));
     }
   }
 
@@ -153,6 +153,15 @@ final class ScenarioDirectory {
       return Files.readString(directory.resolve(name + EXTENSION));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The model that a request's field {@code model} selects; null if the field is absent. */
+  static @Nullable Model selectedModel(@Nullable Integer number) {
+    try {
+      return number == null ? null : Model.of(number);
+    } catch (IllegalArgumentException e) {
+      throw HttpProblem.badRequest(e);
     }
   }
 }

@@ -49,12 +49,11 @@ final class ScenarioEndpoints {
   }
 
   private CompletionStage<HttpResponse> text(Call call) {
-    return ServerEndpoints.respond(
-        "application/yaml; charset=UTF-8", scenarios.text(call.variable("name")));
+    return Responses.text("application/yaml; charset=UTF-8", scenarios.text(call.variable("name")));
   }
 
   private CompletionStage<HttpResponse> schema(Call call) {
-    return ServerEndpoints.respond("application/schema+json; charset=UTF-8", ScenarioSchema.json());
+    return Responses.text("application/schema+json; charset=UTF-8", ScenarioSchema.json());
   }
 
   record CheckRequest(String text) {}

@@ -11,10 +11,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.util.ByteString;
 
 /** Endpoints for the server's liveness, readiness, metrics and OpenAPI document. */
 record ServerEndpoints(
@@ -51,29 +49,15 @@ record ServerEndpoints(
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {
-    TextFormat format = format(call);
-    return respond(format.contentType(), MetricsPage.of(metrics, format));
-  }
-
-  /** The exposition format that the Accept header selects. */
-  static TextFormat format(Call call) {
-    return call.header("Accept").orElse("").contains("application/openmetrics-text")
-        ? TextFormat.OPEN_METRICS
-        : TextFormat.PROMETHEUS;
-  }
-
-  /** A text response with an arbitrary content type. */
-  static CompletionStage<HttpResponse> respond(String contentType, String text) {
-    return CompletableFuture.completedFuture(
-        HttpResponse.create()
-            .withEntity(ContentTypes.parse(contentType), ByteString.fromString(text)));
+    TextFormat format = call.expositionFormat();
+    return Responses.text(format.contentType(), MetricsPage.of(metrics, format));
   }
 
   private static CompletionStage<HttpResponse> text(String text) {
-    return respond("text/plain; charset=UTF-8", text);
+    return Responses.text("text/plain; charset=UTF-8", text);
   }
 
   private static CompletionStage<HttpResponse> json(String text) {
-    return respond("application/json", text);
+    return Responses.text("application/json", text);
   }
 }

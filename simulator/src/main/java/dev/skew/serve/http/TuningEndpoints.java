@@ -77,7 +77,8 @@ record TuningEndpoints(
   }
 
   private static TuningOrder planned(TuningRequest request) throws BadFileException {
-    Model model = Objects.requireNonNullElse(SandboxFactory.model(request.model()), Model.DEFAULT);
+    Model model =
+        Objects.requireNonNullElse(ScenarioDirectory.selectedModel(request.model()), Model.DEFAULT);
     Inputs inputs = Inputs.read(request, request.monitoring().referenceScenario(), model);
     TuningPlan plan =
         TuningPlan.of(inputs.book(), inputs.old(), inputs.profile(), model)

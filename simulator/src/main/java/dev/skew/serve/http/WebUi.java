@@ -84,7 +84,7 @@ final class WebUi {
     byte[] bytes = new byte[16];
     random.nextBytes(bytes);
     String nonce = Base64.getEncoder().encodeToString(bytes);
-    return ServerEndpoints.respond(
+    return Responses.text(
             "text/html; charset=UTF-8", document.orElse(WITHOUT_BUNDLE).replace(NONCE, nonce))
         .thenApply(
             response ->

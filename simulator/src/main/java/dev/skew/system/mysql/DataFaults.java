@@ -7,6 +7,7 @@ import static dev.skew.system.mysql.ServerFaults.sendCommand;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.mysql.FaultCauseTracker.Cause;
 import dev.skew.system.mysql.ServerFault.AlterTable;
 import dev.skew.system.mysql.ServerFault.CommitEmpty;
 import dev.skew.system.mysql.ServerFault.DeleteHeartbeat;
@@ -82,7 +83,7 @@ final class DataFaults {
               .undo(active -> sendCommand(active, new ServerOrder.EndTransaction()))
               .byApplication()
               .drill(METADATA_LOCK)
-              .search(SearchEntry.onEachNode("metadata lock", MysqlSystem.ROLE, "")),
+              .search(SearchEntry.onEachNode("metadata lock", ServerConfig.ROLE, "")),
           command("errant-write", ErrantWrite.class)
               .atOnce()
               .with(ERRANT_OPERATION, ErrantWrite::verb)
@@ -198,7 +199,7 @@ final class DataFaults {
   /** On a replica, the applier waits once the statement has been replicated. */
   private static void blockTable(ActiveFault<MetadataLock> active) {
     MysqlDeployment mysql = active.get(MysqlDeployment.class);
-    mysql.causes().watch(active);
+    mysql.causes().watch(Cause.METADATA_LOCK, active);
     sendCommand(active, new ServerOrder.BeginTransaction(0));
     active
         .get(Cluster.class)

@@ -1,24 +1,29 @@
 package dev.skew.system.mysql;
 
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.system.mysql.ServerFault.ConnectionLeak;
-import dev.skew.system.mysql.ServerFault.LongTransaction;
-import dev.skew.system.mysql.ServerFault.MetadataLock;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.node.MachineChanged;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.topology.NodeId;
+import java.util.EnumMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /** Ends a fault on a server once its cause has been removed there by any means. */
 final class FaultCauseTracker {
 
+  /** What keeps a fault active. Each belongs to one type of fault. */
+  enum Cause {
+    CONNECTION_LEAK,
+    LONG_TRANSACTION,
+    METADATA_LOCK
+  }
+
   private final Cluster cluster;
 
-  /** Any injected fault, used to look up the active ones. */
-  private @Nullable ActiveFault<?> faults;
+  /** The last injection with each cause, used to look up the active faults of its type. */
+  private final Map<Cause, ActiveFault<?>> injections = new EnumMap<>(Cause.class);
 
   FaultCauseTracker(Cluster cluster) {
     this.cluster = cluster;
@@ -30,13 +35,13 @@ final class FaultCauseTracker {
     cluster.trace().on(MachineChanged.class, (at, event) -> onMachineChanged(event.node()));
   }
 
-  void watch(ActiveFault<?> injection) {
-    faults = injection;
+  void watch(Cause cause, ActiveFault<?> injection) {
+    injections.put(cause, injection);
   }
 
   private void onLeakEnded(NodeId node) {
     ((MysqlSoftware) cluster.software(node)).setLeakInterval(0);
-    release(ConnectionLeak.class, node);
+    release(Cause.CONNECTION_LEAK, node);
   }
 
   /** A transaction ends with its server, but a leaking client survives it. */
@@ -47,8 +52,8 @@ final class FaultCauseTracker {
   }
 
   private void onTransactionEnded(NodeId node) {
-    release(LongTransaction.class, node);
-    release(MetadataLock.class, node);
+    release(Cause.LONG_TRANSACTION, node);
+    release(Cause.METADATA_LOCK, node);
   }
 
   /** Once no {@code ALTER TABLE} waits, the open transaction blocks nothing. */
@@ -56,16 +61,17 @@ final class FaultCauseTracker {
     MysqlNode server = ((MysqlSoftware) cluster.software(event.node())).node();
     if (event.error().code() != 0
         && server.view(cluster.queue().nowNanos()).metadataWaits().isEmpty()) {
-      release(MetadataLock.class, event.node());
+      release(Cause.METADATA_LOCK, event.node());
     }
   }
 
   /** Releasing a fault is traced, so it cannot be done from a trace listener. */
-  private void release(Class<? extends ServerFault> type, NodeId node) {
-    if (faults == null) {
+  private void release(Cause cause, NodeId node) {
+    ActiveFault<?> last = injections.get(cause);
+    if (last == null) {
       return;
     }
-    for (ActiveFault<?> each : faults.active(type)) {
+    for (ActiveFault<?> each : last.active(last.fault().getClass())) {
       if (each.nodes().contains(node)) {
         cluster
             .queue()

@@ -111,7 +111,7 @@ final class GlobalVariables {
         StatusField.text("datadir", r -> "/var/lib/mysql/"),
         StatusField.text("binlog_format", r -> "ROW"),
         StatusField.text("clone_valid_donor_list", r -> r.view().donors()),
-        StatusField.text("clone_max_data_bandwidth", r -> SourceFaults.CLONE_MIB_PER_SECOND),
+        StatusField.text("clone_max_data_bandwidth", r -> ServerConfig.CLONE_MIB_PER_SECOND),
         StatusField.text("hostname", r -> r.node().self().name()),
         StatusField.text("server_uuid", r -> r.node().self().name()),
         StatusField.text("gtid_executed", r -> ReplicaColumns.text(r.node().executed())),

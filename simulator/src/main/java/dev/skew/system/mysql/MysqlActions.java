@@ -6,7 +6,6 @@ import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.replica.ReplicaStatus;
 import dev.skew.world.replica.SqlError;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -17,15 +16,10 @@ import java.util.stream.Collectors;
 /** The statements that change a server. Each becomes a {@code chaos} command, so it replays. */
 record MysqlActions(MysqlConnection connection, ClientSession session) {
 
-  static final String LOG_NOT_FOUND = "ERROR 1373 (HY000): Target log not found in binlog index";
-
   private static final String PURGE = "purge (?:binary|master) logs ";
 
   /** Long enough for a server that is not overloaded to execute a statement. */
   private static final Duration STATEMENT_TIME = Duration.ofMillis(20);
-
-  /** The largest number that a flag takes. */
-  static final long MAX_COUNT = 999_999_999;
 
   List<StatementForm> forms() {
     return List.of(
@@ -82,8 +76,8 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
   }
 
   private static Turn kill(Matcher match, ServerReport server) {
-    long id = clamp(match.group(2), 0, MAX_COUNT);
-    if (id == 0 || id == MAX_COUNT) {
+    long id = VariableValues.clamp(match.group(2), 0, VariableValues.MAX_COUNT);
+    if (id == 0 || id == VariableValues.MAX_COUNT) {
       return Turn.fail(1, "ERROR 1094 (HY000): Unknown thread id: " + match.group(2));
     }
     String query = "query".equalsIgnoreCase(match.group(1)) ? " --query" : "";
@@ -94,7 +88,7 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
   private Turn purgeTo(Matcher match, ServerReport server) {
     return match.group(1).matches("binlog\\.\\d{6,9}")
         ? runWhenSpaceAvailable("mysql purge-binlogs --to " + match.group(1), server)
-        : Turn.fail(1, LOG_NOT_FOUND);
+        : Turn.fail(1, ServerFaults.LOG_NOT_FOUND);
   }
 
   private Turn purgeBefore(Matcher match, ServerReport server) {
@@ -125,7 +119,7 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
       return Turn.fail(1, "ERROR 1396 (HY000): Operation ALTER USER failed for '" + user + "'@'%'");
     }
     String nodes =
-        connection.hosts().withRole(MysqlSystem.ROLE).stream()
+        connection.hosts().withRole(ServerConfig.ROLE).stream()
             .filter(
                 each ->
                     each.id().equals(server.node().self())
@@ -181,13 +175,6 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
 
   static Turn unsupported(String advice) {
     return Turn.fail(1, "ERROR: not supported in the simulation; " + advice);
-  }
-
-  static long clamp(String digits, long min, long max) {
-    return new BigInteger(digits)
-        .max(BigInteger.valueOf(min))
-        .min(BigInteger.valueOf(max))
-        .longValue();
   }
 
   private static String lowerCase(String word) {

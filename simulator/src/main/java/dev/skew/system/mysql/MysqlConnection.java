@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** A client's connection to a server. It is checked again for each statement. */
 record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long port) {
 
-  static final int PORT = 3306;
-
   static final String LOST = "ERROR 2013 (HY000): Lost connection to MySQL server during query";
 
   private static final long GREETING_SECONDS = 10;
@@ -64,7 +62,10 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
     }
     return Optional.of(
         new MysqlConnection(
-            hosts, own, isLocal && own != null ? own.name() : host, args.number("-P", PORT)));
+            hosts,
+            own,
+            isLocal && own != null ? own.name() : host,
+            args.number("-P", ServerConfig.PORT)));
   }
 
   /** The client's host, as the process list shows it. */
@@ -84,16 +85,16 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
     NodeId server = machine.get().id();
     Hosts.Reach reach = hosts.reach(client, server);
     if (reach == Hosts.Reach.ANSWERS
-        && port == PORT
+        && port == ServerConfig.PORT
         && machine.get().process() instanceof MysqlServer) {
       return Optional.empty();
     }
-    if (port == PORT && isFrozen(machine.get())) {
+    if (port == ServerConfig.PORT && isFrozen(machine.get())) {
       return Optional.of(
           "ERROR 2013 (HY000): Lost connection to MySQL server at 'waiting for initial communication packet', system error: 110");
     }
     return Optional.of(
-        server.equals(client) && port == PORT
+        server.equals(client) && port == ServerConfig.PORT
             ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (111)"
             : "ERROR 2003 (HY000): Can't connect to MySQL server on '%s:%d' (%d)"
                 .formatted(host, port, reach == Hosts.Reach.SILENT ? 110 : 111));
@@ -114,7 +115,7 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
         hosts.named(host).filter(this::isFrozen).map(Machine::process).orElse(null)
                 instanceof MysqlServer server
             && !server.report().config().settings().legacyProtocol();
-    return isWaiting && polls > 0 && port == PORT
+    return isWaiting && polls > 0 && port == ServerConfig.PORT
         ? new Turn.Sleep(POLL_INTERVAL, () -> afterGreeting(polls - 1, next))
         : next.get();
   }
@@ -125,7 +126,7 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
     return handle != null
         && handle.isPowered()
         && handle.isPaused()
-        && server.role().equals(MysqlSystem.ROLE)
+        && server.role().equals(ServerConfig.ROLE)
         && (client == null || hosts.premises().isLinked(client, server.id()));
   }
 

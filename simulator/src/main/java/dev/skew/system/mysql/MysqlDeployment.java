@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ReplicationSettings;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -34,7 +35,7 @@ final class MysqlDeployment extends Deployment {
   private final ReplicationObservation servers;
   private final FaultCauseTracker causes;
 
-  MysqlDeployment(MysqlSystem system, Cluster cluster) {
+  MysqlDeployment(SystemSchema system, Cluster cluster) {
     super(system, cluster);
     servers = new ReplicationObservation(members(), cluster);
     servers.listenTo(cluster.trace());

@@ -217,9 +217,9 @@ final class MysqlFaults {
   static List<NodeId> select(Fault fault, NodeSelector selector, Choices choices) {
     if (selector.amount() instanceof Named) {
       return choices.ofRole(
-          MysqlSystem.ROLE, selector, MysqlReason.NO_MYSQL, MysqlReason.CANNOT_REPLICATE);
+          ServerConfig.ROLE, selector, MysqlReason.NO_MYSQL, MysqlReason.CANNOT_REPLICATE);
     }
-    List<Member> servers = choices.require(MysqlSystem.ROLE, MysqlReason.NO_MYSQL);
+    List<Member> servers = choices.require(ServerConfig.ROLE, MysqlReason.NO_MYSQL);
     List<Member> replicas =
         choices
             .scope()
@@ -231,14 +231,14 @@ final class MysqlFaults {
   }
 
   private static List<String> searchTargets(FaultScope scope) {
-    return scope.withRole(MysqlSystem.ROLE).isEmpty() ? List.of() : List.of("1", "all");
+    return scope.withRole(ServerConfig.ROLE).isEmpty() ? List.of() : List.of("1", "all");
   }
 
   private static Optional<Reason> checkSource(Follow follow, FaultScope scope) {
     return Refusal.ifUnknown(
         "MySQL server",
         follow.source(),
-        scope.withRole(MysqlSystem.ROLE).stream().map(each -> each.id().name()).toList());
+        scope.withRole(ServerConfig.ROLE).stream().map(each -> each.id().name()).toList());
   }
 
   /** Rejects the whole command if any server is down or fails the check. */

@@ -31,13 +31,11 @@ import java.util.stream.Stream;
 /** A MySQL primary with asynchronous or semisynchronous replicas. */
 public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
 
-  static final String ROLE = "mysql";
-
   private static final int SERIES_PER_SERVER = 105;
 
   @Override
   public String name() {
-    return ROLE;
+    return ServerConfig.ROLE;
   }
 
   @Override
@@ -80,7 +78,7 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
     return Optional.of(
         new WorkloadTarget(
             "replicas",
-            ROLE,
+            ServerConfig.ROLE,
             "MySQL",
             Workload.Target.REPLICAS.reads(),
             Feature.LEADER_ROUTE,
@@ -130,18 +128,21 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   /** The names of MySQL 8.4 and of the plugins, which the reference cluster does not run. */
   @Override
   public List<Labels> exportedSeries() {
-    return MysqlExporter.optionalSeries(ROLE + "-0");
+    return MysqlExporter.optionalSeries(ServerConfig.ROLE + "-0");
   }
 
   @Override
   public List<Labels> failureSeries(Scenario scenario, String node) {
     List<String> peers =
         scenario.topology().nodes().stream()
-            .filter(each -> each.roleName().equals(ROLE) || each.roleName().equals(Topology.CLIENT))
+            .filter(
+                each ->
+                    each.roleName().equals(ServerConfig.ROLE)
+                        || each.roleName().equals(Topology.CLIENT))
             .map(each -> each.id().name())
             .toList();
     List<Labels> series = new ArrayList<>(ProcessListCollector.possibleSeries(peers));
-    String primary = scenario.topology().withRole(ROLE).get(0).id().name();
+    String primary = scenario.topology().withRole(ServerConfig.ROLE).get(0).id().name();
     if (!node.equals(primary)) {
       series.addAll(MysqlExporter.series(Stream.of(ReplicaColumns.remainingDelay()), primary));
     }

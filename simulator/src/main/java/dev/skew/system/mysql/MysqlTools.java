@@ -66,14 +66,14 @@ final class MysqlTools {
                 "mysql",
                 "run SQL, and inspect and administer MySQL servers",
                 MYSQL,
-                MysqlSystem.ROLE,
+                ServerConfig.ROLE,
                 MysqlTools::client)
             .completing(MysqlClient.OPTIONS),
         new ToolSpec(
                 "mysqladmin",
                 "check and administer a MySQL server",
                 ADMIN,
-                MysqlSystem.ROLE,
+                ServerConfig.ROLE,
                 shell -> new MysqlAdminClient(shell.hosts(), client(shell)))
             .completing(MysqlAdminClient.OPTIONS));
   }

@@ -38,7 +38,7 @@ final class OptionFile {
     fixed.forEach(line -> text.append(line).append('\n'));
     variables.forEach(
         (variable, value) ->
-            text.append(variable.label() + " = " + VariableTables.text(variable, value) + "\n"));
+            text.append(variable.label() + " = " + VariableValues.text(variable, value) + "\n"));
     return new ConfigFile(PATH, text.toString(), edited -> unsupported(edited, fixed, version));
   }
 
@@ -145,7 +145,7 @@ final class OptionFile {
     }
 
     Optional<Long> valueOf(ServerVariable variable) {
-      return SetStatement.parse(variable, value);
+      return VariableValues.parse(variable, value);
     }
   }
 }

@@ -24,14 +24,11 @@ final class PluginStatements {
 
   private PluginStatements() {}
 
-  static String library(Plugin plugin) {
-    return plugin == Plugin.RPL_SEMI_SYNC_SOURCE ? "semisync_source.so" : "semisync_replica.so";
-  }
-
   private static Turn install(Matcher match, ServerReport server) {
     Plugin plugin = named(match.group(1));
-    if (!match.group(2).equals(library(plugin))) {
-      throw StatementException.unsupported("the library of this plugin is " + library(plugin));
+    if (!match.group(2).equals(VariableTables.library(plugin))) {
+      throw StatementException.unsupported(
+          "the library of this plugin is " + VariableTables.library(plugin));
     }
     return MysqlActions.runChaos(command(plugin), server);
   }

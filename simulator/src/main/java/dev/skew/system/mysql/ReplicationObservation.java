@@ -92,7 +92,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
 
   /** The servers that run from the start: all but the spares. */
   List<NodeId> initialMembers() {
-    return cluster.scenario().topology().withRole(MysqlSystem.ROLE).stream()
+    return cluster.scenario().topology().withRole(ServerConfig.ROLE).stream()
         .filter(node -> !node.spare())
         .map(Topology.Node::id)
         .toList();

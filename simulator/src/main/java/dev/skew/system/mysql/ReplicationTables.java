@@ -30,7 +30,7 @@ record ReplicationTables(ServerReport server) {
     SourceChannel channel = server.view().channel();
     return channel()
         .text("HOST", NodeId::name)
-        .number("PORT", s -> MysqlConnection.PORT)
+        .number("PORT", s -> ServerConfig.PORT)
         .text("USER", s -> channel.user())
         .text("AUTO_POSITION", s -> channel.autoPosition() ? "1" : "0")
         .text("SSL_ALLOWED", s -> channel.usesTls() ? "YES" : "NO")

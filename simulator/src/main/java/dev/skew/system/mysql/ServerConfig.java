@@ -11,6 +11,13 @@ import dev.skew.world.version.Version;
  */
 record ServerConfig(Version version, ReplicationSettings.Server settings, int maxFiles) {
 
+  static final String ROLE = "mysql";
+
+  static final int PORT = 3306;
+
+  /** {@code clone_max_data_bandwidth}. */
+  static final long CLONE_MIB_PER_SECOND = 16;
+
   private static final Version DEFAULT_VERSION = new Version(8, 0, 36);
 
   /** The first version without {@code SHOW SLAVE STATUS} and {@code SHOW MASTER STATUS}. */

@@ -3,6 +3,7 @@ package dev.skew.system.mysql;
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.mysql.FaultCauseTracker.Cause;
 import dev.skew.system.mysql.ServerFault.ConnectionLeak;
 import dev.skew.system.mysql.ServerFault.FlushBinlogs;
 import dev.skew.system.mysql.ServerFault.Kill;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
 
 /** The commands of {@code chaos mysql}: connections, locks and binary log files. */
 final class ServerFaults {
+
+  static final String LOG_NOT_FOUND = "ERROR 1373 (HY000): Target log not found in binlog index";
 
   static final List<String> USERS =
       Stream.of(Account.values()).filter(each -> each != Account.ROOT).map(Account::label).toList();
@@ -101,7 +104,7 @@ final class ServerFaults {
               .drill(LOCKS)
               .search(
                   SearchEntry.onEachNode(
-                      "long transaction", MysqlSystem.ROLE, "--rows 10%", "--rows 100%")),
+                      "long transaction", ServerConfig.ROLE, "--rows 10%", "--rows 100%")),
           command("kill", Kill.class)
               .atOnce()
               .with(ID, Kill::thread)
@@ -153,11 +156,11 @@ final class ServerFaults {
   private ServerFaults() {}
 
   static <F extends Fault> Verb.Builder<F> command(String name, Class<F> type) {
-    return FaultType.of(MysqlSystem.ROLE, name, type).on(SERVERS);
+    return FaultType.of(ServerConfig.ROLE, name, type).on(SERVERS);
   }
 
   static List<NodeId> select(Fault fault, NodeSelector selector, Choices choices) {
-    return choices.ofRole(MysqlSystem.ROLE, selector);
+    return choices.ofRole(ServerConfig.ROLE, selector);
   }
 
   /** The same flag without a default, so that its absence can be detected. */
@@ -232,7 +235,7 @@ final class ServerFaults {
     return purge.before().isEmpty()
             || view.logFiles().stream().map(LogPosition::fileName).anyMatch(purge.before()::equals)
         ? Optional.empty()
-        : Optional.of(Reason.verbatim(MysqlActions.LOG_NOT_FOUND));
+        : Optional.of(Reason.verbatim(LOG_NOT_FOUND));
   }
 
   private static ServerOrder purgeCommand(PurgeBinlogs purge) {
@@ -247,7 +250,7 @@ final class ServerFaults {
   /** The rates of several leaks add up. */
   private static void updateLeak(ActiveFault<ConnectionLeak> active) {
     Cluster cluster = active.get(Cluster.class);
-    active.get(MysqlDeployment.class).causes().watch(active);
+    active.get(MysqlDeployment.class).causes().watch(Cause.CONNECTION_LEAK, active);
     for (NodeId node : active.nodes()) {
       double perSecond = 0;
       for (ConnectionLeak leak : active.activeOn(node, ConnectionLeak.class)) {
@@ -260,7 +263,7 @@ final class ServerFaults {
   }
 
   private static void beginTransaction(ActiveFault<LongTransaction> active) {
-    active.get(MysqlDeployment.class).causes().watch(active);
+    active.get(MysqlDeployment.class).causes().watch(Cause.LONG_TRANSACTION, active);
     sendCommand(active, new ServerOrder.BeginTransaction(active.fault().rowRatio()));
   }
 

@@ -24,7 +24,7 @@ record ServerFiles(Hosts hosts) implements FileSource {
 
   @Override
   public List<VirtualFile> files(@Nullable NodeId host) {
-    if (host == null || !hosts.machine(host).role().equals(MysqlSystem.ROLE)) {
+    if (host == null || !hosts.machine(host).role().equals(ServerConfig.ROLE)) {
       return List.of();
     }
     Premises premises = hosts.premises();
@@ -77,7 +77,7 @@ record ServerFiles(Hosts hosts) implements FileSource {
             each ->
                 "\"%s\": {\"Value\": \"%s\"}"
                     .formatted(
-                        each.getKey().label(), VariableTables.text(each.getKey(), each.getValue())))
+                        each.getKey().label(), VariableValues.text(each.getKey(), each.getValue())))
         .collect(
             Collectors.joining(", ", "{\"Version\": 2, \"mysql_dynamic_variables\": {", "}}\n"));
   }

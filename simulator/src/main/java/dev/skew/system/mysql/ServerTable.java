@@ -54,7 +54,7 @@ final class ServerTable<T> {
 
   private List<List<@Nullable Object>> contents(List<Column<T>> selected) {
     return rows.stream()
-        .map(row -> ShowStatements.row(selected.stream().map(c -> c.value().apply(row)).toArray()))
+        .map(row -> SystemTable.row(selected.stream().map(c -> c.value().apply(row)).toArray()))
         .toList();
   }
 
@@ -68,7 +68,7 @@ final class ServerTable<T> {
     }
     // VALUES needs at least one row.
     List<List<@Nullable Object>> values =
-        rows.isEmpty() ? List.of(ShowStatements.row(new Object[read.size()])) : contents(read);
+        rows.isEmpty() ? List.of(SystemTable.row(new Object[read.size()])) : contents(read);
     return "%s AS (SELECT %s FROM (VALUES %s) LIMIT %s)"
         .formatted(
             name,

@@ -25,7 +25,6 @@ record SetStatement(Hosts hosts, ClientSession session) {
   private static final String ONLY_GLOBAL =
       "(super_)?read_only|max_connections|binlog_expire_logs_seconds|rpl_semi_sync_\\w+|"
           + (DONORS + "|" + SKIP_COUNTER);
-  private static final String SWITCH = "(?i)on|off|true|false|[01]";
 
   Turn run(Matcher match, ServerReport server) {
     List<String> commands = new ArrayList<>();
@@ -169,12 +168,12 @@ record SetStatement(Hosts hosts, ClientSession session) {
     if (value.equalsIgnoreCase("default")) {
       throw StatementException.unsupported("give a value instead of DEFAULT");
     }
-    if (!value.matches(SWITCH)) {
+    if (!value.matches(VariableValues.SWITCH)) {
       throw new StatementException(
           "ERROR 1231 (42000): Variable '%s' can't be set to the value of '%s'"
               .formatted(name, value));
     }
-    return value.matches("(?i)on|true|1");
+    return VariableValues.isOn(value);
   }
 
   /** Turning {@code super_read_only} on, or {@code read_only} off, also changes the other. */
@@ -213,23 +212,11 @@ record SetStatement(Hosts hosts, ClientSession session) {
 
   private long number(ServerVariable variable, String value) {
     long number =
-        parse(variable, value)
+        VariableValues.parse(variable, value)
             .orElseThrow(() -> StatementException.unsupported("the value must be an integer"));
     if (!new BigInteger(value).equals(BigInteger.valueOf(number))) {
       session.warn(1292, "Truncated incorrect " + variable.label() + " value: '" + value + "'");
     }
     return number;
-  }
-
-  /** MySQL clamps a value that is out of range. */
-  static Optional<Long> parse(ServerVariable variable, String value) {
-    if (!value.matches(variable.isSwitch() ? SWITCH : "-?\\d+")) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        variable.isSwitch()
-            ? (isOn(variable.label(), value) ? 1L : 0L)
-            : MysqlActions.clamp(
-                value, variable.min(), Math.min(variable.max(), MysqlActions.MAX_COUNT)));
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.system.mysql;
 
+import static dev.skew.system.mysql.SystemTable.row;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.table.Machine;
@@ -11,7 +13,6 @@ import dev.skew.world.replica.ServerThread;
 import dev.skew.world.replica.ServerVariable;
 import dev.skew.world.replica.SqlError;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +124,7 @@ record ShowStatements(
         List.of("Database"),
         Stream.of("app", "heartbeat", "information_schema", "mysql", "performance_schema", "sys")
             .filter(name -> !name.equals("heartbeat") || HeartbeatTable.exists(server))
-            .map(ShowStatements::row));
+            .map(SystemTable::row));
   }
 
   private Turn replicaStatus(Matcher match, ServerReport server) {
@@ -232,7 +233,7 @@ record ShowStatements(
                     row(
                         ServerConfig.serverId(replica),
                         replica.name(),
-                        MysqlConnection.PORT,
+                        ServerConfig.PORT,
                         self,
                         replica.name())));
   }
@@ -317,9 +318,5 @@ record ShowStatements(
 
   private Turn print(List<String> names, Stream<List<@Nullable Object>> rows) {
     return print(new SystemTable(names, List.copyOf(rows.toList())));
-  }
-
-  static List<@Nullable Object> row(@Nullable Object... values) {
-    return Arrays.asList(values);
   }
 }

@@ -39,9 +39,6 @@ import java.util.stream.Stream;
  */
 final class SourceFaults {
 
-  /** {@code clone_max_data_bandwidth}. */
-  static final long CLONE_MIB_PER_SECOND = 16;
-
   static final String SUPER_READ_ONLY =
       "ERROR 1290 (HY000): The MySQL server is running with the --super-read-only option so it cannot execute this statement";
 
@@ -163,7 +160,7 @@ final class SourceFaults {
     return Refusal.ifUnknown(
         "MySQL server",
         name,
-        scope.withRole(MysqlSystem.ROLE).stream().map(each -> each.id().name()).toList());
+        scope.withRole(ServerConfig.ROLE).stream().map(each -> each.id().name()).toList());
   }
 
   private static NodeId named(ActiveFault<?> active, String name) {
@@ -261,7 +258,8 @@ final class SourceFaults {
     MysqlNode donor =
         ((MysqlSoftware) cluster.software(named(active, active.fault().donor()))).node();
     long bytes = ServerResources.clonedBytes(donor.view(cluster.queue().nowNanos()));
-    long copyNanos = Math.round((double) bytes / (CLONE_MIB_PER_SECOND << 20) * SimTime.SECOND);
+    long copyNanos =
+        Math.round((double) bytes / (ServerConfig.CLONE_MIB_PER_SECOND << 20) * SimTime.SECOND);
     for (NodeId node : active.nodes()) {
       NodeId source = donor.source().filter(each -> !each.equals(node)).orElse(null);
       cluster.deliverLocally(node, new ServerOrder.CloneFrom(donor.self(), source, copyNanos));

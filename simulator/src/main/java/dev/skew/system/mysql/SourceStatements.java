@@ -44,14 +44,14 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
   static Machine serverNamed(Hosts hosts, String host) {
     return hosts
         .named(host)
-        .filter(each -> each.role().equals(MysqlSystem.ROLE))
+        .filter(each -> each.role().equals(ServerConfig.ROLE))
         .orElseThrow(
             () ->
                 StatementException.unsupported(
                     "'%s' is not a MySQL server; expected one of %s"
                         .formatted(
                             host,
-                            hosts.withRole(MysqlSystem.ROLE).stream()
+                            hosts.withRole(ServerConfig.ROLE).stream()
                                 .map(each -> each.id().name())
                                 .collect(Collectors.joining(", ")))));
   }
@@ -126,6 +126,6 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
 
   private Turn print(String column, int value) {
     return Turn.print(
-        format.text(new SystemTable(List.of(column), List.of(ShowStatements.row(value)))));
+        format.text(new SystemTable(List.of(column), List.of(SystemTable.row(value)))));
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.system.mysql;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,5 +11,9 @@ record SystemTable(List<String> columns, List<List<@Nullable Object>> rows) {
     return value instanceof String text
         ? "'" + text.replace("'", "''") + "'"
         : String.valueOf(value);
+  }
+
+  static List<@Nullable Object> row(@Nullable Object... values) {
+    return Arrays.asList(values);
   }
 }

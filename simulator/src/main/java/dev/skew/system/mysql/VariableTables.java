@@ -26,15 +26,7 @@ record VariableTables(ServerReport server) {
     Map<ServerVariable, Long> persisted = server.view().persisted();
     return new ServerTable<>(List.copyOf(persisted.entrySet()))
         .text("VARIABLE_NAME", each -> each.getKey().label())
-        .text("VARIABLE_VALUE", each -> text(each.getKey(), each.getValue()));
-  }
-
-  /** A value as MySQL stores it. */
-  static String text(ServerVariable variable, long value) {
-    if (variable.isSwitch()) {
-      return value == 0 ? "OFF" : "ON";
-    }
-    return value + (variable == ServerVariable.LONG_QUERY_TIME ? ".000000" : "");
+        .text("VARIABLE_VALUE", each -> VariableValues.text(each.getKey(), each.getValue()));
   }
 
   /** Lists the variables that can be set. */
@@ -62,8 +54,7 @@ record VariableTables(ServerReport server) {
     Stream<Installed> semiSync =
         Stream.of(Plugin.values())
             .filter(server.view()::hasPlugin)
-            .map(
-                each -> new Installed(each.label(), "REPLICATION", PluginStatements.library(each)));
+            .map(each -> new Installed(each.label(), "REPLICATION", library(each)));
     return new ServerTable<>(
             Stream.concat(Stream.of(new Installed("clone", "CLONE", "mysql_clone.so")), semiSync)
                 .toList())
@@ -72,5 +63,9 @@ record VariableTables(ServerReport server) {
         .text("PLUGIN_TYPE", Installed::type)
         .text("PLUGIN_LIBRARY", Installed::library)
         .text("PLUGIN_LICENSE", each -> "GPL");
+  }
+
+  static String library(Plugin plugin) {
+    return plugin == Plugin.RPL_SEMI_SYNC_SOURCE ? "semisync_source.so" : "semisync_replica.so";
   }
 }
