@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.ScrapedScenario;
 import dev.skew.rehearse.shell.ShellAnswer;
-import dev.skew.rehearse.shell.SingleUserShell;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;

@@ -2,7 +2,7 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.grammar.FaultGrammar;

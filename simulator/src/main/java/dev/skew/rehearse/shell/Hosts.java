@@ -71,7 +71,7 @@ public final class Hosts {
     return premises.machines().get(node.index());
   }
 
-  List<String> names() {
+  public List<String> names() {
     return servers().stream().map(each -> each.id().name()).toList();
   }
 

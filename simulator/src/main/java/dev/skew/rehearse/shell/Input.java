@@ -26,24 +26,24 @@ public final class Input {
     return new Input("", true);
   }
 
-  boolean isTerminal() {
+  public boolean isTerminal() {
     return isTerminal;
   }
 
   /** The next character, or -1 at the end. */
-  int read() {
+  public int read() {
     return position < text.length() ? text.charAt(position++) : -1;
   }
 
   /** A view for one tool, which may read it more than once. */
-  Input forTool() {
+  public Input forTool() {
     Input view = new Input(text, isTerminal);
     view.position = position;
     view.source = this;
     return view;
   }
 
-  String readAll() {
+  public String readAll() {
     String rest = text.substring(position);
     for (Input each = source == null ? this : source; each != null; each = each.source) {
       each.position = text.length();

@@ -3,15 +3,15 @@ package dev.skew.rehearse.shell;
 import java.util.List;
 
 /** Unwinds running commands up to the construct that handles its kind. */
-final class Jump extends RuntimeException {
+public final class Jump extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  static final int INTERRUPTED = 130;
-  static final int BROKEN_PIPE = 141;
+  public static final int INTERRUPTED = 130;
+  public static final int BROKEN_PIPE = 141;
 
   /** The construct to exit. */
-  enum Kind {
+  public enum Kind {
     /** Loops; the number counts them. */
     BREAK,
     CONTINUE,
@@ -29,46 +29,46 @@ final class Jump extends RuntimeException {
     STOP
   }
 
-  final Kind kind;
+  public final Kind kind;
 
   /** An exit status, or a number of loops. */
-  final int number;
+  public final int number;
 
   /** The text for standard error; may be empty. */
-  final String errorText;
+  public final String errorText;
 
-  Jump(Kind kind, int number, String errorText) {
+  public Jump(Kind kind, int number, String errorText) {
     super(kind + " " + errorText, null, false, false);
     this.kind = kind;
     this.number = number;
     this.errorText = errorText;
   }
 
-  Jump(Kind kind, int number) {
+  public Jump(Kind kind, int number) {
     this(kind, number, "");
   }
 
-  static Jump failure(int status, String errorText) {
+  public static Jump failure(int status, String errorText) {
     return new Jump(Kind.FAILURE, status, errorText);
   }
 
-  static Jump abort(String errorText) {
+  public static Jump abort(String errorText) {
     return new Jump(Kind.ABORT, 1, errorText);
   }
 
-  static Jump limit(String errorText) {
+  public static Jump limit(String errorText) {
     return new Jump(Kind.STOP, 1, "skew: " + errorText);
   }
 
   /** Rethrows the jump unless it is of one of these kinds. */
-  Jump only(Kind... kinds) {
+  public Jump only(Kind... kinds) {
     if (!List.of(kinds).contains(kind)) {
       throw this;
     }
     return this;
   }
 
-  static Jump tooMuchOutput() {
+  public static Jump tooMuchOutput() {
     return limit("output limit of 4 MB exceeded; filter with head, tail or grep");
   }
 }

@@ -75,12 +75,12 @@ public final class Queries {
   }
 
   /** Replaces the default routing, which has no silences. */
-  void connect(Supplier<Alertmanager> actual) {
+  public void connect(Supplier<Alertmanager> actual) {
     alertmanager = actual;
   }
 
   /** Delegates SQL queries to the shell's caller. */
-  void offload() {
+  public void offload() {
     isOffloaded = true;
   }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The tools of every shell: those of the toolboxes, {@code chaos} and {@code runbook}. */
-final class StandardTools {
+public final class StandardTools {
 
   private static final String CHAOS =
       """
@@ -25,7 +25,7 @@ final class StandardTools {
       runbook split-brain again               reset the checklist
       """;
 
-  static final List<ToolSpec> ALL =
+  public static final List<ToolSpec> ALL =
       Plugins.unique(
           "shell tool",
           Stream.concat(
@@ -56,14 +56,14 @@ final class StandardTools {
   private StandardTools() {}
 
   /** The manual page of a standard tool. */
-  static Optional<String> findPage(String tool) {
+  public static Optional<String> findPage(String tool) {
     return ALL.stream()
         .filter(each -> each.name().equals(tool))
         .findFirst()
         .map(each -> page(tool, each.about(), each.usage()));
   }
 
-  static String page(String tool, String summary, String usage) {
+  public static String page(String tool, String summary, String usage) {
     return tool + " - " + summary + "\n\n" + usage;
   }
 

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /** The state shared by the tools of one shell. */
-final class ToolSession implements ToolSpec.Session {
+public final class ToolSession implements ToolSpec.Session {
 
   private final Hosts hosts;
   private final Queries queries;
@@ -21,7 +21,7 @@ final class ToolSession implements ToolSpec.Session {
   private final VirtualFiles files;
   private final WorkMeter meter = new WorkMeter();
 
-  ToolSession(
+  public ToolSession(
       SiteRecorder site,
       Monitoring monitoring,
       Checklists checklists,
@@ -41,7 +41,7 @@ final class ToolSession implements ToolSpec.Session {
     return checklists;
   }
 
-  WorkMeter meter() {
+  public WorkMeter meter() {
     return meter;
   }
 

@@ -36,23 +36,27 @@ public sealed interface Turn {
 
   /**
    * A tool prints part of its output and continues, as {@code ping} does before it waits. The shell
-   * consumes this turn; the caller of {@link Shell#type} never sees it.
+   * consumes this turn; the caller of {@link dev.skew.rehearse.shell.interpreter.Shell#type} never
+   * sees it.
    */
   record Output(ShellAnswer printed, Supplier<Turn> then) implements Turn {}
 
-  /** A command from {@link Shell#delegate}, which the caller of {@link Shell#type} answers. */
+  /**
+   * A command from {@link dev.skew.rehearse.shell.interpreter.Shell#delegate}, which the caller of
+   * {@link dev.skew.rehearse.shell.interpreter.Shell#type} answers.
+   */
   record Request(Call call, Function<ShellAnswer, Turn> then) implements Turn {}
 
   /**
-   * Slow work that does not touch the run, in a shell that {@link Shell#shareThread shares its
-   * thread}.
+   * Slow work that does not touch the run, in a shell that {@link
+   * dev.skew.rehearse.shell.interpreter.Shell#shareThread shares its thread}.
    *
    * @param work may run on any thread, and returns the continuation
    */
   record Offload(Supplier<Supplier<Turn>> work) implements Turn {
 
     /** The same work, followed by another function of its continuation. */
-    Offload continuing(Function<Supplier<Turn>, Turn> next) {
+    public Offload continuing(Function<Supplier<Turn>, Turn> next) {
       return new Offload(
           () -> {
             Supplier<Turn> then = work.get();

@@ -192,7 +192,7 @@ public final class VirtualFiles {
   }
 
   /** Whether a file belongs to a source. */
-  boolean isSimulated(Call call, String path) {
+  public boolean isSimulated(Call call, String path) {
     String absolute = resolve(call, path);
     List<VirtualFile> files =
         sources.stream().flatMap(source -> source.files(call.host()).stream()).toList();
@@ -207,7 +207,7 @@ public final class VirtualFiles {
         .isPresent();
   }
 
-  void setExecutable(Call call, String path, boolean isExecutable) throws FileException {
+  public void setExecutable(Call call, String path, boolean isExecutable) throws FileException {
     String key = call.host() + ":" + find(call, path).orElseThrow(FileException::notFound).path();
     if (isExecutable) {
       executables.add(key);
@@ -217,7 +217,7 @@ public final class VirtualFiles {
   }
 
   /** Stores a file in a directory that need not exist, bypassing the sources. */
-  void store(Call call, String path, String text, boolean isAppend) throws FileException {
+  public void store(Call call, String path, String text, boolean isAppend) throws FileException {
     VirtualFile old = own(call.host()).get(path);
     FileText before =
         old != null && old.content() instanceof FileText kept ? kept : new FileText(meter);
@@ -241,7 +241,7 @@ public final class VirtualFiles {
     count += moreFiles;
   }
 
-  void discard(@Nullable NodeId host, String path) {
+  public void discard(@Nullable NodeId host, String path) {
     executables.remove(host + ":" + path);
     VirtualFile old = own(host).remove(path);
     if (old != null) {

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.tune.rule.RuleInputs;
 import java.util.List;
 
 /**
@@ -15,7 +16,7 @@ public record PlanTiming(long warmUpMillis, long faultMillis, long recoveryMilli
   /** Time for symptoms to build up and for Alertmanager to notify. */
   private static final long MARGIN_MILLIS = 3 * MINUTE;
 
-  static PlanTiming of(List<RuleInputs> rules) {
+  public static PlanTiming of(List<RuleInputs> rules) {
     long window = 0;
     long fault = 7 * MINUTE;
     for (RuleInputs rule : rules) {

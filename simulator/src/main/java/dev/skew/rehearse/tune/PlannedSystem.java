@@ -48,20 +48,20 @@ public record PlannedSystem(
         List.of(faults));
   }
 
-  static List<PlannedSystem> all() {
+  public static List<PlannedSystem> all() {
     return ALL;
   }
 
-  static PlannedSystem about(Subject subject) {
+  public static PlannedSystem about(Subject subject) {
     return ALL.stream().filter(each -> each.subject == subject).findFirst().orElseThrow();
   }
 
   /** All scrape jobs of the topology. */
-  List<String> jobs() {
+  public List<String> jobs() {
     return List.of(subject == Subject.SERVERS ? job : "service", "node", "client");
   }
 
-  String topology() {
+  public String topology() {
     return BundledText.read(PlannedSystem.class, resource);
   }
 

@@ -5,7 +5,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import java.util.Map;
 
 /** Events of normal operation, on which no alert should fire. */
-enum RoutineEvent implements Keyword {
+public enum RoutineEvent implements Keyword {
   ROLLING_RESTART(1),
   DEPLOY(5),
   LEADER_TRANSFER(2),
@@ -20,7 +20,7 @@ enum RoutineEvent implements Keyword {
   }
 
   /** The weekly rate: the override, or else the scenario's, or else the default. */
-  double perWeek(Scenario scenario, Map<String, Double> overrides) {
+  public double perWeek(Scenario scenario, Map<String, Double> overrides) {
     return overrides.getOrDefault(
         label(), scenario.baseline().getOrDefault(label(), defaultPerWeek));
   }

@@ -37,7 +37,7 @@ public final class RoutineScript {
    *
    * @param occurrence counted from 0; the first two are large, so that few runs give safe bounds
    */
-  RoutineScript(Scenario scenario, RoutineEvent event, long seed, int occurrence) {
+  public RoutineScript(Scenario scenario, RoutineEvent event, long seed, int occurrence) {
     this.scenario = scenario;
     this.event = event;
     this.random = new Seed(seed).fork(event.label(), Integer.toString(occurrence)).random();
@@ -53,20 +53,20 @@ public final class RoutineScript {
     }
   }
 
-  List<TimelineEntry> entries() {
+  public List<TimelineEntry> entries() {
     return List.copyOf(entries);
   }
 
   /** The nodes whose targets each miss one scrape. */
-  List<String> missedScrapes() {
+  public List<String> missedScrapes() {
     return List.copyOf(missedScrapes);
   }
 
-  Duration duration() {
+  public Duration duration() {
     return Duration.ofSeconds(seconds);
   }
 
-  boolean isApplicable() {
+  public boolean isApplicable() {
     return !entries.isEmpty() || !missedScrapes.isEmpty();
   }
 

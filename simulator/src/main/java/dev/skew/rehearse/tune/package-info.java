@@ -1,10 +1,9 @@
 /**
- * Evaluates alert rules against simulated faults, routine events and history.
+ * Evaluates alert rules against simulated faults, routine events and history. This package holds
+ * what a system contributes to a tuning: its topologies, faults and routine events.
  *
- * <p>A {@link dev.skew.rehearse.tune.Tuner} plans {@link dev.skew.rehearse.tune.TuningTrial}s and
- * turns their outcomes into the scores and recommendations of a {@link
- * dev.skew.rehearse.tune.Tuning}. This package must not import {@code serve}, read files, print or
- * start threads.
+ * <p>The subpackages analyze rules ({@code rule}), run and score them ({@code trial}), recommend
+ * settings ({@code advice}) and present the result ({@code report}).
  */
 @NullMarked
 package dev.skew.rehearse.tune;

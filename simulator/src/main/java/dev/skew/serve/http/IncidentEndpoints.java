@@ -6,7 +6,14 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.sandbox.SandboxFactory;
+import dev.skew.serve.http.scenario.MonitoringRequest;
+import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.incident.AnalysisKind;
 import dev.skew.serve.incident.IncidentException;
 import dev.skew.serve.incident.IncidentSource;

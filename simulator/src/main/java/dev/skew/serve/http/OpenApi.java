@@ -9,7 +9,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The OpenAPI document. */
-final class OpenApi {
+public final class OpenApi {
 
   private static final String FILE = "openapi.yaml";
 
@@ -25,7 +25,7 @@ final class OpenApi {
     static final OpenApi DOCUMENT = read();
   }
 
-  static OpenApi get() {
+  public static OpenApi get() {
     return Holder.DOCUMENT;
   }
 
@@ -38,7 +38,7 @@ final class OpenApi {
     return new OpenApi(document);
   }
 
-  JsonNode document() {
+  public JsonNode document() {
     return document;
   }
 

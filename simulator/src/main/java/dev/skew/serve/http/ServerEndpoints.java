@@ -4,7 +4,14 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import dev.skew.observe.exposition.MetricsPage;
 import dev.skew.observe.exposition.TextFormat;
-import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.ClusterPeers;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.http.routing.ServerMetrics;
 import dev.skew.serve.journal.JournalProbe;
 import dev.skew.serve.sandbox.Sandboxes;
 import java.io.IOException;

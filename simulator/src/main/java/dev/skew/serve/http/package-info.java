@@ -1,5 +1,5 @@
 /**
- * The HTTP API. {@link dev.skew.serve.http.HttpServer} assembles a table of {@code Endpoint}s,
+ * The HTTP server. {@code HttpServer} assembles the endpoints of the subpackages into one table,
  * which drives routing and authorization and is tested against the OpenAPI document.
  */
 @NullMarked

@@ -1,11 +1,11 @@
 package dev.skew.serve.result;
 
 import dev.skew.rehearse.review.HtmlPage;
-import dev.skew.rehearse.tune.FaultResponse;
-import dev.skew.rehearse.tune.FrontPlot;
-import dev.skew.rehearse.tune.Score.Detection;
-import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.TuningFormat;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.report.FaultResponse;
+import dev.skew.rehearse.tune.report.FrontPlot;
+import dev.skew.rehearse.tune.report.TuningFormat;
+import dev.skew.rehearse.tune.trial.Score.Detection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,11 +5,11 @@ import static dev.skew.kernel.text.JsonText.objects;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.monitor.ProfileProposal;
-import dev.skew.rehearse.tune.FaultResponse;
 import dev.skew.rehearse.tune.PlannedScenario;
-import dev.skew.rehearse.tune.Requirement;
-import dev.skew.rehearse.tune.TuningJson;
-import dev.skew.rehearse.tune.UntestedRule;
+import dev.skew.rehearse.tune.advice.UntestedRule;
+import dev.skew.rehearse.tune.report.FaultResponse;
+import dev.skew.rehearse.tune.report.Requirement;
+import dev.skew.rehearse.tune.report.TuningJson;
 import java.io.IOException;
 
 /** The JSON form of a {@link TuneReport}. */

@@ -2,12 +2,12 @@ package dev.skew.serve.result;
 
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.ledger.Estimate;
-import dev.skew.rehearse.tune.FaultResponse;
-import dev.skew.rehearse.tune.Score;
-import dev.skew.rehearse.tune.Score.Detection;
-import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.Tuning.RuleTuning;
-import dev.skew.rehearse.tune.TuningFormat;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.report.FaultResponse;
+import dev.skew.rehearse.tune.report.TuningFormat;
+import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.trial.Score.Detection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -19,7 +19,7 @@ import dev.skew.rehearse.scene.FaultHistory;
 import dev.skew.rehearse.scene.LinkRecorder;
 import dev.skew.rehearse.scene.MessageTap;
 import dev.skew.rehearse.scene.SceneRecorder;
-import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;

@@ -1,7 +1,7 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.rehearse.shell.Shell;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.training.Notice;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.skew.serve.sweep;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.TuningTrial;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.trial.TuningTrial;
 import dev.skew.serve.sandbox.MissedScrape;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package dev.skew.serve.sweep;
 
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.tune.Gate;
-import dev.skew.rehearse.tune.Tuner.Setup;
-import dev.skew.rehearse.tune.TuningPlan;
+import dev.skew.rehearse.tune.advice.Tuner.Setup;
+import dev.skew.rehearse.tune.advice.TuningPlan;
+import dev.skew.rehearse.tune.report.Gate;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import java.util.Map;
 import java.util.Optional;

@@ -6,7 +6,10 @@ import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.SqlError;
 import java.util.Optional;
 
-/** The lines of MySQL servers in a run's log; {@link ErrorLog} renders their own log file. */
+/**
+ * The lines of MySQL servers in a run's log; {@link dev.skew.system.mysql.server.ErrorLog} renders
+ * their own log file.
+ */
 final class ReplicaLogLines {
 
   private ReplicaLogLines() {}

@@ -1,4 +1,6 @@
-/** MySQL replication: its server, scenario section, faults, measures, telemetry and client. */
+/**
+ * Registers MySQL replication as a system, with its scenario section, log lines and tuning plan.
+ */
 @NullMarked
 package dev.skew.system.mysql;
 

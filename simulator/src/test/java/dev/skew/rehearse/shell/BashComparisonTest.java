@@ -3,6 +3,8 @@ package dev.skew.rehearse.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

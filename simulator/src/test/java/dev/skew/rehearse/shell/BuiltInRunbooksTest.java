@@ -9,6 +9,7 @@ import dev.skew.rehearse.runbook.Step;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;

@@ -2,6 +2,8 @@ package dev.skew.rehearse.shell;
 
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
+import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.skew.rehearse.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;

@@ -6,6 +6,8 @@ import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.world.fault.Quantities;

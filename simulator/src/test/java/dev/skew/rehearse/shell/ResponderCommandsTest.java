@@ -4,6 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.io.IOException;

@@ -3,12 +3,13 @@ package dev.skew.rehearse.shell;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.List;
 
 /** A small, idle cluster for tests of the shell language. */
-final class Shells {
+public final class Shells {
 
   private static final String SCENARIO =
       """
@@ -22,7 +23,7 @@ final class Shells {
 
   private Shells() {}
 
-  static SingleUserShell open() {
+  public static SingleUserShell open() {
     try {
       RunRequest request = RunRequest.of(ScenarioReader.read("idle.yaml", SCENARIO), 1);
       return new SingleUserShell(request, 20 * SimTime.SECOND, List.of(), RunListener.NONE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.observe.sql.SqlAnswer;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -16,8 +16,13 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.Tuning.RuleTuning;
-import dev.skew.rehearse.tune.Tuning.Seeds;
+import dev.skew.rehearse.tune.advice.Tuner;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.advice.Tuning.Seeds;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.Experiment;
+import dev.skew.rehearse.tune.trial.RoutineRates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,11 +31,11 @@ import java.util.List;
 import java.util.Objects;
 
 /** Inputs and a driver for tests of the tuning engine. */
-final class Tunings {
+public final class Tunings {
 
   private Tunings() {}
 
-  static String text(String file) {
+  public static String text(String file) {
     try (InputStream in = Tunings.class.getResourceAsStream("/alert-cases/" + file)) {
       return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -38,18 +43,18 @@ final class Tunings {
     }
   }
 
-  static Scenario scenario(String file) {
+  public static Scenario scenario(String file) {
     return parse(text(file));
   }
 
   /** Three idle etcd members with the given timeline entries. */
-  static Scenario etcd(String... timeline) {
+  public static Scenario etcd(String... timeline) {
     return parse(
         "{name: small, duration: 9m, topology: {nodes: [{role: etcd, count: 3}]}, timeline: [%s]}"
             .formatted(String.join(",", timeline)));
   }
 
-  static Scenario parse(String text) {
+  public static Scenario parse(String text) {
     try {
       return ScenarioReader.read("scenario.yaml", text);
     } catch (ScenarioException e) {
@@ -57,13 +62,13 @@ final class Tunings {
     }
   }
 
-  static RuleSet ruleSet(String... rules) {
+  public static RuleSet ruleSet(String... rules) {
     return read(
         "groups: [{name: g, interval: 15s, rules: [%s]}]".formatted(String.join(",", rules)),
         Routing.usual());
   }
 
-  static RuleSet read(String text, Routing routing) {
+  public static RuleSet read(String text, Routing routing) {
     try {
       return RuleSet.of(RuleFile.read("rules.yml", text, RuleFile.Dialect.DEFAULT), routing);
     } catch (BadFileException e) {
@@ -71,15 +76,15 @@ final class Tunings {
     }
   }
 
-  static Tuner.Setup setup(RuleSet ruleSet, Scenario scenario, int seeds) {
+  public static Tuner.Setup setup(RuleSet ruleSet, Scenario scenario, int seeds) {
     return Tuner.Setup.of(ruleSet, List.of(Experiment.byClass(scenario)), Seeds.of(1, seeds));
   }
 
-  static Tuning tune(Tuner.Setup setup, String rates) {
+  public static Tuning tune(Tuner.Setup setup, String rates) {
     return tune(setup.rates(RoutineRates.parse(rates)));
   }
 
-  static Tuning tune(Tuner.Setup setup) {
+  public static Tuning tune(Tuner.Setup setup) {
     Tuner tuner = new Tuner(new Simulation(), setup);
     for (int run = 0; run < tuner.runs(); run++) {
       tuner.step();
@@ -87,13 +92,14 @@ final class Tunings {
     return tuner.tuning();
   }
 
-  static Rule.Alerting recommended(RuleTuning rule) {
+  public static Rule.Alerting recommended(RuleTuning rule) {
     assertThat(rule.advice()).as("%s: %s", rule.name(), rule.notes()).isPresent();
     return rule.advice().orElseThrow().variant().rule();
   }
 
   /** The names of the alerts that fire in a run. */
-  static List<String> fired(List<Rule> rules, long intervalMillis, Scenario scenario, long seed) {
+  public static List<String> fired(
+      List<Rule> rules, long intervalMillis, Scenario scenario, long seed) {
     RunRequest request = RunRequest.of(scenario, seed);
     Monitoring monitoring = new Monitoring(request, List.of());
     long nanos = new Simulation().run(request, monitoring).virtualNanos();

@@ -9,12 +9,12 @@ import com.networknt.schema.SpecificationVersion;
 import java.util.List;
 
 /** Validates JSON against the schemas of openapi.yaml. */
-final class Contract {
+public final class Contract {
 
   private Contract() {}
 
   /** The errors of a body under a named response. */
-  static List<String> errors(String response, JsonNode body) {
+  public static List<String> errors(String response, JsonNode body) {
     return errors(
         OpenApi.get()
             .document()
@@ -22,7 +22,7 @@ final class Contract {
         body.toString());
   }
 
-  static List<String> errors(JsonNode schema, String body) {
+  public static List<String> errors(JsonNode schema, String body) {
     ObjectNode root = schema.deepCopy();
     root.set("$defs", OpenApi.get().document().at("/components/schemas").deepCopy());
     forbidAdditionalProperties(root);

@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.serve.http.content.GrafanaDashboards;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.serve.http.routing.Bodies;
 import dev.skew.testkit.Poll;
 import dev.skew.world.fault.TimelineEntry;
 import java.net.http.HttpResponse;

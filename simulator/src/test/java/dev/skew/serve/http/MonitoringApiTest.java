@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.sandbox.MissedScrape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

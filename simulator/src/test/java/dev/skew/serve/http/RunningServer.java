@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** A server on a free port, and a client for it. */
-final class RunningServer implements AutoCloseable {
+public final class RunningServer implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -27,7 +27,7 @@ final class RunningServer implements AutoCloseable {
    * @param directory the journal directory
    * @param settings overrides for the section {@code skew}
    */
-  RunningServer(Path directory, String settings) {
+  public RunningServer(Path directory, String settings) {
     Config config =
         ConfigFactory.parseString(
                 """
@@ -42,12 +42,12 @@ final class RunningServer implements AutoCloseable {
     }
   }
 
-  URI uri(String path) {
+  public URI uri(String path) {
     return server.uri().resolve(path);
   }
 
   /** Sends a request, without authentication if the token is empty. */
-  HttpResponse<String> send(String method, String path, String body, String token) {
+  public HttpResponse<String> send(String method, String path, String body, String token) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(uri(path))
             .timeout(Duration.ofSeconds(60))
@@ -64,19 +64,19 @@ final class RunningServer implements AutoCloseable {
     }
   }
 
-  JsonNode get(String path) {
+  public JsonNode get(String path) {
     return json(send("GET", path, "", ""));
   }
 
-  JsonNode post(String path, String body) {
+  public JsonNode post(String path, String body) {
     return json(send("POST", path, body, ""));
   }
 
-  static JsonNode json(HttpResponse<String> response) {
+  public static JsonNode json(HttpResponse<String> response) {
     return json(response.body());
   }
 
-  static JsonNode json(String text) {
+  public static JsonNode json(String text) {
     try {
       return JSON.readTree(text);
     } catch (IOException e) {
@@ -85,7 +85,7 @@ final class RunningServer implements AutoCloseable {
   }
 
   /** Creates a sandbox and runs it to the given second. */
-  JsonNode sandboxAt(String scenario, int second, String extraFields) {
+  public JsonNode sandboxAt(String scenario, int second, String extraFields) {
     JsonNode created =
         post(
             "/api/sandboxes",
@@ -97,7 +97,7 @@ final class RunningServer implements AutoCloseable {
   }
 
   /** Runs a sandbox to the given second at full speed. */
-  void runTo(String sandbox, int second, String trainer) {
+  public void runTo(String sandbox, int second, String trainer) {
     send(
         "POST",
         sandbox + "/clock",
@@ -108,13 +108,13 @@ final class RunningServer implements AutoCloseable {
   }
 
   /** Runs a drill until it ends, which can be before or after the duration of its scenario. */
-  void runToEnd(String sandbox, String trainer) {
+  public void runToEnd(String sandbox, String trainer) {
     send("POST", sandbox + "/clock", "{\"speed\": 1000000}", trainer);
     Poll.until(() -> json(send("GET", sandbox, "", trainer)).get("state").asText().equals("over"));
   }
 
   /** Waits for a sweep, tuning, search or debt calculation, and returns its final state. */
-  JsonNode awaitJob(String path) {
+  public JsonNode awaitJob(String path) {
     Poll.until(() -> get(path).get("over").asBoolean());
     return get(path);
   }

@@ -8,12 +8,12 @@ import java.util.Map;
  * A small sandbox that exercises most features, with unique names that tests can search for in
  * responses.
  */
-record SandboxFixture(String id, String trainer, String onCall) {
+public record SandboxFixture(String id, String trainer, String onCall) {
 
   static final String NAME = "hushed-cause";
   static final long SEED = 770_077_007L;
   static final String FAULT = "chaos network delay --latency 73ms";
-  static final String FAULT_NAME = "slow-cables";
+  public static final String FAULT_NAME = "slow-cables";
 
   private static final String SCENARIO =
       """
@@ -41,7 +41,7 @@ record SandboxFixture(String id, String trainer, String onCall) {
               labels: { severity: page }
       """;
 
-  static SandboxFixture of(RunningServer server, int minutes, boolean isDrill) {
+  public static SandboxFixture of(RunningServer server, int minutes, boolean isDrill) {
     JsonNode created =
         server.post(
             "/api/sandboxes",
@@ -60,7 +60,7 @@ record SandboxFixture(String id, String trainer, String onCall) {
         created.get("tokens").get("onCall").asText());
   }
 
-  String path() {
+  public String path() {
     return "/api/sandboxes/" + id;
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.serve.http.routing.Bodies;
 import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.drill.ScoreReader;
+import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.journal.JournalSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

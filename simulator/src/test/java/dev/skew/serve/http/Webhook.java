@@ -12,15 +12,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Records the JSON requests that it receives on a free loopback port. */
-final class Webhook implements AutoCloseable {
+public final class Webhook implements AutoCloseable {
 
-  record Request(String target, @Nullable String authorization, JsonNode body) {}
+  public record Request(String target, @Nullable String authorization, JsonNode body) {}
 
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private final HttpServer server;
   private volatile int status = 200;
 
-  Webhook() throws IOException {
+  public Webhook() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
@@ -36,15 +36,15 @@ final class Webhook implements AutoCloseable {
     server.start();
   }
 
-  String address() {
+  public String address() {
     return "127.0.0.1:" + server.getAddress().getPort();
   }
 
-  List<Request> requests() {
+  public List<Request> requests() {
     return requests;
   }
 
-  void respondWith(int status) {
+  public void respondWith(int status) {
     this.status = status;
   }
 

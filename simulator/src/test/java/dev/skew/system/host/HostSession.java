@@ -6,7 +6,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.shell.ShellAnswer;
-import dev.skew.rehearse.shell.SingleUserShell;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;

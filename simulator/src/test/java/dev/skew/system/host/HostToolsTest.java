@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.shell.Bastion;
+import dev.skew.rehearse.shell.session.Bastion;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;

@@ -1,14 +1,14 @@
 package dev.skew.system.mysql;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.shell.SingleUserShell;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 
 /** A shell on a primary and two replicas with light traffic, five seconds after the start. */
-final class MysqlTestSession implements AutoCloseable {
+public final class MysqlTestSession implements AutoCloseable {
 
   private static final String SCENARIO =
       """
@@ -27,25 +27,25 @@ final class MysqlTestSession implements AutoCloseable {
   /**
    * @param sections additional sections of the scenario
    */
-  MysqlTestSession(String sections) {
+  public MysqlTestSession(String sections) {
     RunRequest request = RunRequest.of(TestScenarios.read(SCENARIO + sections), 1);
     session = new SingleUserShell(request, 5 * SimTime.SECOND, List.of(), RunListener.NONE);
   }
 
-  String type(String line) {
+  public String type(String line) {
     return session.type(line).text().strip();
   }
 
   /** The rows without their header, or the error. */
-  String sql(int server, String statements) {
+  public String sql(int server, String statements) {
     return type("mysql -h mysql-" + server + " -Nse \"" + statements + "\"");
   }
 
-  String status(int server) {
+  public String status(int server) {
     return session.type("mysql -h mysql-" + server + " -e 'SHOW REPLICA STATUS\\G'").text();
   }
 
-  String errorLog(int server) {
+  public String errorLog(int server) {
     return type("ssh mysql-" + server + " cat /var/log/mysql/error.log");
   }
 

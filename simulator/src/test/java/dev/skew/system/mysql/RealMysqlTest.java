@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.oracle.RealTools;
 import dev.skew.rehearse.monitor.ScrapedScenario;
+import dev.skew.system.mysql.status.GlobalStatus;
+import dev.skew.system.mysql.status.GlobalVariables;
+import dev.skew.system.mysql.status.ReplicaColumns;
+import dev.skew.system.mysql.status.StatusField;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

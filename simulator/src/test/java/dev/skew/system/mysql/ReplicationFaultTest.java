@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.skew.rehearse.simulation.LiveRun;
 import dev.skew.rehearse.simulation.TestScenarios;
+import dev.skew.system.mysql.fault.MysqlReason;
 import dev.skew.world.fault.FakeScope;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;

@@ -2,6 +2,7 @@ package dev.skew.system.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.system.mysql.server.OptionFile;
 import org.junit.jupiter.api.Test;
 
 class ServerConfigurationTest {

@@ -3,7 +3,7 @@ package dev.skew.system.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.shell.SingleUserShell;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;

@@ -2,8 +2,8 @@ package dev.skew.serve.cli.alert;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleSource;
-import dev.skew.rehearse.tune.RuleFileUpdater;
-import dev.skew.rehearse.tune.Tuning;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.report.RuleFileUpdater;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.RuleFiles;

@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.rehearse.tune.FaultResponse;
-import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.TuningFormat;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.report.FaultResponse;
+import dev.skew.rehearse.tune.report.TuningFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.rehearse.tune.Tuner;
-import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.TuningTrial;
+import dev.skew.rehearse.tune.advice.Tuner;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.trial.TuningTrial;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;

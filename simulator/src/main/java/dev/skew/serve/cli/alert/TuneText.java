@@ -2,7 +2,7 @@ package dev.skew.serve.cli.alert;
 
 import static dev.skew.serve.cli.console.Console.printable;
 
-import dev.skew.rehearse.tune.FaultResponse;
+import dev.skew.rehearse.tune.report.FaultResponse;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.result.TuneReport;

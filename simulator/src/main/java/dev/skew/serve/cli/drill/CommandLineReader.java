@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.input.InputFiles;
 import java.io.BufferedReader;

@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.rehearse.shell.Completion;
 import dev.skew.rehearse.shell.ShellAnswer;
-import dev.skew.rehearse.shell.SingleUserShell;
+import dev.skew.rehearse.shell.interpreter.Completion;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.serve.cli.terminal.LineEditor;
 import dev.skew.serve.cli.terminal.Session;
 import dev.skew.serve.training.Notice;

@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.rehearse.shell.Completion;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.cli.terminal.Session;

@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.rehearse.shell.ShellAnswer;
-import dev.skew.rehearse.shell.SingleUserShell;
+import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;

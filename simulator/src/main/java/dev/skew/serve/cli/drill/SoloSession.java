@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.rehearse.shell.Completion;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.serve.cli.terminal.Session;
 import dev.skew.serve.training.DrillTool;
 import dev.skew.serve.training.Notice;

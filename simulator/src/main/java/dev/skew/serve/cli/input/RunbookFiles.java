@@ -3,7 +3,7 @@ package dev.skew.serve.cli.input;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
-import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.cli.console.BadInputException;
 import java.nio.file.Path;
 import java.util.ArrayList;

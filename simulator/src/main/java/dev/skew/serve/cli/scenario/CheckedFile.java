@@ -11,7 +11,7 @@ import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
-import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Services;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.terminal;
 
-import dev.skew.rehearse.shell.Completion;
-import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.interpreter.Completion;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.reader.Candidate;

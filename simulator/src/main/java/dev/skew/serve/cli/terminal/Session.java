@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.terminal;
 
-import dev.skew.rehearse.shell.Completion;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.serve.training.Notice;
 import java.util.List;
 import java.util.function.BooleanSupplier;

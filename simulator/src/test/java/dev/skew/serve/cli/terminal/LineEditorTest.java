@@ -3,8 +3,8 @@ package dev.skew.serve.cli.terminal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.shell.Completion;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.training.Notice;
 import dev.skew.testkit.Poll;

@@ -1,0 +1,61 @@
+package dev.skew.rehearse.shell.interpreter;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The lines typed in a session. */
+final class History {
+
+  private static final int MAX_LINES = 1_000;
+  private static final Pattern EVENT = Pattern.compile("(?<=^|\\s)!(!|\\$|\\d{1,9})(?=\\s|$)");
+
+  private final List<String> lines = new ArrayList<>();
+  private int dropped;
+
+  void add(String line) {
+    lines.add(line);
+    if (lines.size() > MAX_LINES) {
+      lines.remove(0);
+      dropped++;
+    }
+  }
+
+  void clear() {
+    lines.clear();
+    dropped = 0;
+  }
+
+  List<String> lines() {
+    return List.copyOf(lines);
+  }
+
+  /** The last lines with their numbers. */
+  String listing(int count) {
+    StringBuilder text = new StringBuilder();
+    for (int i = Math.max(0, lines.size() - count); i < lines.size(); i++) {
+      text.append("%5d  %s".formatted(dropped + i + 1, lines.get(i))).append('\n');
+    }
+    return text.toString();
+  }
+
+  /** Replaces the words {@code !!}, {@code !$} and {@code !N} before any quote in a single line. */
+  String expand(String line) {
+    Matcher event = EVENT.matcher(line);
+    if (line.strip().contains("\n")
+        || !event.find()
+        || line.substring(0, event.start()).matches("(?s).*['\"#(].*")) {
+      return line;
+    }
+    boolean isNumbered = Character.isDigit(event.group(1).charAt(0));
+    int index = isNumbered ? Integer.parseInt(event.group(1)) - dropped - 1 : lines.size() - 1;
+    if (index < 0 || index >= lines.size()) {
+      return line;
+    }
+    String earlier = lines.get(index);
+    String text =
+        event.group(1).equals("$") ? earlier.substring(earlier.lastIndexOf(' ') + 1) : earlier;
+    return line.substring(0, event.start()) + text + line.substring(event.end());
+  }
+}

@@ -1,0 +1,54 @@
+package dev.skew.rehearse.shell.interpreter;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Well-known programs that Skew does not simulate, and what to use instead. */
+final class MissingPrograms {
+
+  /** Each line has names, and after a colon the alternative, if there is one. */
+  private static final String TABLE =
+      """
+      htop atop btop glances nmon: top
+      dstat: sar
+      iotop smartctl fio hdparm nvme ioping: iostat -x
+      ncdu tree: du or find
+      pstree: ps -ef
+      fuser: lsof
+      last: uptime -s
+      nft ufw firewall-cmd iptables-restore ip6tables: iptables
+      ifconfig route arp nstat iftop nload nethogs: ip or ss
+      telnet nmap ncat socat: nc -zv
+      tcpdump tshark iperf iperf3 tracepath fping: ping or mtr
+      crictl docker ctr nerdctl podman helm k9s stern kubectx kubens: kubectl
+      sntp ntpdig hwclock: chronyc makestep or ntpdate
+      ntpstat: timedatectl
+      logrotate: truncate
+      shutdown poweroff halt: reboot
+      mysqlsh mysqlbinlog mysqldump mysqlcheck xtrabackup pt-kill pt-heartbeat pt-table-checksum pt-query-digest: mysql
+      cqlsh sstablemetadata jstat jstack jmap jcmd: nodetool
+      yq: jq, with -o json
+      python python3 perl ruby: awk or jq
+      wget http: curl
+      rsync: scp
+      pssh parallel pdsh ansible: a for loop with ssh
+      crontab at strace ltrace perf gdb bpftrace renice ionice taskset
+      apt apt-get dpkg yum dnf rpm git tmux screen
+      tar gzip gunzip zcat zgrep zless xz zip unzip dd fallocate ln umount fsck resize2fs growpart fdisk
+      join split shuf fold od xxd hexdump strings file logger envsubst
+      """;
+
+  private MissingPrograms() {}
+
+  /** The error for such a program; empty for any other name. */
+  static Optional<String> error(String name) {
+    return TABLE
+        .lines()
+        .map(line -> line.split(": ", 2))
+        .filter(parts -> List.of(parts[0].split(" ", -1)).contains(name))
+        .findFirst()
+        .map(
+            parts ->
+                name + ": not supported in Skew" + (parts.length > 1 ? "; use " + parts[1] : ""));
+  }
+}

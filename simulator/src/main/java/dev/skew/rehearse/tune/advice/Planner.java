@@ -1,0 +1,202 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.Gap;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.monitor.RunCoverage;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.PlannedSystem.Subject;
+import dev.skew.rehearse.tune.advice.UntestedRule.Cause;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleInputs;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Selects the systems whose metrics a set of rules reads, and sizes their runs. */
+final class Planner {
+
+  /** A selector that matches this many jobs, such as {@code up}, is about no particular system. */
+  private static final int GENERIC_JOBS = 4;
+
+  private static final PlannedSystem CLIENTS = PlannedSystem.about(Subject.CLIENTS);
+  private static final PlannedSystem CLOCKS = PlannedSystem.about(Subject.CLOCKS);
+  private static final PlannedSystem HOSTS = PlannedSystem.about(Subject.HOSTS);
+
+  private final Map<String, List<Labels>> seriesByJob;
+  private final Map<String, Long> scrapeMillisByJob;
+  private final Set<PlannedSystem> selected = new TreeSet<>();
+  private final Map<PlannedSystem, List<RuleInputs>> evaluated = new TreeMap<>();
+  private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
+  private final Map<VectorSelector, Set<PlannedSystem>> systemsBySelector = new HashMap<>();
+
+  private final IdentityHashMap<Rule.Alerting, Placement> placed = new IdentityHashMap<>();
+
+  /** The scenarios that have the series of a rule. */
+  private record Placement(String rule, List<String> scenarios) {}
+
+  Planner(MonitoringProfile profile) {
+    this.seriesByJob = ReferenceSeries.byJob(profile);
+    this.scrapeMillisByJob =
+        RunCoverage.scrapeMillisByJob(ReferenceSeries.scenario().withMonitoring(profile));
+  }
+
+  void add(RuleSet ruleSet) {
+    RuleInputs.Resolver resolver = new RuleInputs.Resolver(ruleSet.groups());
+    SelectorCoverage everything = coverage(ruleSet, seriesByJob.keySet());
+    SelectorCoverage planned =
+        coverage(ruleSet, PlannedSystem.all().stream().map(PlannedSystem::job).distinct().toList());
+    Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();
+    for (PlannedSystem system : PlannedSystem.all()) {
+      bySystem.put(system, coverage(ruleSet, system.jobs()));
+    }
+    List<String> names = ruleSet.names();
+    for (int i = 0; i < names.size(); i++) {
+      Rule.Alerting rule = ruleSet.alerts().get(i);
+      if (ExpressionTraits.isHeartbeat(rule)) {
+        continue;
+      }
+      RuleCoverage coverage = everything.of(rule);
+      RuleInputs inputs = resolver.of(rule);
+      List<PlannedSystem> possible =
+          bySystem.entrySet().stream()
+              .filter(each -> each.getValue().of(rule).isTestable())
+              .map(Map.Entry::getKey)
+              .toList();
+      if (!coverage.isTestable()) {
+        untested.put(
+            rule,
+            new UntestedRule(
+                names.get(i), Cause.NO_SERIES, coverage.reason(), unknownMetric(coverage)));
+      } else if (inputs.excess().isPresent()) {
+        untested.put(rule, new UntestedRule(names.get(i), Cause.TOO_LONG, inputs.excess().get()));
+      } else if (!planned.of(rule).isTestable()) {
+        String reason = "its system has no automatic plan; use a scenario that has it";
+        untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
+      } else if (possible.isEmpty()) {
+        untested.put(
+            rule,
+            new UntestedRule(
+                names.get(i),
+                Cause.NO_SERIES,
+                "it combines the metrics of several systems; use a scenario that has all of them"));
+      } else {
+        select(inputs, possible);
+        placed.put(
+            rule,
+            new Placement(names.get(i), possible.stream().map(PlannedSystem::label).toList()));
+      }
+    }
+  }
+
+  private void select(RuleInputs inputs, List<PlannedSystem> possible) {
+    Set<PlannedSystem> read = new TreeSet<>();
+    inputs
+        .selectors()
+        .forEach(each -> read.addAll(systemsBySelector.computeIfAbsent(each, this::systemsOf)));
+
+    boolean isAboutClocks = read.equals(Set.of(CLOCKS));
+    for (PlannedSystem system : possible) {
+      if (read.contains(system)) {
+        selected.add(system);
+      }
+      if (!isAboutClocks || read.contains(system)) {
+        evaluated.computeIfAbsent(system, key -> new ArrayList<>()).add(inputs);
+      }
+    }
+  }
+
+  private Set<PlannedSystem> systemsOf(VectorSelector selector) {
+    List<LabelMatcher> matchers = selector.allMatchers();
+    Set<PlannedSystem> systems = new TreeSet<>();
+    for (PlannedSystem system : PlannedSystem.all()) {
+      if (series(system.job()).stream()
+          .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
+        systems.add(system);
+      }
+    }
+    // A client metric can single out backends, as with server_address="etcd".
+    List<PlannedSystem> backends =
+        series("client").stream()
+            .filter(series -> matchers.stream().allMatch(each -> each.matches(series)))
+            .map(Planner::backend)
+            .toList();
+    if (!backends.contains(CLIENTS)) {
+      systems.remove(CLIENTS);
+      systems.addAll(backends);
+    }
+    boolean isAboutHosts =
+        selector.metric().matches("up|scrape_.*|process_.*|node_boot_time_seconds");
+    systems.remove(isAboutHosts ? CLOCKS : HOSTS);
+    return isAboutHosts && systems.size() >= GENERIC_JOBS ? Set.of(HOSTS) : systems;
+  }
+
+  private static PlannedSystem backend(Labels client) {
+    String destination = client.get(client.has("destination") ? "destination" : "server_address");
+    return PlannedSystem.all().stream()
+        .filter(system -> system.subject() == Subject.SERVERS && system.job().equals(destination))
+        .findFirst()
+        .orElse(CLIENTS);
+  }
+
+  private SelectorCoverage coverage(RuleSet ruleSet, Collection<String> jobs) {
+    return new SelectorCoverage(
+        ruleSet.groups(),
+        jobs.stream().flatMap(job -> series(job).stream()).toList(),
+        scrapeMillisByJob);
+  }
+
+  private List<Labels> series(String job) {
+    return seriesByJob.getOrDefault(job, List.of());
+  }
+
+  private static Optional<String> unknownMetric(RuleCoverage coverage) {
+    return coverage.gaps().stream()
+        .filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
+        .flatMap(gap -> ExpressionTraits.metrics(gap.expression()).stream())
+        .findFirst();
+  }
+
+  Optional<UntestedRule> untested(Rule.Alerting rule, List<PlannedScenario> scenarios) {
+    Placement placement = placed.get(rule);
+    if (placement != null
+        && scenarios.stream().noneMatch(each -> placement.scenarios.contains(each.name()))) {
+      return Optional.of(
+          new UntestedRule(
+              placement.rule,
+              Cause.NO_SERIES,
+              "no selected fault belongs to a system that it monitors"));
+    }
+    return Optional.ofNullable(untested.get(rule));
+  }
+
+  List<PlannedScenario> scenarios(Model model) {
+    return selected.stream()
+        .map(
+            system ->
+                new PlannedScenario(
+                    system.label(),
+                    model,
+                    system.topology(),
+                    PlanTiming.of(evaluated.getOrDefault(system, List.of())),
+                    system.faults()))
+        .toList();
+  }
+}

@@ -1,0 +1,273 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RunCoverage;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.tune.advice.Tuning.Seeds;
+import dev.skew.rehearse.tune.rule.Candidates;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.Experiment;
+import dev.skew.rehearse.tune.trial.RoutineRates;
+import dev.skew.rehearse.tune.trial.RoutineRuns;
+import dev.skew.rehearse.tune.trial.RuleEvaluator;
+import dev.skew.rehearse.tune.trial.RuleRuns;
+import dev.skew.rehearse.tune.trial.TrialOutcome;
+import dev.skew.rehearse.tune.trial.TrialRunner;
+import dev.skew.rehearse.tune.trial.TuningTrial;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Drives a tuning: it hands out batches of runs, collects their outcomes and produces the result.
+ * The caller decides how many runs execute in parallel; only {@link #run} is thread-safe.
+ */
+public final class Tuner {
+
+  private static final int MAX_TESTABLE_ALERTS = 200;
+  private static final int MAX_SEEDS = 100_000;
+
+  /**
+   * The inputs of a tuning.
+   *
+   * @param experiments scenarios with distinct names, and the same model and monitoring profile
+   * @param old other rules to compare with
+   * @param quiet additional seeds that run without a fault
+   * @param rates overrides of the weekly rates of routine events
+   * @param untested gives the reason if the experiments cannot test a rule
+   */
+  public record Setup(
+      RuleSet ruleSet,
+      List<Experiment> experiments,
+      Seeds seeds,
+      Optional<RuleSet> old,
+      Optional<Seeds> quiet,
+      Map<String, Double> rates,
+      Optional<History> history,
+      Function<Rule.Alerting, Optional<String>> untested) {
+
+    public static Setup of(RuleSet ruleSet, List<Experiment> experiments, Seeds seeds) {
+      return new Setup(
+          ruleSet,
+          List.copyOf(experiments),
+          seeds,
+          Optional.empty(),
+          Optional.empty(),
+          Map.of(),
+          Optional.empty(),
+          rule -> Optional.empty());
+    }
+
+    public Setup against(RuleSet other) {
+      return new Setup(
+          ruleSet, experiments, seeds, Optional.of(other), quiet, rates, history, untested);
+    }
+
+    public Setup quietSeeds(long first, long last) {
+      return new Setup(
+          ruleSet,
+          experiments,
+          seeds,
+          old,
+          Optional.of(Seeds.of(first, last)),
+          rates,
+          history,
+          untested);
+    }
+
+    public Setup rates(Map<String, Double> overrides) {
+      return new Setup(
+          ruleSet,
+          experiments,
+          seeds,
+          old,
+          quiet,
+          RoutineRates.checked(overrides),
+          history,
+          untested);
+    }
+
+    public Setup history(History evidence) {
+      return new Setup(
+          ruleSet, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested);
+    }
+
+    public Setup untested(Function<Rule.Alerting, Optional<String>> reason) {
+      return new Setup(ruleSet, experiments, seeds, old, quiet, rates, history, reason);
+    }
+  }
+
+  private final Setup setup;
+  private final List<RuleEvaluator> evaluators = new ArrayList<>();
+  private final TrialRunner runner;
+  private final List<TuningTrial> faultTrials = new ArrayList<>();
+  private final Optional<TrialOutcome> history;
+  private final int runs;
+  private final List<TrialOutcome> outcomes = new ArrayList<>();
+  private final Deque<TuningTrial> waiting = new ArrayDeque<>();
+
+  /**
+   * Validates the setup, and evaluates the rules on its history, if any.
+   *
+   * @throws IllegalArgumentException if there is nothing to tune or a limit is exceeded
+   */
+  public Tuner(SimulationRunner simulation, Setup setup) {
+    this.setup = setup;
+    validate(simulation);
+    List<RuleGroup> builtIn =
+        setup.experiments.isEmpty()
+            ? List.of()
+            : setup.experiments.get(0).scenario().builtInRules();
+    evaluators.add(RuleEvaluator.of(setup.ruleSet, true, setup.untested));
+    evaluators.add(
+        RuleEvaluator.of(
+            RuleSet.of(builtIn, setup.ruleSet.routing()), false, rule -> Optional.empty()));
+    setup.old.ifPresent(old -> evaluators.add(RuleEvaluator.of(old, false, setup.untested)));
+    this.runner = new TrialRunner(simulation, List.copyOf(evaluators));
+    Seeds seeds = setup.seeds;
+    for (Experiment each : setup.experiments) {
+      faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
+      faultTrials.addAll(each.trials(seeds.lastSelection() + 1, seeds.last(), true));
+      setup.quiet.stream()
+          .flatMapToLong(quiet -> LongStream.rangeClosed(quiet.first(), quiet.last()))
+          .filter(seed -> seed < seeds.first() || seed > seeds.last())
+          .forEach(seed -> faultTrials.add(each.idle(seed, true)));
+    }
+    this.runs = faultTrials.size() + routineTrials().size();
+    this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
+  }
+
+  private void validate(SimulationRunner simulation) {
+    if (setup.ruleSet.alerts().isEmpty()) {
+      throw new IllegalArgumentException("no alerting rules to evaluate; add at least one");
+    }
+    if (setup.seeds.last() <= setup.seeds.first()) {
+      throw new IllegalArgumentException("at least two seeds are required");
+    }
+    if (Stream.concat(Stream.of(setup.seeds), setup.quiet.stream())
+        .anyMatch(each -> Long.compareUnsigned(each.last() - each.first(), MAX_SEEDS) >= 0)) {
+      throw new IllegalArgumentException(
+          "a seed range is limited to %,d seeds".formatted(MAX_SEEDS));
+    }
+    for (Experiment each : setup.experiments) {
+      if (each.faults().isEmpty()) {
+        throw new IllegalArgumentException(
+            each.scenario().name() + ": no faults to detect; add a fault to the timeline");
+      }
+    }
+    long testable =
+        setup.ruleSet.alerts().size() > MAX_TESTABLE_ALERTS ? testableAlerts(simulation) : 0;
+    if (testable > MAX_TESTABLE_ALERTS) {
+      throw new IllegalArgumentException(
+          "%,d alerting rules that can be exercised exceed the limit of %d; split the files"
+              .formatted(testable, MAX_TESTABLE_ALERTS));
+    }
+  }
+
+  /** Estimates the count from the series of the first two scrapes of each scenario. */
+  private long testableAlerts(SimulationRunner simulation) {
+    Map<String, Long> scrapes = new HashMap<>();
+    List<Labels> series = new ArrayList<>();
+    for (Experiment each : setup.experiments) {
+      Duration scrape = each.scenario().monitoring().longestScrapeInterval();
+      TuningTrial probe =
+          each.idle(setup.seeds.first(), false).withDuration(scrape.multipliedBy(2));
+      Monitoring monitoring = probe.monitoring();
+      simulation.run(probe.request(), monitoring);
+      scrapes.putAll(RunCoverage.scrapeMillisByJob(each.scenario()));
+      series.addAll(RunCoverage.series(monitoring));
+    }
+    SelectorCoverage coverage = new SelectorCoverage(setup.ruleSet.groups(), series, scrapes);
+    return setup.ruleSet.alerts().stream()
+        .filter(rule -> setup.untested.apply(rule).isEmpty() && coverage.of(rule).isTestable())
+        .count();
+  }
+
+  /** The total number of runs. */
+  public int runs() {
+    return runs;
+  }
+
+  /** The number of runs whose outcomes were added. */
+  public int done() {
+    return outcomes.size();
+  }
+
+  /** The next batch, once all outcomes of the previous one were added; empty at the end. */
+  public List<TuningTrial> next() {
+    if (done() == runs) {
+      return List.of();
+    }
+    return outcomes.isEmpty() ? List.copyOf(faultTrials) : routineTrials();
+  }
+
+  /** These come last because their length depends on the rules that proved testable. */
+  private List<TuningTrial> routineTrials() {
+    Seeds seeds = setup.seeds;
+    List<TuningTrial> trials = new ArrayList<>();
+    for (Experiment experiment : setup.experiments) {
+      List<TrialOutcome> own =
+          outcomes.stream()
+              .filter(each -> each.scenario().equals(experiment.scenario().name()))
+              .toList();
+      List<Candidates> testable =
+          RuleRuns.ofUser(evaluators, own).stream()
+              .filter(RuleRuns::isEvaluated)
+              .map(RuleRuns::candidates)
+              .toList();
+      RoutineRuns routine = new RoutineRuns(experiment, setup.rates, testable);
+      trials.addAll(routine.trials(seeds.first(), seeds.lastSelection(), false));
+      trials.addAll(routine.trials(seeds.lastSelection() + 1, seeds.last(), true));
+      setup
+          .quiet
+          .filter(quiet -> quiet.first() > seeds.last() || quiet.last() < seeds.first())
+          .ifPresent(quiet -> trials.addAll(routine.trials(quiet.first(), quiet.last(), true)));
+    }
+    return trials;
+  }
+
+  public TrialOutcome run(TuningTrial trial) {
+    return runner.run(trial);
+  }
+
+  /** Outcomes must be added in the order of their batch. */
+  public void add(TrialOutcome outcome) {
+    outcomes.add(outcome);
+  }
+
+  /** Executes one run on this thread, and returns whether any remain. */
+  public boolean step() {
+    if (waiting.isEmpty()) {
+      waiting.addAll(next());
+    }
+    if (!waiting.isEmpty()) {
+      add(run(waiting.remove()));
+    }
+    return done() < runs;
+  }
+
+  /** The result, after the last run. */
+  public Tuning tuning() {
+    String name =
+        setup.experiments.stream()
+            .map(each -> each.scenario().name())
+            .collect(Collectors.joining(", "));
+    return new TuningAnalysis(
+            evaluators, Stream.concat(outcomes.stream(), history.stream()).toList())
+        .tuning(name, setup.seeds, setup.history);
+  }
+}

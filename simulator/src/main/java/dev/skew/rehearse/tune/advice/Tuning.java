@@ -1,0 +1,197 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.rehearse.ledger.Estimate;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleVariant;
+import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.trial.TuningTrial;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The result of evaluating alert rules over many runs.
+ *
+ * @param scenario its name
+ * @param runs the number of runs
+ * @param abortedRuns those that an invariant violation ended early
+ * @param virtualMillis their total duration
+ * @param overall all rules together; any of them may detect a fault
+ * @param fastestRules the rule that detects each fault first
+ * @param rules in file order
+ * @param additions built-in rules for faults that these usually miss
+ * @param notified the notifications to all receivers
+ * @param receivers the notifications by receiver name
+ * @param against another version of the file, on the same runs
+ * @param detectionErrors in seed order
+ * @param paged the notifications that page
+ * @param baseline the routine events that were run
+ * @param notes caveats about the result as a whole
+ */
+public record Tuning(
+    String scenario,
+    Seeds seeds,
+    int runs,
+    int abortedRuns,
+    long virtualMillis,
+    Score overall,
+    Map<NamedFault, String> fastestRules,
+    List<RuleTuning> rules,
+    Map<NamedFault, Addition> additions,
+    Score notified,
+    Map<String, Score> receivers,
+    Optional<Comparison> against,
+    List<DetectionError> detectionErrors,
+    Score paged,
+    List<Routine> baseline,
+    List<String> notes) {
+
+  /** A routine event of a scenario, its weekly rate, and the number of runs that contained it. */
+  public record Routine(String scenario, String event, double perWeek, int runs) {}
+
+  /**
+   * The notifications of one rule.
+   *
+   * @param notified those to any receiver
+   * @param paged those that page
+   * @param problems why an alert that detected a fault reached no receiver
+   */
+  public record Delivery(Score notified, Score paged, List<Undelivered> problems) {}
+
+  /** Faults that the rules miss more often than not, and for which there is no other rule. */
+  public List<NamedFault> missed() {
+    return undetected(overall, rules).stream()
+        .filter(fault -> !additions.containsKey(fault))
+        .toList();
+  }
+
+  /** Faults that the rules miss more often than not, even with the recommended settings. */
+  static List<NamedFault> undetected(Score overall, List<RuleTuning> rules) {
+    return overall.detections().entrySet().stream()
+        .filter(each -> 2 * each.getValue().detectedCount() < each.getValue().total())
+        .map(Map.Entry::getKey)
+        .filter(fault -> rules.stream().noneMatch(rule -> isDetectedWithAdvice(rule, fault)))
+        .toList();
+  }
+
+  private static boolean isDetectedWithAdvice(RuleTuning rule, NamedFault fault) {
+    return rule.advice().filter(advice -> advice.after().usuallyDetects(fault)).isPresent();
+  }
+
+  /**
+   * The seed range.
+   *
+   * @param lastSelection the last seed that selects settings; later seeds validate them
+   */
+  public record Seeds(long first, long lastSelection, long last) {
+
+    /** Uses the first half for selection. */
+    public static Seeds of(long first, long last) {
+      return new Seeds(first, first + (last - first + 1) / 2 - 1, last);
+    }
+  }
+
+  /**
+   * The result for one rule.
+   *
+   * @param name unique in the file
+   * @param silence why it never fired; empty if it did
+   * @param sweep the scores of its settings
+   * @param advice empty if no setting is better on both halves of the seeds
+   * @param bounds the benign events that came nearest to its current threshold and {@code for}
+   * @param notes why it was left unchanged, and caveats
+   * @param gaps descriptions of its selectors that match nothing in any run
+   */
+  public record RuleTuning(
+      String name,
+      Rule.Alerting rule,
+      Score score,
+      Optional<SilenceDiagnosis> silence,
+      SettingSweep sweep,
+      Optional<Advice> advice,
+      List<Bound> bounds,
+      List<String> notes,
+      Delivery delivery,
+      List<String> gaps) {
+
+    /** Whether it fires by design. It then counts neither as a detection nor as noise. */
+    public boolean isHeartbeat() {
+      return ExpressionTraits.isHeartbeat(rule);
+    }
+  }
+
+  /**
+   * A missed fault or a false positive.
+   *
+   * @param trial the run that reproduces it
+   * @param fromMillis its start, from the start of the run
+   * @param untilMillis its end, or that of the run
+   * @param alarms the rules that fired falsely
+   */
+  public record DetectionError(
+      TuningTrial trial, long fromMillis, long untilMillis, List<String> alarms) {
+
+    public long seed() {
+      return trial.seed();
+    }
+
+    /** The missed fault; empty for a false positive. */
+    public Optional<NamedFault> fault() {
+      return trial.fault();
+    }
+
+    /** The routine event of the run, if any. */
+    public Optional<String> event() {
+      return trial.event().map(TuningTrial.Event::label);
+    }
+
+    /** A short description. */
+    public String description() {
+      return fault().map(each -> "missed " + each.label()).orElse("false positive");
+    }
+  }
+
+  /**
+   * A recommended setting.
+   *
+   * @param before the current rule, on the held-out seeds
+   * @param after the new setting, on the same seeds
+   * @param bounds the benign events that limit the new setting
+   */
+  public record Advice(RuleVariant variant, Score before, Score after, List<Bound> bounds) {
+
+    /** Whether it is no worse overall, and significantly faster for some fault. */
+    boolean isSignificantlyFaster() {
+      return after.undetectedSeconds() <= before.undetectedSeconds()
+          && after.falsePositives() <= before.falsePositives()
+          && after.undetectedDifference(before).values().stream().anyMatch(each -> each.high() < 0);
+    }
+  }
+
+  /**
+   * A built-in rule that detects a fault that the user's rules miss.
+   *
+   * @param file that contains it
+   * @param reads the recording rules that it needs, in dependency order
+   * @param score on the held-out seeds
+   */
+  public record Addition(String file, Rule.Alerting rule, List<Rule.Recording> reads, Score score) {
+
+    /** Its detections of the given fault. */
+    public Score.Detection of(NamedFault fault) {
+      return Optional.ofNullable(score.detections().get(fault)).orElseThrow();
+    }
+  }
+
+  /**
+   * A comparison with an older rule file.
+   *
+   * @param old all rules of the older file together
+   * @param undetectedSeconds the paired increase in undetected time per fault; omits faults with
+   *     only one run
+   */
+  public record Comparison(Score old, Map<NamedFault, Estimate> undetectedSeconds) {}
+}

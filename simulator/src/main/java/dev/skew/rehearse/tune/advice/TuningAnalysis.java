@@ -1,0 +1,293 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.tune.advice.Tuning.Addition;
+import dev.skew.rehearse.tune.advice.Tuning.Advice;
+import dev.skew.rehearse.tune.advice.Tuning.Comparison;
+import dev.skew.rehearse.tune.advice.Tuning.Delivery;
+import dev.skew.rehearse.tune.advice.Tuning.DetectionError;
+import dev.skew.rehearse.tune.advice.Tuning.Routine;
+import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.advice.Tuning.Seeds;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.FiringPeriod;
+import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.rehearse.tune.trial.Noise;
+import dev.skew.rehearse.tune.trial.Observation;
+import dev.skew.rehearse.tune.trial.RuleEvaluator;
+import dev.skew.rehearse.tune.trial.RuleRuns;
+import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.trial.Score.AlarmSource;
+import dev.skew.rehearse.tune.trial.TrialOutcome;
+import dev.skew.rehearse.tune.trial.TrialOutcome.FaultWindow;
+import dev.skew.rehearse.tune.trial.TrialOutcome.SentNotification;
+import dev.skew.rehearse.tune.trial.TuningTrial;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Turns the outcomes of all runs into a {@link Tuning}. */
+final class TuningAnalysis {
+
+  private static final int OLD = 2;
+
+  private final List<RuleEvaluator> evaluators;
+  private final RuleSet ruleSet;
+  private final List<String> names;
+  private final List<TrialOutcome> simulated;
+  private final List<TrialOutcome> outcomes;
+  private final List<TrialOutcome> discarded;
+  private final List<RuleRuns> rules;
+
+  /** Takes the rules under test, the built-in rules and, optionally, rules to compare with. */
+  TuningAnalysis(List<RuleEvaluator> evaluators, List<TrialOutcome> all) {
+    this.evaluators = evaluators;
+    this.ruleSet = evaluators.get(RuleRuns.TUNED).ruleSet();
+    this.names = ruleSet.names();
+    this.simulated = all.stream().filter(each -> each.trial().isPresent()).toList();
+    this.outcomes = all.stream().filter(each -> each.defect().isEmpty()).toList();
+    this.discarded = all.stream().filter(each -> each.defect().isPresent()).toList();
+    this.rules = rules(RuleRuns.TUNED);
+  }
+
+  private List<RuleRuns> rules(int index) {
+    return RuleRuns.of(evaluators.get(index), index, outcomes);
+  }
+
+  Tuning tuning(String scenario, Seeds seeds, Optional<History> history) {
+    Score overall = Score.of(outcomes, RuleRuns.alarmSources(rules));
+    List<RuleTuning> results = results();
+    Map<NamedFault, Addition> additions =
+        new BuiltInRuleAdvisor(
+                evaluators.get(RuleRuns.BUILT_IN).ruleSet(), rules(RuleRuns.BUILT_IN), ruleSet)
+            .additionsFor(Tuning.undetected(overall, results));
+    List<String> notes = new ArrayList<>(notes(overall));
+    history.ifPresent(each -> notes.addAll(historyNotes(each, results, additions.values())));
+    return new Tuning(
+        scenario,
+        seeds,
+        simulated.size(),
+        (int) outcomes.stream().filter(each -> !each.isComplete()).count(),
+        simulated.stream().mapToLong(TrialOutcome::durationMillis).sum(),
+        overall,
+        fastestRules(results),
+        results,
+        additions,
+        scoreNotifications(page -> true),
+        receivers(),
+        comparison(overall),
+        detectionErrors(),
+        scoreNotifications(SentNotification::isPaging),
+        baseline(),
+        List.copyOf(notes));
+  }
+
+  private Optional<Comparison> comparison(Score overall) {
+    if (evaluators.size() <= OLD) {
+      return Optional.empty();
+    }
+    Score old = Score.of(outcomes, RuleRuns.alarmSources(rules(OLD)));
+    return Optional.of(new Comparison(old, overall.undetectedDifference(old)));
+  }
+
+  private List<RuleTuning> results() {
+    List<RuleAdvisor> advisors = rules.stream().map(RuleAdvisor::new).toList();
+    List<List<Advice>> options =
+        advisors.stream().map(each -> each.options(advisors, discarded)).toList();
+    List<Optional<Advice>> chosen = Tiers.choose(ruleSet.alerts(), options);
+    List<RuleTuning> results = new ArrayList<>();
+    for (int i = 0; i < rules.size(); i++) {
+      RuleAdvisor advisor = advisors.get(i);
+      if (chosen.get(i).isEmpty() && !options.get(i).isEmpty()) {
+        advisor.note(
+            "not changed: a better setting would merge or swap severity tiers with " + tiersOf(i));
+      }
+      collect(i, Observation::notes).forEach(advisor::note);
+      results.add(advisor.result(names.get(i), chosen.get(i), delivery(i, advisor)));
+    }
+    return results;
+  }
+
+  private String tiersOf(int rule) {
+    return IntStream.range(0, names.size())
+        .filter(
+            i -> i != rule && Tiers.areTiers(ruleSet.alerts().get(i), ruleSet.alerts().get(rule)))
+        .mapToObj(names::get)
+        .collect(Collectors.joining(", "));
+  }
+
+  private Delivery delivery(int rule, RuleAdvisor advisor) {
+    Score notified = scoreNotifications(page -> page.rule() == rule);
+    Score fired = rules.get(rule).score();
+    boolean isLost =
+        fired.detections().keySet().stream()
+            .anyMatch(each -> notified.detectedCount(each) < fired.detectedCount(each));
+    List<Undelivered> problems = isLost ? collect(rule, Observation::deliveryProblems) : List.of();
+    if (isLost && problems.isEmpty()) {
+      advisor.note(
+          "in some runs, the alert, the fault or the run ended before a notification was sent");
+    }
+    return new Delivery(
+        notified, scoreNotifications(page -> page.rule() == rule && page.isPaging()), problems);
+  }
+
+  /** The distinct values of a field in fault runs and history. */
+  private <T> List<T> collect(int rule, Function<Observation, List<T>> field) {
+    return outcomes.stream()
+        .filter(each -> each.fault().isPresent() || each.trial().isEmpty())
+        .flatMap(each -> field.apply(rules.get(rule).in(each)).stream())
+        .distinct()
+        .toList();
+  }
+
+  private List<Routine> baseline() {
+    Map<List<String>, Routine> routines = new LinkedHashMap<>();
+    for (TrialOutcome outcome : outcomes) {
+      outcome
+          .event()
+          .ifPresent(
+              event ->
+                  routines.merge(
+                      List.of(outcome.scenario(), event.label()),
+                      new Routine(outcome.scenario(), event.label(), event.perWeek(), 1),
+                      (one, other) ->
+                          new Routine(one.scenario(), one.event(), one.perWeek(), one.runs() + 1)));
+    }
+    return List.copyOf(routines.values());
+  }
+
+  private List<String> notes(Score overall) {
+    Set<String> notes = new LinkedHashSet<>();
+    for (TrialOutcome each : discarded) {
+      notes.add(
+          "%s: discarded a %s run because %s"
+              .formatted(
+                  each.scenario(), each.sourceAt(Long.MAX_VALUE), each.defect().orElseThrow()));
+    }
+    if (!simulated.isEmpty()
+        && outcomes.stream().allMatch(each -> each.isIdle() || each.fault().isPresent())) {
+      notes.add(
+          "no routine events were run, so false positives are underestimated and no rule is tightened");
+    }
+    overall
+        .detections()
+        .forEach(
+            (fault, found) -> {
+              if (found.total() == 0) {
+                notes.add(
+                    fault.label()
+                        + " was never injected: its command was refused, or the run ended first");
+              }
+            });
+    return List.copyOf(notes);
+  }
+
+  private static List<String> historyNotes(
+      History history, List<RuleTuning> results, Collection<Addition> additions) {
+    Predicate<Score> isTested =
+        score -> score.noise().stream().anyMatch(each -> each.event().equals(Noise.HISTORY));
+    long tested = results.stream().map(RuleTuning::score).filter(isTested).count();
+    return Stream.concat(
+            Stream.of(
+                "history: %s, %s; %d of %d rules tested"
+                    .formatted(history.source(), history.range(), tested, results.size())),
+            additions.stream()
+                .filter(each -> !isTested.test(each.score()))
+                .map(
+                    each ->
+                        "the suggested rule " + each.rule().name() + " was not tested on history"))
+        .distinct()
+        .toList();
+  }
+
+  private List<DetectionError> detectionErrors() {
+    List<DetectionError> errors = new ArrayList<>();
+    List<AlarmSource> sources = RuleRuns.alarmSources(rules);
+    Map<TrialOutcome.Key, TrialOutcome> idle = TrialOutcome.idleRuns(outcomes);
+    for (TrialOutcome outcome : outcomes) {
+      TuningTrial trial = outcome.trial().orElse(null);
+      if (trial == null) {
+        continue;
+      }
+      if (outcome.fault().isEmpty()) {
+        falsePositive(trial, outcome).ifPresent(errors::add);
+      }
+      for (FaultWindow each : Score.missed(outcome, idle.get(outcome.key()), sources)) {
+        errors.add(
+            new DetectionError(
+                trial,
+                each.startMillis(),
+                each.detectableUntil(outcome.durationMillis()),
+                List.of()));
+      }
+    }
+    return errors;
+  }
+
+  private Optional<DetectionError> falsePositive(TuningTrial trial, TrialOutcome outcome) {
+    List<RuleRuns> fired =
+        rules.stream()
+            .filter(
+                each ->
+                    !each.alarms(outcome).isEmpty() && !ExpressionTraits.isHeartbeat(each.rule()))
+            .toList();
+    return fired.stream()
+        .flatMap(each -> each.alarms(outcome).stream())
+        .min(Comparator.comparingLong(FiringPeriod::fromMillis))
+        .map(
+            first ->
+                new DetectionError(
+                    trial,
+                    first.fromMillis(),
+                    Math.min(first.untilMillis(), outcome.durationMillis()),
+                    fired.stream().map(each -> names.get(each.index())).toList()));
+  }
+
+  private static Map<NamedFault, String> fastestRules(List<RuleTuning> rules) {
+    Map<NamedFault, String> names = new TreeMap<>();
+    Map<NamedFault, Double> shortest = new TreeMap<>();
+    for (RuleTuning rule : rules) {
+      rule.score()
+          .detections()
+          .forEach(
+              (fault, found) -> {
+                double undetected = found.meanUndetectedSeconds();
+                if (found.detectedCount() > 0
+                    && undetected < shortest.getOrDefault(fault, Double.MAX_VALUE)) {
+                  shortest.put(fault, undetected);
+                  names.put(fault, rule.name());
+                }
+              });
+    }
+    return names;
+  }
+
+  private Map<String, Score> receivers() {
+    Map<String, Score> scores = new TreeMap<>();
+    for (TrialOutcome outcome : outcomes) {
+      for (SentNotification each : outcome.results().get(RuleRuns.TUNED).pages()) {
+        scores.computeIfAbsent(
+            each.receiver(), name -> scoreNotifications(page -> page.receiver().equals(name)));
+      }
+    }
+    return scores;
+  }
+
+  private Score scoreNotifications(Predicate<SentNotification> filter) {
+    return Score.of(outcomes, List.of(new NotificationSource(rules, filter)));
+  }
+}

@@ -1,0 +1,103 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.Experiment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The scenarios that exercise a set of rules, chosen from the metrics that the rules read. */
+public final class TuningPlan {
+
+  /** Every seed runs every fault: two seeds select settings, and two validate them. */
+  public static final int DEFAULT_SEEDS = 4;
+
+  private final Planner planner;
+  private final MonitoringProfile profile;
+  private final List<PlannedScenario> scenarios;
+
+  private TuningPlan(Planner planner, MonitoringProfile profile, List<PlannedScenario> scenarios) {
+    this.planner = planner;
+    this.profile = profile;
+    this.scenarios = scenarios;
+  }
+
+  /**
+   * Plans the runs. The plan is empty if no rule can be tested.
+   *
+   * @param against earlier rules; their systems are included, so that deleting a rule shows up
+   */
+  public static TuningPlan of(
+      RuleSet ruleSet, Optional<RuleSet> against, MonitoringProfile profile, Model model) {
+    Planner planner = new Planner(profile);
+    against.ifPresent(planner::add);
+    planner.add(ruleSet);
+    return new TuningPlan(planner, profile, planner.scenarios(model));
+  }
+
+  public List<PlannedScenario> scenarios() {
+    return scenarios;
+  }
+
+  /**
+   * Keeps only the named faults; an empty list keeps all.
+   *
+   * @throws IllegalArgumentException if a name is not in the plan
+   */
+  public TuningPlan only(List<String> faults) {
+    List<String> known =
+        scenarios.stream().flatMap(each -> each.faults().stream()).map(PlannedFault::name).toList();
+    for (String fault : faults) {
+      if (!known.contains(fault)) {
+        throw new IllegalArgumentException(
+            "unknown fault '%s'; the plan for these rules has %s"
+                .formatted(fault, known.isEmpty() ? "none" : String.join(", ", known)));
+      }
+    }
+    return faults.isEmpty()
+        ? this
+        : new TuningPlan(
+            planner,
+            profile,
+            scenarios.stream()
+                .map(
+                    each ->
+                        each.withFaults(
+                            each.faults().stream()
+                                .filter(fault -> faults.contains(fault.name()))
+                                .toList()))
+                .filter(each -> !each.faults().isEmpty())
+                .toList());
+  }
+
+  public List<Experiment> experiments() {
+    List<Experiment> experiments = new ArrayList<>();
+    for (PlannedScenario each : scenarios) {
+      try {
+        experiments.add(
+            Experiment.byEntry(
+                ScenarioReader.read(each.name(), each.text()).withMonitoring(profile)));
+      } catch (ScenarioException e) {
+        throw new IllegalStateException("the planned scenario is invalid: " + e.getMessage(), e);
+      }
+    }
+    return experiments;
+  }
+
+  /** A tuning of the rules that were planned for. */
+  public Tuner.Setup setup(RuleSet ruleSet, Tuning.Seeds seeds) {
+    return Tuner.Setup.of(ruleSet, experiments(), seeds)
+        .untested(rule -> untested(rule).map(UntestedRule::reason));
+  }
+
+  Optional<UntestedRule> untested(Rule.Alerting rule) {
+    return planner.untested(rule, scenarios);
+  }
+}

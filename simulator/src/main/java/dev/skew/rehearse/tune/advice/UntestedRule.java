@@ -1,0 +1,59 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A rule that a tuning could not exercise, or could exercise only in part.
+ *
+ * @param unknownMetric a metric that it needs and that no simulated target exports
+ */
+public record UntestedRule(
+    String rule, Cause cause, String reason, Optional<String> unknownMetric) {
+
+  UntestedRule(String rule, Cause cause, String reason) {
+    this(rule, cause, reason, Optional.empty());
+  }
+
+  /** Why a rule was not tested. */
+  public enum Cause implements Keyword {
+    NO_SERIES,
+    /** It was evaluated, but one of its selectors matches nothing. */
+    PARTIAL,
+    TOO_LONG,
+    SKIPPED
+  }
+
+  /** The untested rules of a file, in file order, followed by those that its reader skipped. */
+  public static List<UntestedRule> in(RuleFile file, Tuning tuning, Optional<TuningPlan> plan) {
+    List<UntestedRule> all = new ArrayList<>();
+    for (RuleTuning rule : tuning.rules()) {
+      plan.flatMap(each -> each.untested(rule.rule())).or(() -> observed(rule)).ifPresent(all::add);
+    }
+    file.skipped()
+        .forEach(
+            each ->
+                all.add(
+                    new UntestedRule(
+                        each.name(),
+                        Cause.SKIPPED,
+                        "skipped at " + each.place() + ": " + each.reason())));
+    return all;
+  }
+
+  private static Optional<UntestedRule> observed(RuleTuning rule) {
+    Optional<SilenceDiagnosis> silence = rule.silence().filter(each -> !each.missing().isEmpty());
+    if (silence.isPresent()) {
+      return Optional.of(new UntestedRule(rule.name(), Cause.NO_SERIES, silence.get().reason()));
+    }
+    return rule.gaps().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new UntestedRule(
+                rule.name(), Cause.PARTIAL, "in part: " + String.join("; ", rule.gaps())));
+  }
+}

@@ -1,0 +1,182 @@
+package dev.skew.rehearse.tune.report;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.tune.trial.Interval;
+import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.trial.Score.Detection;
+import dev.skew.world.fault.Quantities;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A requirement on a rule file as a whole, such as {@code p95-delay<=2m}.
+ *
+ * @param text as the user wrote it
+ * @param bound a fraction, seconds, or alarms per week
+ */
+public record Requirement(String text, Measure measure, boolean isUpper, double bound) {
+
+  private static final Pattern FORM = Pattern.compile("([a-z0-9-]+)\\s*(<=|>=)\\s*(\\S+)");
+  private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)/(week|day|hour)");
+  private static final Pattern FRACTION = Pattern.compile("\\d{1,3}(\\.\\d{1,9})?%?");
+
+  /** The measures that a requirement can bound. */
+  enum Measure {
+    RECALL("recall", "a ratio such as 0.95 or 95%"),
+    PAGE_RECALL("page-recall", "a ratio such as 0.95 or 95%"),
+    PRECISION("precision", "a ratio such as 0.95 or 95%"),
+    P50_DELAY("p50-delay", "a duration such as 2m"),
+    P95_DELAY("p95-delay", "a duration such as 2m"),
+    P99_DELAY("p99-delay", "a duration such as 2m"),
+    FALSE_PAGES("false-pages", "a rate such as 1/week");
+
+    private final String label;
+    private final String form;
+
+    Measure(String label, String form) {
+      this.label = label;
+      this.form = form;
+    }
+
+    private double read(String text) {
+      if (this == FALSE_PAGES) {
+        Matcher rate = RATE.matcher(text);
+        if (rate.matches()) {
+          int perWeek = rate.group(2).equals("week") ? 1 : rate.group(2).equals("day") ? 7 : 168;
+          return Double.parseDouble(rate.group(1)) * perWeek;
+        }
+      } else if (this == RECALL || this == PAGE_RECALL || this == PRECISION) {
+        if (FRACTION.matcher(text).matches()) {
+          double value = Double.parseDouble(text.replace("%", ""));
+          double ratio = text.endsWith("%") ? value / 100 : value;
+          if (ratio <= 1) {
+            return ratio;
+          }
+        }
+      } else if (text.matches(Quantities.DURATION_PATTERN)) {
+        return Quantities.duration(text).toMillis() / 1000.0;
+      }
+      throw new IllegalArgumentException(label + " must be " + form + ", got " + text);
+    }
+  }
+
+  /**
+   * The result of checking a requirement.
+   *
+   * @param subject the requirement and its fault, if any
+   * @param measured the formatted value with its confidence interval
+   * @param reasons why it was not met, beyond the value
+   */
+  public record RequirementResult(
+      String subject, Status status, String measured, List<String> reasons) {
+
+    public boolean isMet() {
+      return status == Status.MET;
+    }
+
+    /** For example, {@code not met, measured 0 % [0, 66]}. */
+    public String verdict() {
+      return status == Status.NOT_TESTED
+          ? "not tested, " + (measured.equals("-") ? "no data" : measured)
+          : (isMet() ? "met" : "not met") + ", measured " + measured;
+    }
+
+    /** The failure message; empty if it is met. */
+    public String failure() {
+      List<String> parts = new ArrayList<>(reasons);
+      parts.add(0, status == Status.NOT_TESTED ? verdict() : "measured " + measured);
+      return isMet() ? "" : String.join("; ", parts);
+    }
+  }
+
+  /** The result of a check. Only {@link #MET} passes a gate. */
+  public enum Status implements Keyword {
+    MET,
+    NOT_MET,
+    NOT_TESTED
+  }
+
+  /**
+   * Parses a comma-separated list.
+   *
+   * @throws IllegalArgumentException if an item is invalid
+   */
+  public static List<Requirement> parse(String text) {
+    List<Requirement> all = new ArrayList<>();
+    for (String each : text.split(",", -1)) {
+      Matcher form = FORM.matcher(each.strip());
+      if (!form.matches()) {
+        throw new IllegalArgumentException(
+            "invalid requirement '%s'; expected a comparison such as recall>=0.95"
+                .formatted(each.strip()));
+      }
+      all.add(
+          new Requirement(
+              each.strip(),
+              measure(form.group(1)),
+              form.group(2).equals("<="),
+              measure(form.group(1)).read(form.group(3))));
+    }
+    return all;
+  }
+
+  private static Measure measure(String label) {
+    List<String> known = new ArrayList<>();
+    for (Measure each : Measure.values()) {
+      if (each.label.equals(label)) {
+        return each;
+      }
+      known.add(each.label);
+    }
+    throw new IllegalArgumentException(
+        "unknown measure '%s'; expected one of %s".formatted(label, String.join(", ", known)));
+  }
+
+  /**
+   * Checks all rules of a file together, per fault for most measures. If no rule fires, the false
+   * positive rate is unknown, not zero.
+   */
+  public List<RequirementResult> evaluate(Score overall) {
+    return switch (measure) {
+      case PRECISION ->
+          List.of(
+              result(
+                  "", overall.precision().value(), TuningFormat.percentage(overall.precision())));
+      case FALSE_PAGES -> {
+        Interval rate = overall.falseAlarmsPerWeek();
+        yield List.of(
+            overall.isSilent() || !Double.isFinite(rate.high())
+                ? result("", Double.NaN, "no data (no alert fired or was delivered)")
+                : result("", rate.value(), TuningFormat.rate(rate) + " per week"));
+      }
+      default ->
+          overall.detections().entrySet().stream()
+              .map(each -> evaluate(each.getKey(), each.getValue()))
+              .toList();
+    };
+  }
+
+  boolean isPerFault() {
+    return measure != Measure.PRECISION && measure != Measure.FALSE_PAGES;
+  }
+
+  RequirementResult evaluate(NamedFault fault, Detection detection) {
+    String suffix = " for " + fault.label();
+    if (measure == Measure.RECALL || measure == Measure.PAGE_RECALL) {
+      return result(
+          suffix, detection.recall().value(), TuningFormat.percentage(detection.recall()));
+    }
+    int percent = measure == Measure.P50_DELAY ? 50 : measure == Measure.P95_DELAY ? 95 : 99;
+    return result(suffix, detection.delay(percent), TuningFormat.delay(detection.delay(percent)));
+  }
+
+  /** NaN means not measured, and meets no requirement. */
+  private RequirementResult result(String suffix, double value, String formatted) {
+    boolean isMet = isUpper ? value <= bound : value >= bound;
+    Status failure = Double.isNaN(value) ? Status.NOT_TESTED : Status.NOT_MET;
+    return new RequirementResult(text + suffix, isMet ? Status.MET : failure, formatted, List.of());
+  }
+}

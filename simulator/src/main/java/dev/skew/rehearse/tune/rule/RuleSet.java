@@ -1,0 +1,77 @@
+package dev.skew.rehearse.tune.rule;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problems;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.template.AlertTemplate;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Rules that are evaluated together, with their routing.
+ *
+ * @param alerts the alerting rules, in group order
+ */
+public record RuleSet(List<RuleGroup> groups, Routing routing, List<Rule.Alerting> alerts) {
+
+  /**
+   * Includes rules that cannot be exercised; {@link dev.skew.rehearse.tune.advice.Tuner} has a
+   * lower limit for the others.
+   */
+  private static final int MAX_ALERTS = 5_000;
+
+  public RuleSet {
+    groups = List.copyOf(groups);
+    alerts = List.copyOf(alerts);
+  }
+
+  /**
+   * The rules of a file.
+   *
+   * @throws BadFileException if it has no alerts or too many
+   */
+  public static RuleSet of(RuleFile file, Routing routing) throws BadFileException {
+    RuleSet ruleSet = of(file.groups(), routing);
+    int alerts = ruleSet.alerts.size();
+    Problems problems = new Problems(file.name());
+    if (alerts == 0) {
+      problems.add(1, 1, "", "no alerting rules to evaluate; add at least one");
+    } else if (alerts > MAX_ALERTS) {
+      problems.add(
+          1,
+          1,
+          "",
+          "%,d alerting rules exceed the limit of %,d; split the file"
+              .formatted(alerts, MAX_ALERTS));
+    }
+    problems.throwIfAny();
+    return ruleSet;
+  }
+
+  public static RuleSet of(List<RuleGroup> groups, Routing routing) {
+    return new RuleSet(groups, routing, AlertingConfig.of(groups).alerts());
+  }
+
+  /** A unique display name for each alert. */
+  public List<String> names() {
+    Set<String> names = new LinkedHashSet<>();
+    for (Rule.Alerting alert : alerts) {
+      boolean isUnique =
+          alerts.stream().filter(each -> each.name().equals(alert.name())).count() == 1;
+      AlertTemplate severity = alert.labels().get("severity");
+      String name =
+          isUnique || severity == null ? alert.name() : alert.name() + " " + severity.text();
+      String unique = name;
+      for (int suffix = 2; names.contains(unique); suffix++) {
+        unique = name + " #" + suffix;
+      }
+      names.add(unique);
+    }
+    return List.copyOf(names);
+  }
+}

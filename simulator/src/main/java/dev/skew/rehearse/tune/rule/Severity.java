@@ -1,0 +1,34 @@
+package dev.skew.rehearse.tune.rule;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.PagingPolicy;
+import java.util.Comparator;
+import java.util.Locale;
+
+/** Common values of the {@code severity} label, from the least to the most urgent. */
+public enum Severity {
+  INFO,
+  WARNING,
+  CRITICAL;
+
+  /** Missing and unknown values count as warnings. */
+  static Severity of(String label) {
+    return switch (label.toLowerCase(Locale.ROOT)) {
+      case "none", "info", "notice", "low" -> INFO;
+      default -> PagingPolicy.isUrgent(label) ? CRITICAL : WARNING;
+    };
+  }
+
+  public static Severity of(Rule.Alerting rule) {
+    return of(label(rule));
+  }
+
+  /** The rule's {@code severity} label, or a variant such as {@code sloth_severity}. */
+  public static String label(Rule.Alerting rule) {
+    return rule.labels().entrySet().stream()
+        .filter(each -> each.getKey().endsWith("severity") || each.getKey().equals("priority"))
+        .min(Comparator.comparing(each -> !each.getKey().equals("severity")))
+        .map(each -> each.getValue().text())
+        .orElse("");
+  }
+}

@@ -1,0 +1,125 @@
+package dev.skew.rehearse.tune.trial;
+
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * A scenario whose faults are injected one at a time, so that each alert has a known cause.
+ *
+ * @param faults the timeline that injects each fault
+ * @param rotates whether each seed runs one fault, in rotation, instead of all of them
+ */
+public record Experiment(
+    Scenario scenario, Map<NamedFault, List<TimelineEntry>> faults, boolean rotates) {
+
+  public Experiment {
+    faults = Collections.unmodifiableMap(new TreeMap<>(faults));
+  }
+
+  /** One fault per fault class, in rotation. An entry belongs to the class of its first fault. */
+  public static Experiment byClass(Scenario scenario) {
+    return of(scenario, entry -> classOf(entry).map(NamedFault::of), true);
+  }
+
+  /** One fault per timeline entry, named by its ID. Every seed runs every fault. */
+  public static Experiment byEntry(Scenario scenario) {
+    return of(
+        scenario,
+        entry ->
+            classOf(entry)
+                .map(
+                    kind -> new NamedFault(entry.id().isEmpty() ? kind.label() : entry.id(), kind)),
+        false);
+  }
+
+  /** Operator actions accompany every fault, because they may be what ends it. */
+  private static Experiment of(
+      Scenario scenario, Function<TimelineEntry, Optional<NamedFault>> faultOf, boolean rotates) {
+    List<TimelineEntry> entries =
+        scenario.timeline().stream().filter(entry -> !entry.benign()).toList();
+    Map<NamedFault, List<TimelineEntry>> faults = new TreeMap<>();
+    for (NamedFault fault :
+        entries.stream().map(faultOf).flatMap(Optional::stream).distinct().toList()) {
+      faults.put(
+          fault,
+          entries.stream()
+              .filter(each -> faultOf.apply(each).orElse(fault).equals(fault))
+              .toList());
+    }
+    return new Experiment(scenario, faults, rotates);
+  }
+
+  static Optional<FaultClass> classOf(TimelineEntry entry) {
+    return entry.script().steps().stream()
+        .flatMap(step -> FaultTypes.classify(step.command().fault()).stream())
+        .findFirst();
+  }
+
+  /** The runs of a seed range: for each seed, its faults and an idle run. Every fault occurs. */
+  public List<TuningTrial> trials(long first, long last, boolean isHeldOut) {
+    List<TuningTrial> trials = new ArrayList<>();
+    List<Map.Entry<NamedFault, List<TimelineEntry>>> all = List.copyOf(faults.entrySet());
+    long seeds = last - first + 1;
+    for (long i = 0; i < seeds; i++) {
+      long seed = first + i;
+      long from = rotates ? i : 0;
+      long until = rotates ? Math.max(seeds, all.size()) : all.size();
+      for (long turn = from; turn < until; turn += rotates ? seeds : 1) {
+        var fault = all.get(Math.floorMod(first + turn, all.size()));
+        trials.add(
+            new TuningTrial(
+                with(fault.getValue()),
+                seed,
+                isHeldOut,
+                Optional.of(fault.getKey()),
+                Optional.empty()));
+      }
+      trials.add(idle(seed, isHeldOut));
+    }
+    return trials;
+  }
+
+  public TuningTrial idle(long seed, boolean isHeldOut) {
+    return new TuningTrial(with(List.of()), seed, isHeldOut, Optional.empty(), Optional.empty());
+  }
+
+  private Scenario with(List<TimelineEntry> timeline) {
+    return variant(scenario, timeline, scenario.duration(), scenario.workloads());
+  }
+
+  /** A variant without auto-remediation, drill or measured expectations. */
+  static Scenario variant(
+      Scenario scenario,
+      List<TimelineEntry> timeline,
+      Duration duration,
+      List<Workload> workloads) {
+    return new Scenario(
+            scenario.name(),
+            scenario.description(),
+            scenario.teaches(),
+            scenario.start(),
+            duration,
+            scenario.topology(),
+            scenario.machinery(),
+            workloads,
+            timeline,
+            List.of(),
+            scenario.expect(),
+            Optional.empty(),
+            scenario.model(),
+            scenario.monitoring(),
+            scenario.baseline())
+        .withoutMeasuredExpectations();
+  }
+}

@@ -1,0 +1,140 @@
+package dev.skew.rehearse.tune.trial;
+
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.pager.Page;
+import dev.skew.observe.pager.Pager;
+import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.TrialOutcome.SentNotification;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
+/** Routes the alerts of one run and traces each notification back to its rules. */
+final class Notifications {
+
+  private record Firing(int rule, AlertTransition transition) {}
+
+  private record Key(Labels labels, long firedMillis) {}
+
+  private final Routing routing;
+  private final Map<Key, Firing> firings = new HashMap<>();
+  private final Map<Integer, Set<Undelivered>> problems = new HashMap<>();
+  private final Map<Integer, Set<String>> warnings = new HashMap<>();
+  private final List<SentNotification> delivered = new ArrayList<>();
+
+  /** Takes the transitions of each alerting rule of the rule set. */
+  Notifications(
+      RuleSet ruleSet, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
+    this.routing = ruleSet.routing();
+    for (int rule = 0; rule < transitions.size(); rule++) {
+      for (AlertTransition each : transitions.get(rule)) {
+        if (each.to() == AlertState.FIRING
+            && !ExpressionTraits.isHeartbeat(ruleSet.alerts().get(rule))) {
+          firings.put(new Key(each.labels(), each.atMillis()), new Firing(rule, each));
+        }
+      }
+    }
+    List<AlertTransition> all =
+        transitions.stream()
+            .flatMap(List::stream)
+            .sorted(Comparator.comparingLong(AlertTransition::atMillis))
+            .toList();
+    Set<Key> notified = deliver(Pager.pages(routing, List.of(), all, endMillis), startMillis);
+    explain(all, notified, endMillis);
+  }
+
+  /** The first notification of each alert to each receiver; repetitions are left out. */
+  List<SentNotification> delivered() {
+    return delivered.stream().distinct().toList();
+  }
+
+  List<Undelivered> problems(int rule) {
+    return List.copyOf(problems.getOrDefault(rule, Set.of()));
+  }
+
+  List<String> warnings(int rule) {
+    return List.copyOf(warnings.getOrDefault(rule, Set.of()));
+  }
+
+  private Set<Key> deliver(List<Page> pages, long startMillis) {
+    Map<Key, Set<String>> receivers = new HashMap<>();
+    for (Page page : pages) {
+      for (Page.Alert alert : page.alerts()) {
+        Key key = new Key(alert.labels(), alert.startedAtMillis());
+        Firing firing = firings.get(key);
+        if (alert.isFiring()
+            && firing != null
+            && receivers.computeIfAbsent(key, each -> new HashSet<>()).add(page.receiver())) {
+          delivered.add(
+              new SentNotification(
+                  page.receiver(),
+                  page.atMillis() - startMillis,
+                  firing.rule,
+                  firing.transition.activeAtMillis() - startMillis,
+                  alert.startedAtMillis() - startMillis,
+                  PagingPolicy.isPaging(routing, page.receiver(), alert.labels())));
+          add(warnings, firing.rule, routing.mutedAtOtherTimes(alert.labels()));
+        }
+      }
+    }
+    return receivers.keySet();
+  }
+
+  /**
+   * Checks each alert when it stops firing, by which time any alert that inhibits it has started.
+   */
+  private void explain(List<AlertTransition> all, Set<Key> notified, long endMillis) {
+    Map<Labels, Key> firing = new TreeMap<>();
+    Set<Labels> recent = new TreeSet<>();
+    long now = Long.MIN_VALUE;
+    for (AlertTransition each : all) {
+      if (each.atMillis() > now) {
+        now = each.atMillis();
+        recent.retainAll(firing.keySet());
+      }
+      if (each.to() == AlertState.FIRING) {
+        firing.put(each.labels(), new Key(each.labels(), now));
+        recent.add(each.labels());
+      } else {
+        Key ended = firing.remove(each.labels());
+        if (ended != null && !notified.contains(ended)) {
+          explain(ended, now, recent);
+        }
+      }
+    }
+    firing.values().stream()
+        .filter(key -> !notified.contains(key))
+        .forEach(key -> explain(key, endMillis, recent));
+  }
+
+  private void explain(Key key, long atMillis, Set<Labels> others) {
+    Firing firing = firings.get(key);
+    if (firing == null) {
+      return;
+    }
+    List<Undelivered> reasons =
+        LongStream.of(key.firedMillis, atMillis)
+            .mapToObj(at -> routing.undelivered(key.labels, at, others))
+            .flatMap(List::stream)
+            .toList();
+    add(problems, firing.rule, reasons);
+  }
+
+  private static <T> void add(Map<Integer, Set<T>> byRule, int rule, List<T> items) {
+    byRule.computeIfAbsent(rule, key -> new LinkedHashSet<>()).addAll(items);
+  }
+}

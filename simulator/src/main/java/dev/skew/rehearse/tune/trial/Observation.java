@@ -1,0 +1,40 @@
+package dev.skew.rehearse.tune.trial;
+
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.pager.Undelivered;
+import java.util.List;
+
+/**
+ * What one alerting rule did in one run.
+ *
+ * @param observedMillis for how long it was evaluated
+ * @param alarms of the rule as written
+ * @param episodes for each of its {@link dev.skew.rehearse.tune.rule.Candidates#expressions}; empty
+ *     if it was not evaluated
+ * @param incidents the same during the known incidents of history; empty for a simulated run
+ * @param deliveryProblems why a firing alert reached no receiver
+ * @param notes caveats, such as a route that is muted at other times or a gap in history
+ */
+public record Observation(
+    RuleCoverage coverage,
+    long observedMillis,
+    List<FiringPeriod> alarms,
+    List<List<Episode>> episodes,
+    List<List<Episode>> incidents,
+    ThresholdProximity proximity,
+    List<Undelivered> deliveryProblems,
+    List<String> notes) {
+
+  public static Observation untested(RuleCoverage coverage, List<String> notes) {
+    return new Observation(
+        coverage, 0, List.of(), List.of(), List.of(), ThresholdProximity.NONE, List.of(), notes);
+  }
+
+  public boolean isEvaluated() {
+    return !episodes.isEmpty();
+  }
+
+  List<Episode> episodes(int expression) {
+    return isEvaluated() ? episodes.get(expression) : List.of();
+  }
+}

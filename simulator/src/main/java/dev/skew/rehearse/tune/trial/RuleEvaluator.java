@@ -1,0 +1,161 @@
+package dev.skew.rehearse.tune.trial;
+
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleReplay;
+import dev.skew.observe.alert.RuleSetup;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.tune.rule.Candidates;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.TrialOutcome.RuleSetResult;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Evaluates a rule set and its candidate thresholds on a finished run. Thread-safe.
+ *
+ * @param untested for each alert, the reason why it must not be evaluated, if any
+ */
+public record RuleEvaluator(
+    RuleSet ruleSet, List<Candidates> candidates, List<Optional<String>> untested) {
+
+  public static RuleEvaluator of(
+      RuleSet ruleSet,
+      boolean variesThresholds,
+      Function<Rule.Alerting, Optional<String>> untested) {
+    SelectorCoverage graph = new SelectorCoverage(ruleSet.groups(), List.of());
+    List<Candidates> candidates = new ArrayList<>();
+    for (RuleGroup group : ruleSet.groups()) {
+      for (Rule rule : group.rules()) {
+        if (rule instanceof Rule.Alerting alert) {
+          long recorded =
+              graph.dependencies(rule.expression()).stream()
+                  .filter(Rule.Recording.class::isInstance)
+                  .mapToLong(each -> ExpressionTraits.windowMillis(each.expression()))
+                  .max()
+                  .orElse(0);
+          long window = recorded + ExpressionTraits.windowMillis(rule.expression());
+          candidates.add(Candidates.of(alert, group, window, variesThresholds));
+        }
+      }
+    }
+    return new RuleEvaluator(
+        ruleSet, List.copyOf(candidates), ruleSet.alerts().stream().map(untested).toList());
+  }
+
+  /**
+   * The series of a run, with times since the epoch.
+   *
+   * @param setup whose source includes what its sink receives
+   * @param eventMillis when the routine event starts, or else the start
+   */
+  record Input(
+      RuleSetup setup,
+      List<Labels> series,
+      Map<String, Long> scrapeMillisByJob,
+      long startMillis,
+      long eventMillis,
+      long endMillis) {}
+
+  /** Rules that the series cannot exercise are not evaluated. */
+  RuleSetResult evaluate(Input input) {
+    SelectorCoverage analysis =
+        new SelectorCoverage(ruleSet.groups(), input.series, input.scrapeMillisByJob);
+    List<RuleCoverage> coverage = ruleSet.alerts().stream().map(analysis::of).toList();
+    Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (int i = 0; i < coverage.size(); i++) {
+      Rule.Alerting rule = ruleSet.alerts().get(i);
+      if ((untested.get(i).isEmpty() && coverage.get(i).isTestable())
+          || ExpressionTraits.isHeartbeat(rule)) {
+        needed.add(rule);
+        analysis.dependencies(rule.expression()).stream()
+            .filter(Rule.Recording.class::isInstance)
+            .forEach(needed::add);
+      }
+    }
+    List<RuleGroup> groups =
+        ruleSet.groups().stream()
+            .map(group -> with(group, group.rules().stream().filter(needed::contains).toList()))
+            .filter(group -> !group.rules().isEmpty())
+            .toList();
+    List<List<AlertTransition>> transitions = replay(groups, ruleSet.alerts(), input.setup, input);
+    Notifications notifications =
+        new Notifications(ruleSet, transitions, input.startMillis, input.endMillis);
+    List<Observation> observations = new ArrayList<>();
+    for (int i = 0; i < coverage.size(); i++) {
+      Candidates rule = candidates.get(i);
+      observations.add(
+          needed.contains(rule.rule())
+              ? new Observation(
+                  coverage.get(i),
+                  input.endMillis - input.startMillis,
+                  FiringPeriod.of(transitions.get(i), input.startMillis),
+                  episodes(rule, input),
+                  List.of(),
+                  ThresholdProximity.of(rule, transitions.get(i), input),
+                  notifications.problems(i),
+                  notifications.warnings(i))
+              : Observation.untested(coverage.get(i), List.of()));
+    }
+    return new RuleSetResult(observations, notifications.delivered());
+  }
+
+  private static List<List<Episode>> episodes(Candidates rule, Input input) {
+    RuleSetup setup = input.setup;
+    RuleSetup readOnly =
+        new RuleSetup(
+            setup.engine(),
+            setup.source(),
+            (series, at, value) -> {},
+            setup.phases(),
+            setup.server());
+    long interval = rule.group().intervalMillis();
+    List<List<Episode>> episodes = new ArrayList<>();
+    boolean mayBeTrue = true;
+    for (Rule probe : rule.probes()) {
+      List<Rule> only = List.of(probe);
+      List<AlertTransition> transitions =
+          mayBeTrue
+              ? replay(List.of(with(rule.group(), only)), only, readOnly, input).get(0)
+              : List.of();
+      episodes.add(Episode.of(transitions, input.startMillis, input.endMillis, interval));
+      // Later thresholds are less sensitive. Only a group's limit can hide a true condition.
+      mayBeTrue = !transitions.isEmpty() || rule.group().limit() > 0;
+    }
+    return List.copyOf(episodes);
+  }
+
+  private static List<List<AlertTransition>> replay(
+      List<RuleGroup> groups, List<? extends Rule> alerts, RuleSetup setup, Input input) {
+    IdentityHashMap<Rule, List<AlertTransition>> byRule = new IdentityHashMap<>();
+    RuleReplay.run(
+        groups,
+        rule -> List.of(),
+        setup,
+        input.startMillis,
+        input.endMillis,
+        (rule, transition) ->
+            byRule.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition));
+    return alerts.stream().map(rule -> byRule.getOrDefault(rule, List.of())).toList();
+  }
+
+  private static RuleGroup with(RuleGroup group, List<Rule> rules) {
+    return new RuleGroup(
+        group.file(),
+        group.name(),
+        group.intervalMillis(),
+        group.queryOffsetMillis(),
+        group.limit(),
+        rules);
+  }
+}

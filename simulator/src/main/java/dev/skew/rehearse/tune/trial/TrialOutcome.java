@@ -1,0 +1,120 @@
+package dev.skew.rehearse.tune.trial;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The result of one run, with times in milliseconds from its start.
+ *
+ * @param trial empty for history
+ * @param durationMillis its duration
+ * @param isComplete false if an invariant violation ended it early
+ * @param faultWindows when the fault was present; empty if the run ended before it
+ * @param results one per rule set, in order
+ * @param defect why a routine run is not evidence of normal operation
+ */
+public record TrialOutcome(
+    Optional<TuningTrial> trial,
+    long durationMillis,
+    boolean isComplete,
+    List<FaultWindow> faultWindows,
+    List<RuleSetResult> results,
+    Optional<String> defect) {
+
+  /** Pairs a fault run with the idle run that is identical up to the fault. */
+  public record Key(String scenario, long seed) {}
+
+  public Key key() {
+    return new Key(scenario(), trial.map(TuningTrial::seed).orElse(0L));
+  }
+
+  public static Map<Key, TrialOutcome> idleRuns(List<TrialOutcome> outcomes) {
+    Map<Key, TrialOutcome> idle = new HashMap<>();
+    outcomes.stream().filter(TrialOutcome::isIdle).forEach(each -> idle.put(each.key(), each));
+    return idle;
+  }
+
+  public String scenario() {
+    return trial.map(each -> each.scenario().name()).orElse("");
+  }
+
+  public Optional<NamedFault> fault() {
+    return trial.flatMap(TuningTrial::fault);
+  }
+
+  public Optional<TuningTrial.Event> event() {
+    return trial.flatMap(TuningTrial::event);
+  }
+
+  public boolean isIdle() {
+    return trial.isPresent() && trial.get().isIdle();
+  }
+
+  /** The {@link Noise#event} responsible for a condition that starts at this time. */
+  public String sourceAt(long atMillis) {
+    return event()
+        .filter(each -> atMillis >= each.fromMillis())
+        .map(TuningTrial.Event::label)
+        .orElse(trial.isEmpty() ? Noise.HISTORY : Noise.IDLE);
+  }
+
+  /**
+   * The period of a fault and its aftereffects.
+   *
+   * @param recoveredMillis when the cluster recovered; {@link Long#MAX_VALUE} if it did not
+   */
+  public record FaultWindow(long startMillis, long recoveredMillis) {
+
+    /** Queries look back, so a slightly later alert is still attributed to the fault. */
+    private static final long LOOKBACK_MILLIS = 2 * 60_000;
+
+    boolean isDetectableAt(long atMillis) {
+      return atMillis >= startMillis && (isOpen() || atMillis <= recoveredMillis + LOOKBACK_MILLIS);
+    }
+
+    /** A condition that starts only after a long fault has ended reports the recovery. */
+    boolean isDetectedBy(FiringPeriod alarm) {
+      return isDetectableAt(alarm.fromMillis())
+          && (alarm.activeMillis() < recoveredMillis
+              || recoveredMillis - startMillis <= LOOKBACK_MILLIS);
+    }
+
+    /** The last time in a run at which the fault is detectable. */
+    public long detectableUntil(long endMillis) {
+      return isOpen() ? endMillis : Math.min(endMillis, recoveredMillis + LOOKBACK_MILLIS);
+    }
+
+    boolean isOpen() {
+      return recoveredMillis == Long.MAX_VALUE;
+    }
+  }
+
+  /**
+   * The evaluation of a rule set on one run.
+   *
+   * @param rules one per alerting rule
+   * @param pages the notifications, in time order
+   */
+  public record RuleSetResult(List<Observation> rules, List<SentNotification> pages) {}
+
+  /**
+   * The first notification of an alert to a receiver.
+   *
+   * @param rule the index of the alert's rule
+   * @param activeMillis when its condition became true
+   */
+  public record SentNotification(
+      String receiver,
+      long atMillis,
+      int rule,
+      long activeMillis,
+      long firedMillis,
+      boolean isPaging) {}
+
+  /** Whether an alarm that starts at this time is attributed to the fault. */
+  public boolean isDetectableAt(long atMillis) {
+    return faultWindows.stream().anyMatch(each -> each.isDetectableAt(atMillis));
+  }
+}

@@ -1,0 +1,181 @@
+package dev.skew.rehearse.tune.trial;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceListener;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.drill.DrillMonitor;
+import dev.skew.rehearse.drill.HiddenFault;
+import dev.skew.rehearse.measure.HealthSampler;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RunCoverage;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.tune.trial.TrialOutcome.FaultWindow;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Simulates a trial and evaluates rule sets on its telemetry. Thread-safe. */
+public record TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluators) {
+
+  /** The most by which a routine run is extended for an alert that is still pending. */
+  private static final long MAX_EXTENSION_MILLIS = 65 * 60_000;
+
+  private static final long MINUTE_NANOS = 60 * SimTime.SECOND;
+
+  /** A routine run that ends with a pending alert is repeated until that alert could have fired. */
+  public TrialOutcome run(TuningTrial trial) {
+    TrialOutcome outcome = simulate(trial);
+    long extension =
+        trial.event().isPresent() && outcome.defect().isEmpty() ? extensionMillis(outcome) : 0;
+    return extension == 0
+        ? outcome
+        : simulate(trial.withDuration(trial.scenario().duration().plusMillis(extension)));
+  }
+
+  private long extensionMillis(TrialOutcome outcome) {
+    long extension = 0;
+    for (RuleRuns rule : RuleRuns.ofUser(evaluators, List.of())) {
+      for (Episode each : rule.in(outcome).episodes(rule.candidates().own())) {
+        long left = rule.rule().forMillis() - each.millis();
+        long needed = left + 2 * rule.candidates().group().intervalMillis() + 60_000;
+        if (each.isUnfinished() && left >= 0 && needed <= MAX_EXTENSION_MILLIS) {
+          extension = Math.max(extension, needed);
+        }
+      }
+    }
+    return extension;
+  }
+
+  private TrialOutcome simulate(TuningTrial trial) {
+    Monitoring monitoring = trial.monitoring();
+    monitoring.restrictTo(
+        evaluators.stream().flatMap(each -> each.ruleSet().groups().stream()).toList());
+    TrialListener listener = new TrialListener(trial, monitoring);
+    long nanos = runner.run(trial.request(), listener).virtualNanos();
+    boolean isComplete = nanos >= trial.scenario().duration().toNanos();
+    long start = monitoring.millisAt(0);
+    long event = start + trial.event().map(TuningTrial.Event::fromMillis).orElse(0L);
+    long durationMillis = nanos / SimTime.MILLISECOND;
+    List<Labels> series = RunCoverage.series(monitoring);
+    Map<String, Long> scrapes = RunCoverage.scrapeMillisByJob(trial.scenario());
+    return new TrialOutcome(
+        Optional.of(trial),
+        durationMillis,
+        isComplete,
+        listener.faultWindows(),
+        evaluators.stream()
+            .map(
+                evaluator ->
+                    evaluator.evaluate(
+                        new RuleEvaluator.Input(
+                            monitoring.hindsight(),
+                            series,
+                            scrapes,
+                            start,
+                            event,
+                            start + durationMillis)))
+            .toList(),
+        trial
+            .event()
+            .flatMap(
+                each ->
+                    isComplete
+                        ? listener.defect(each, nanos)
+                        : Optional.of("an invariant was violated")));
+  }
+
+  /** Adds ground truth to monitoring: when faults were present, and whether an event was benign. */
+  private static final class TrialListener implements RunListener {
+
+    private final TuningTrial trial;
+    private final Monitoring monitoring;
+    private final DrillMonitor truth;
+    private final List<FaultEvent> commands = new ArrayList<>();
+    private final Map<String, Long> clearedNanos = new HashMap<>();
+    private @Nullable HealthSampler signs;
+
+    TrialListener(TuningTrial trial, Monitoring monitoring) {
+      this.trial = trial;
+      this.monitoring = monitoring;
+      this.truth = new DrillMonitor(trial.request());
+    }
+
+    @Override
+    public Optional<TraceListener> traceListener() {
+      if (trial.isIdle()) {
+        return Optional.empty();
+      }
+      TraceListener incidents = truth.traceListener().orElseThrow();
+      return Optional.of(
+          (atNanos, event) -> {
+            if (event instanceof FaultEvent command) {
+              commands.add(command);
+              track(atNanos, command);
+              incidents.onTraceEvent(atNanos, event);
+            }
+          });
+    }
+
+    @Override
+    public List<Onlooker> onlookers(Cluster cluster) {
+      List<Onlooker> all = new ArrayList<>(monitoring.onlookers(cluster));
+      if (trial.fault().isPresent()) {
+        all.addAll(truth.onlookers(cluster));
+      } else if (trial.event().isPresent()) {
+        signs = HealthSampler.of(cluster); // counts responses without being polled
+      }
+      return all;
+    }
+
+    List<FaultWindow> faultWindows() {
+      return truth.faults().stream()
+          .filter(each -> trial.fault().orElseThrow().kind().equals(each.what()))
+          .map(this::faultWindow)
+          .toList();
+    }
+
+    private void track(long atNanos, FaultEvent event) {
+      if (event instanceof FaultEvent.Cleared) {
+        clearedNanos.put(event.entry(), atNanos);
+      } else if (event instanceof FaultEvent.Injected
+          && !FaultTypes.isInstantaneous(event.command())) {
+        clearedNanos.put(event.entry(), Long.MAX_VALUE);
+      }
+    }
+
+    /**
+     * A fault is present until it is cleared, even if retries hide it from users. A clock error is
+     * the exception, because NTP ends it.
+     */
+    private FaultWindow faultWindow(HiddenFault fault) {
+      long cleared =
+          fault.what().equals(FaultClass.CLOCK) ? 0 : clearedNanos.getOrDefault(fault.entry(), 0L);
+      long recoveredNanos = Math.max(fault.resolvedNanos(), cleared);
+      return new FaultWindow(
+          fault.startNanos() / SimTime.MILLISECOND,
+          recoveredNanos == Long.MAX_VALUE ? recoveredNanos : recoveredNanos / SimTime.MILLISECOND);
+    }
+
+    /** Alerts on an event that causes a lasting outage are not false positives. */
+    Optional<String> defect(TuningTrial.Event event, long endNanos) {
+      if (!commands.isEmpty() && commands.stream().allMatch(FaultEvent.Refused.class::isInstance)) {
+        return Optional.of("its commands were refused");
+      }
+      long eventNanos = event.fromMillis() * SimTime.MILLISECOND;
+      boolean isOutage =
+          signs != null
+              && signs.successRatio(endNanos - 2 * MINUTE_NANOS, endNanos - MINUTE_NANOS / 2)
+                  < 0.75 * signs.successRatio(0, eventNanos);
+      return isOutage ? Optional.of("the cluster did not recover from it") : Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package dev.skew.serve.http.alertmanager;
+
+import dev.skew.kernel.text.JsonText;
+import dev.skew.serve.http.alertmanager.AlertOutbox.Entry;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.sandbox.AlertSink;
+import dev.skew.serve.sandbox.FiringAlerts;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the alerts of sandboxes to a real Alertmanager, as Prometheus does: on every change, and
+ * again before they expire. Each alert gets the label {@code sandbox}.
+ */
+public final class AlertmanagerPush implements AlertSink {
+
+  /** How often {@link #flush} must be called. */
+  public static final Duration FLUSH_INTERVAL = Duration.ofMillis(250);
+
+  private static final Logger LOG = LoggerFactory.getLogger(AlertmanagerPush.class);
+  private static final String SANDBOX = "sandbox";
+
+  private final Map<String, AlertOutbox> outboxes = new LinkedHashMap<>();
+  private final AlertmanagerClient client;
+  private final InstantSource clock;
+
+  public AlertmanagerPush(AlertmanagerClient client, InstantSource clock) {
+    this.client = client;
+    this.clock = clock;
+  }
+
+  @Override
+  public synchronized void accept(FiringAlerts firing) {
+    outbox(firing.sandbox()).update(firing.alerts(), clock.instant());
+  }
+
+  @Override
+  public synchronized void onReleased(String sandbox) {
+    AlertOutbox outbox = outboxes.get(sandbox);
+    if (outbox != null) {
+      outbox.release(clock.instant());
+    }
+  }
+
+  @Override
+  public synchronized void onDeleted(String sandbox) {
+    outbox(sandbox).delete(clock.instant());
+  }
+
+  private AlertOutbox outbox(String sandbox) {
+    return outboxes.computeIfAbsent(sandbox, id -> new AlertOutbox());
+  }
+
+  /** Starts the requests that are due, and completes when they have succeeded or failed. */
+  public synchronized CompletionStage<Void> flush() {
+    Instant now = clock.instant();
+    outboxes.values().removeIf(each -> each.isExpired(now));
+    List<CompletableFuture<Void>> requests = new ArrayList<>();
+    outboxes.forEach(
+        (sandbox, outbox) -> {
+          List<Entry> batch = outbox.nextBatch(now);
+          if (!batch.isEmpty()) {
+            ByteArrayOutputStream body = new ByteArrayOutputStream();
+            Bodies.writeArray(body, batch.stream().map(each -> fields(sandbox, each)).toList());
+            requests.add(
+                client
+                    .post(body.toByteArray())
+                    .thenAccept(failure -> onResult(sandbox, outbox, batch, failure))
+                    .toCompletableFuture());
+          }
+        });
+    return CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private synchronized void onResult(
+      String sandbox, AlertOutbox outbox, List<Entry> batch, Optional<String> failure) {
+    if (failure.isEmpty()) {
+      if (outbox.isFailing()) {
+        LOG.atInfo().addKeyValue(SANDBOX, sandbox).log("Alertmanager accepts alerts again");
+      }
+      outbox.onAccepted(batch, clock.instant());
+    } else {
+      if (!outbox.isFailing()) {
+        LOG.atWarn()
+            .addKeyValue(SANDBOX, sandbox)
+            .log("failed to send alerts to Alertmanager at {}; retrying", failure.get());
+      }
+      outbox.onFailed(clock.instant());
+    }
+  }
+
+  private static JsonText.Content fields(String sandbox, Entry entry) {
+    Map<String, String> labels = new LinkedHashMap<>(entry.alert().labels().toMap());
+    String own = labels.put(SANDBOX, sandbox);
+    if (own != null) {
+      labels.put("exported_" + SANDBOX, own);
+    }
+    return json -> {
+      JsonText.strings(json, "labels", labels);
+      JsonText.strings(json, "annotations", entry.alert().annotations());
+      json.writeStringField("startsAt", entry.alert().startsAt().toString());
+      json.writeStringField("endsAt", entry.endsAt().toString());
+    };
+  }
+}

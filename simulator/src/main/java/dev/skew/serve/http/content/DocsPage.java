@@ -1,0 +1,70 @@
+package dev.skew.serve.http.content;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+
+/** The API reference: Swagger UI, served from its WebJar. */
+public final class DocsPage {
+
+  private static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
+          + " img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+  private DocsPage() {}
+
+  public static List<Endpoint> endpoints() {
+    return List.of(
+        new Endpoint(GET, "/docs", Access.PUBLIC, call -> send("text/html", "docs.html")),
+        new Endpoint(GET, "/docs/{file}", Access.PUBLIC, call -> asset(call.variable("file"))));
+  }
+
+  private static CompletionStage<HttpResponse> asset(String file) {
+    return switch (file) {
+      case "docs.js" -> send("text/javascript", file);
+      case "swagger-ui-bundle.js" -> send("text/javascript", webJarDirectory() + file);
+      case "swagger-ui.css" -> send("text/css", webJarDirectory() + file);
+      default -> throw new HttpProblem(StatusCodes.NOT_FOUND, "unknown asset; reload /docs");
+    };
+  }
+
+  private static String webJarDirectory() {
+    try (InputStream in = open("/META-INF/maven/org.webjars/swagger-ui/pom.properties")) {
+      Properties pom = new Properties();
+      pom.load(in);
+      return "/META-INF/resources/webjars/swagger-ui/" + pom.getProperty("version") + "/";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static CompletionStage<HttpResponse> send(String type, String resource) {
+    try (InputStream in = open(resource)) {
+      return Responses.completed(
+          HttpResponse.create()
+              .addHeader(RawHeader.create("Content-Security-Policy", POLICY))
+              .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
+              .withEntity(ContentTypes.parse(type + "; charset=UTF-8"), in.readAllBytes()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static InputStream open(String resource) {
+    return Objects.requireNonNull(DocsPage.class.getResourceAsStream(resource), resource);
+  }
+}

@@ -1,0 +1,55 @@
+package dev.skew.serve.http.content;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+
+/**
+ * The built-in Grafana dashboards. They are the same for all sandboxes, but are served below one
+ * because an on-call token is valid nowhere else.
+ */
+public record GrafanaDashboardEndpoints(GrafanaDashboards dashboards) {
+
+  public List<Endpoint> all() {
+    String path = "/api/sandboxes/{id}/grafana-dashboards";
+    return List.of(
+        new Endpoint(GET, path, Access.ON_CALL, call -> Responses.completed(list())),
+        new Endpoint(GET, path + "/{name}", Access.ON_CALL, this::show));
+  }
+
+  private HttpResponse list() {
+    return Bodies.json(
+        json -> {
+          json.writeArrayFieldStart("dashboards");
+          for (GrafanaDashboards.File each : dashboards.files()) {
+            json.writeStartObject();
+            json.writeStringField("name", each.name());
+            json.writeStringField("title", each.title());
+            json.writeEndObject();
+          }
+          json.writeEndArray();
+        });
+  }
+
+  private CompletionStage<HttpResponse> show(Call call) {
+    String name = call.variable("name");
+    for (GrafanaDashboards.File each : dashboards.files()) {
+      if (each.name().equals(name)) {
+        return Responses.text("application/json", each.json());
+      }
+    }
+    List<String> names = dashboards.files().stream().map(GrafanaDashboards.File::name).toList();
+    throw new HttpProblem(
+        StatusCodes.NOT_FOUND,
+        "unknown dashboard '" + name + "'; expected one of: " + String.join(", ", names));
+  }
+}

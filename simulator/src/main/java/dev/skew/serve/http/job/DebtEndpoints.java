@@ -1,0 +1,134 @@
+package dev.skew.serve.http.job;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.ledger.Decision;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.http.sandbox.SandboxFactory;
+import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.sandbox.MonitoringNotes;
+import dev.skew.serve.sweep.Sweeps;
+import dev.skew.serve.sweep.TradeOff;
+import dev.skew.serve.sweep.Workload;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints of the truth debt ledger, which prices a decision by sweeps with and without it. */
+public record DebtEndpoints(
+    Sweeps sweeps,
+    DecisionDirectory decisions,
+    ScenarioDirectory scenarios,
+    SandboxFactory factory) {
+
+  private static final long MAX_SEEDS = 1000;
+
+  public List<Endpoint> all() {
+    return List.of(
+        new Endpoint(GET, "/api/debts", Access.SERVER, this::list),
+        new Endpoint(POST, "/api/debts", Access.SERVER, this::start),
+        JobResponses.route(GET, "/api/debts/{debt}", sweeps::price),
+        JobResponses.route(DELETE, "/api/debts/{debt}", this::cancel));
+  }
+
+  private CompletionStage<HttpResponse> list(Call call) {
+    return Responses.completed(
+        Bodies.json(
+            json -> {
+              json.writeArrayFieldStart("decisions");
+              for (String name : decisions.names()) {
+                Decision decision = read(name, decisions.text(name));
+                json.writeStartObject();
+                json.writeStringField("name", name);
+                json.writeStringField("decision", decision.name());
+                json.writeStringField("principal", decision.principal());
+                json.writeEndObject();
+              }
+              json.writeEndArray();
+            }));
+  }
+
+  /**
+   * A request to price a decision.
+   *
+   * @param decision a name, or the text of a decision file
+   * @param scenario overrides the decision's scenario
+   * @param firstSeed 1 by default
+   * @param lastSeed inclusive; by default, ten seeds run
+   * @param model overrides the scenario's model version
+   */
+  record DebtRequest(
+      @Nullable String decision,
+      @Nullable JsonNode scenario,
+      @Nullable Long firstSeed,
+      @Nullable Long lastSeed,
+      @Nullable Integer model) {}
+
+  private CompletionStage<HttpResponse> start(Call call) {
+    return call.json(DebtRequest.class)
+        .thenCompose(
+            request -> {
+              TradeOff tradeOff = tradeOff(request);
+              long first = request.firstSeed() == null ? 1 : request.firstSeed();
+              long last = request.lastSeed() == null ? first + 9 : request.lastSeed();
+              SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
+              return Responses.startJob(
+                  "/api/debts",
+                  MonitoringNotes.NONE,
+                  id -> sweeps.start(id, tradeOff, first, last));
+            });
+  }
+
+  private TradeOff tradeOff(DebtRequest request) {
+    String given =
+        HttpProblem.required(
+            request.decision(), "decision", "a name or the contents of a decision file");
+    boolean isName = given.indexOf('\n') < 0;
+    String file = isName ? given : "decision";
+    Decision decision = read(file, isName ? decisions.text(given) : given);
+    ScenarioDirectory.ScenarioSource source =
+        scenarios.resolve(
+            request.scenario() == null
+                ? TextNode.valueOf(DecisionDirectory.scenarioName(decision.scenario()))
+                : request.scenario());
+    Scenario scenario = factory.read(source.withModel(request.model()));
+    int model = scenario.model().number();
+    Workload without = new Workload(source.file(), source.text(), model);
+    Workload with;
+    try {
+      with =
+          new Workload(
+              source.file() + " with the decision",
+              decision.applyTo(source.file(), source.text()),
+              model);
+    } catch (BadFileException e) {
+      throw HttpProblem.invalid("decision", e.problems());
+    }
+    factory.read(new ScenarioDirectory.ScenarioSource(with.file(), with.text(), scenario.model()));
+    return new TradeOff(decision, scenario.duration(), without, with);
+  }
+
+  private static Decision read(String file, String text) {
+    try {
+      return Decision.read(file, text);
+    } catch (BadFileException e) {
+      throw HttpProblem.invalid("decision", e.problems());
+    }
+  }
+
+  private CompletionStage<String> cancel(String id) {
+    return sweeps.cancel(id).thenCompose(canceled -> sweeps.price(id));
+  }
+}

@@ -1,0 +1,40 @@
+package dev.skew.serve.http.job;
+
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.sweep.JobInterruptedException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpMethod;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+
+/** Responses of the routes of sweeps, tunings, searches and debt jobs. */
+final class JobResponses {
+
+  private JobResponses() {}
+
+  /** A route that responds with a JSON document of the job whose ID is the end of the path. */
+  static Endpoint route(
+      HttpMethod method, String path, Function<String, CompletionStage<String>> document) {
+    String variable = path.substring(path.indexOf('{') + 1, path.indexOf('}'));
+    return new Endpoint(
+        method,
+        path,
+        Endpoint.Access.SERVER,
+        call -> of("application/json", document.apply(call.variable(variable))));
+  }
+
+  static CompletionStage<HttpResponse> of(String contentType, CompletionStage<String> body) {
+    return body.thenCompose(text -> Responses.text(contentType, text))
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    failure.getCause() instanceof JobInterruptedException interrupted
+                        ? new HttpProblem(
+                            StatusCodes.GONE, String.valueOf(interrupted.getMessage()))
+                        : failure));
+  }
+}

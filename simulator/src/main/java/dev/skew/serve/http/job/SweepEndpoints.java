@@ -1,0 +1,117 @@
+package dev.skew.serve.http.job;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.http.sandbox.SandboxFactory;
+import dev.skew.serve.http.scenario.MonitoringRequest;
+import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.sandbox.MonitoringSetup;
+import dev.skew.serve.sweep.Sweeps;
+import dev.skew.serve.sweep.Workload;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that run a scenario over a range of seeds, on all servers. */
+public record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, SandboxFactory factory) {
+
+  private static final long MAX_SEEDS = 100_000;
+  private static final int RUNS_PER_PAGE = 100;
+
+  public List<Endpoint> all() {
+    return List.of(
+        new Endpoint(POST, "/api/sweeps", Access.SERVER, this::start),
+        JobResponses.route(GET, "/api/sweeps/{sweep}", sweeps::progress),
+        new Endpoint(GET, "/api/sweeps/{sweep}/scenario", Access.SERVER, this::scenario),
+        new Endpoint(GET, "/api/sweeps/{sweep}/runs", Access.SERVER, this::runs),
+        JobResponses.route(DELETE, "/api/sweeps/{sweep}", sweeps::cancel));
+  }
+
+  /**
+   * A request to start a sweep.
+   *
+   * @param scenario a name, the text of a scenario file, or the same as an object
+   * @param firstSeed 1 by default
+   * @param lastSeed inclusive
+   * @param model overrides the scenario's model version
+   */
+  record SweepRequest(
+      @Nullable JsonNode scenario,
+      @Nullable Long firstSeed,
+      @Nullable Long lastSeed,
+      @Nullable Integer model,
+      @Nullable JsonNode rules,
+      @Nullable String routing,
+      @Nullable String profile) {}
+
+  private CompletionStage<HttpResponse> start(Call call) {
+    return call.json(SweepRequest.class)
+        .thenCompose(
+            request -> {
+              ScenarioDirectory.ScenarioSource scenario =
+                  scenarios.resolve(request.scenario()).withModel(request.model());
+              MonitoringRequest given =
+                  new MonitoringRequest(request.rules(), request.routing(), request.profile());
+              Scenario parsed = factory.read(scenario, given);
+              MonitoringSetup setup = factory.monitoring(given, parsed);
+              Workload workload =
+                  new Workload(
+                      scenario.displayName(parsed),
+                      scenario.text(),
+                      parsed.model().number(),
+                      setup.files());
+              long first = request.firstSeed() == null ? 1 : request.firstSeed();
+              long last =
+                  HttpProblem.required(request.lastSeed(), "lastSeed", "an integer such as 200");
+              requireSeeds(first, last, 1, MAX_SEEDS);
+              return Responses.startJob(
+                  "/api/sweeps",
+                  setup.notes(),
+                  id -> sweeps.start(id, workload, first, last, setup.notes()));
+            });
+  }
+
+  /** Rejects a range of seeds, both ends included, that is too small or too large. */
+  static void requireSeeds(long first, long last, long minCount, long maxCount) {
+    long count = last - first + 1;
+    if (count < minCount || count > maxCount) {
+      throw HttpProblem.badRequest(
+              "seed range %d..%d has size %d; expected %d to %d seeds"
+                  .formatted(first, last, count, minCount, maxCount))
+          .with("limit", maxCount);
+    }
+  }
+
+  /** The scenario as submitted, so that a run can be reproduced after the file has changed. */
+  private CompletionStage<HttpResponse> scenario(Call call) {
+    return JobResponses.of(
+        "application/yaml; charset=UTF-8", sweeps.scenario(call.variable("sweep")));
+  }
+
+  /** One line per finished run, in the format of {@code skew run --format json}. */
+  private CompletionStage<HttpResponse> runs(Call call) {
+    int from;
+    try {
+      from = Integer.parseUnsignedInt(call.parameter("from").orElse("0"));
+    } catch (NumberFormatException e) {
+      throw HttpProblem.badRequest("from must be a number of results to skip, such as 100");
+    }
+    return JobResponses.of(
+        "application/x-ndjson",
+        sweeps.runs(
+            call.variable("sweep"),
+            call.flag("failed"),
+            from < 0 ? Integer.MAX_VALUE : from,
+            RUNS_PER_PAGE));
+  }
+}

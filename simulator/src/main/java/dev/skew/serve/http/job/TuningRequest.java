@@ -1,0 +1,112 @@
+package dev.skew.serve.http.job;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.tune.advice.Tuning.Seeds;
+import dev.skew.rehearse.tune.advice.TuningPlan;
+import dev.skew.rehearse.tune.report.Gate;
+import dev.skew.rehearse.tune.report.Requirement;
+import dev.skew.rehearse.tune.trial.RoutineRates;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.scenario.MonitoringRequest;
+import dev.skew.serve.http.scenario.RuleField;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of {@code POST /api/tunings}; openapi.yaml describes the fields.
+ *
+ * @param alertmanager another name for {@code routing}
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record TuningRequest(
+    @Nullable JsonNode rules,
+    @Nullable JsonNode against,
+    @Nullable String routing,
+    @Nullable String alertmanager,
+    @Nullable String profile,
+    @Nullable String require,
+    @Nullable Boolean allowUntested,
+    @Nullable Boolean allowUndelivered,
+    @Nullable JsonNode baseline,
+    @Nullable JsonNode scenario,
+    @Nullable List<String> faults,
+    @Nullable Long firstSeed,
+    @Nullable Long lastSeed,
+    @Nullable Integer model) {
+
+  private static final long MAX_SEEDS = 1000;
+  private static final int SCENARIO_SEEDS = 20;
+
+  boolean hasScenario() {
+    return scenario != null && !scenario.isNull();
+  }
+
+  MonitoringRequest monitoring() {
+    if (routing != null && alertmanager != null) {
+      throw HttpProblem.badRequest(
+          "routing and alertmanager are two names for one field; send only routing");
+    }
+    return new MonitoringRequest(rules, routing == null ? alertmanager : routing, profile);
+  }
+
+  /** The request as it is stored: with built-in rules included, and without credentials. */
+  TuningRequest stored(Model effective) {
+    String redacted = monitoring().routingWithoutCredentials();
+    return new TuningRequest(
+        RuleField.resolved("rules", rules, effective),
+        RuleField.resolved("against", against, effective),
+        routing == null ? null : redacted,
+        alertmanager == null ? null : redacted,
+        profile,
+        require,
+        allowUntested,
+        allowUndelivered,
+        baseline == null || baseline.isNull() ? null : baseline,
+        hasScenario() ? scenario : null,
+        faults,
+        firstSeed,
+        lastSeed,
+        model);
+  }
+
+  Gate gate() {
+    return new Gate(
+        require == null
+            ? List.of()
+            : HttpProblem.parse("require", () -> Requirement.parse(require)),
+        monitoring().routing() != null,
+        Boolean.TRUE.equals(allowUntested),
+        Boolean.TRUE.equals(allowUndelivered));
+  }
+
+  Map<String, Double> rates() {
+    if (baseline == null || baseline.isNull()) {
+      return Map.of();
+    }
+    if (!baseline.isTextual() && !baseline.isObject()) {
+      throw HttpProblem.badRequest(
+          "baseline must be \"off\" or weekly rates such as {\"rolling-restart\": 2}");
+    }
+    if (baseline.isTextual()) {
+      return HttpProblem.parse("baseline", () -> RoutineRates.parse(baseline.asText()));
+    }
+    Map<String, Double> rates = new TreeMap<>();
+    baseline.forEachEntry(
+        (event, rate) -> rates.put(event, rate.isNumber() ? rate.asDouble() : Double.NaN));
+    return HttpProblem.parse("baseline", () -> RoutineRates.checked(rates));
+  }
+
+  Seeds seeds() {
+    long first = firstSeed == null ? 1 : firstSeed;
+    long last =
+        lastSeed == null
+            ? first + (hasScenario() ? SCENARIO_SEEDS : TuningPlan.DEFAULT_SEEDS) - 1
+            : lastSeed;
+    SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
+    return Seeds.of(first, last);
+  }
+}

@@ -1,0 +1,183 @@
+package dev.skew.serve.http.routing;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonText.Content;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpCharsets;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.http.javadsl.model.StatusCode;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+
+/** Reads and writes JSON bodies. */
+public final class Bodies {
+
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .build();
+
+  private static final ContentType PROBLEM =
+      MediaTypes.applicationWithFixedCharset("problem+json", HttpCharsets.UTF_8).toContentType();
+
+  private Bodies() {}
+
+  public static HttpResponse json(StatusCode status, Content fields) {
+    return HttpResponse.create()
+        .withStatus(status)
+        .withEntity(ContentTypes.APPLICATION_JSON, bytes(fields));
+  }
+
+  public static HttpResponse json(Content fields) {
+    return json(StatusCodes.OK, fields);
+  }
+
+  public static HttpResponse problem(HttpProblem problem) {
+    byte[] body =
+        bytes(
+            json -> {
+              json.writeStringField("title", problem.status().reason());
+              json.writeNumberField("status", problem.status().intValue());
+              json.writeStringField("detail", problem.getMessage());
+              for (var field : problem.extensions().entrySet()) {
+                json.writeObjectField(field.getKey(), field.getValue());
+              }
+            });
+    return HttpResponse.create().withStatus(problem.status()).withEntity(PROBLEM, body);
+  }
+
+  private static byte[] bytes(Content fields) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    JsonText.object(out, fields);
+    return out.toByteArray();
+  }
+
+  /** Writes a text field if it has a value. */
+  public static void optional(JsonGenerator json, String field, Optional<String> value)
+      throws IOException {
+    if (value.isPresent()) {
+      json.writeStringField(field, value.get());
+    }
+  }
+
+  /** Serializes a value as JSON. */
+  public static String text(Object value) {
+    try {
+      return JSON.writeValueAsString(value);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Writes an array of objects. */
+  public static void writeArray(OutputStream out, List<Content> objects) {
+    try (JsonGenerator json = JSON.createGenerator(out)) {
+      json.writeStartArray();
+      for (Content each : objects) {
+        JsonText.object(json, each);
+      }
+      json.writeEndArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Reads an object.
+   *
+   * @throws HttpProblem with the position of the error and the expected value
+   */
+  public static <T> T read(byte[] body, Class<T> type) {
+    try {
+      T read = JSON.readValue(body, type);
+      if (read == null) {
+        throw HttpProblem.badRequest("the body must be a JSON object, got null");
+      }
+      return read;
+    } catch (UnrecognizedPropertyException e) {
+      throw malformed(
+          e,
+          "unknown field '%s'; expected one of %s"
+              .formatted(e.getPropertyName(), names(e.getKnownPropertyIds())));
+    } catch (JsonMappingException e) {
+      String field =
+          e.getPath().stream()
+              .map(
+                  each ->
+                      each.getFieldName() == null
+                          ? "[" + each.getIndex() + "]"
+                          : each.getFieldName())
+              .collect(Collectors.joining("."));
+      throw malformed(e, field.isEmpty() ? reason(e) : field + ": " + reason(e));
+    } catch (IOException e) {
+      throw e instanceof JsonProcessingException syntaxError
+          ? malformed(syntaxError, reason(syntaxError))
+          : new UncheckedIOException(e);
+    }
+  }
+
+  /** Replaces Jackson's message, which names Java classes, with one that describes the value. */
+  private static String reason(JsonProcessingException e) {
+    if (e.getCause() instanceof IllegalArgumentException invalid) {
+      return String.valueOf(invalid.getMessage());
+    }
+    if (e instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
+      return e.getOriginalMessage().startsWith("Trailing token")
+          ? "unexpected content after the JSON object"
+          : "must be " + describeType(mismatch.getTargetType());
+    }
+    return e.getOriginalMessage()
+        .replaceAll("(, from|: enable) `[^`]*`( to allow)?", "")
+        .replaceAll(" \\(start marker[^)]*\\)", "")
+        .replaceAll("\\s+", " ");
+  }
+
+  private static String describeType(Class<?> type) {
+    if (type == Long.class || type == Integer.class) {
+      return "an integer";
+    }
+    if (type == Double.class) {
+      return "a number";
+    }
+    if (type == boolean.class || type == Boolean.class) {
+      return "true or false";
+    }
+    if (type == String.class) {
+      return "a string";
+    }
+    return Collection.class.isAssignableFrom(type) ? "a list" : "an object";
+  }
+
+  private static String names(Collection<?> known) {
+    return known.stream().map(String::valueOf).sorted().collect(Collectors.joining(", "));
+  }
+
+  private static HttpProblem malformed(JsonProcessingException e, String reason) {
+    JsonLocation at = e.getLocation();
+    HttpProblem problem = HttpProblem.badRequest("invalid request body: " + reason);
+    return at == null || at.getLineNr() < 1
+        ? problem
+        : problem.with("line", at.getLineNr()).with("column", at.getColumnNr());
+  }
+}

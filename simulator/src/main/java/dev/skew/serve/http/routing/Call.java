@@ -1,0 +1,153 @@
+package dev.skew.serve.http.routing;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.exposition.TextFormat;
+import dev.skew.serve.sandbox.SandboxProtocol.Description;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.scaladsl.model.EntityStreamException;
+import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
+import org.apache.pekko.stream.Materializer;
+import org.jspecify.annotations.Nullable;
+import scala.Option;
+
+/**
+ * An authenticated request.
+ *
+ * @param variables the path variables
+ * @param description the sandbox, or null if the request is not for one
+ */
+public record Call(
+    HttpRequest request,
+    Map<String, String> variables,
+    CallerRole role,
+    @Nullable Description description,
+    long bodyLimit,
+    Materializer materializer) {
+
+  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(20);
+
+  /** About 30 years, longer than any run. */
+  private static final double MAX_SECONDS = 1e9;
+
+  public String variable(String name) {
+    return Objects.requireNonNull(variables.get(name), name);
+  }
+
+  /** The sandbox ID. */
+  public String id() {
+    return variable("id");
+  }
+
+  public Description sandbox() {
+    return Objects.requireNonNull(description, "not a sandbox request");
+  }
+
+  public boolean isTrainer() {
+    return role == CallerRole.TRAINER;
+  }
+
+  public Optional<String> header(String name) {
+    return request.getHeader(name).map(header -> header.value());
+  }
+
+  /** A parameter of the query string. */
+  public Optional<String> parameter(String name) {
+    return request.getUri().query().get(name);
+  }
+
+  /** A boolean parameter that defaults to false. */
+  public boolean flag(String name) {
+    String text = parameter(name).orElse("false");
+    if (!text.equals("true") && !text.equals("false")) {
+      throw HttpProblem.badRequest(name + " must be true or false, got " + text);
+    }
+    return text.equals("true");
+  }
+
+  /** A virtual time or duration parameter, converted from seconds to nanoseconds. */
+  public OptionalLong nanos(String name) {
+    Optional<String> text = parameter(name);
+    if (text.isEmpty()) {
+      return OptionalLong.empty();
+    }
+    try {
+      double seconds = Double.parseDouble(text.get());
+      if (seconds >= 0 && seconds < MAX_SECONDS) {
+        return OptionalLong.of(Math.round(seconds * SimTime.SECOND));
+      }
+    } catch (NumberFormatException e) {
+      // Reported below.
+    }
+    throw HttpProblem.badRequest(
+        name + " must be a number of virtual seconds such as 12.5, got " + text.get());
+  }
+
+  /** All query parameters, with their values in order. */
+  public Map<String, List<String>> parameters() {
+    return request.getUri().query().toMultiMap();
+  }
+
+  public CompletionStage<byte[]> body() {
+    return body(bodyLimit);
+  }
+
+  /** The body as text, with the higher size limit of recordings. */
+  public CompletionStage<String> recording() {
+    return body(bodyLimit * 10).thenApply(bytes -> new String(bytes, StandardCharsets.UTF_8));
+  }
+
+  private CompletionStage<byte[]> body(long limit) {
+    if (request.entity().getContentLengthOption().orElse(0) > limit) {
+      throw new EntityStreamSizeException(limit, Option.empty());
+    }
+    return request
+        .entity()
+        .withSizeLimit(limit)
+        .toStrict(BODY_TIMEOUT.toMillis(), materializer)
+        .thenApply(strict -> strict.getData().toArray())
+        .exceptionally(
+            failure -> {
+              throw unreadable(failure);
+            });
+  }
+
+  private static RuntimeException unreadable(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof EntityStreamSizeException) {
+      return new CompletionException(cause);
+    }
+    if (cause instanceof TimeoutException) {
+      return new HttpProblem(
+          StatusCodes.REQUEST_TIMEOUT,
+          "the request body was not received within " + BODY_TIMEOUT.toSeconds() + " seconds");
+    }
+    return HttpProblem.badRequest(
+        cause instanceof EntityStreamException broken
+            ? "incomplete request body: " + broken.info().summary()
+            : "the request body does not match its Content-Encoding");
+  }
+
+  /** Parses the body as JSON; an empty body counts as an empty object. */
+  public <T> CompletionStage<T> json(Class<T> type) {
+    return body()
+        .thenApply(bytes -> Bodies.read(bytes.length == 0 ? new byte[] {'{', '}'} : bytes, type));
+  }
+
+  /** The exposition format that the Accept header selects. */
+  public TextFormat expositionFormat() {
+    return header("Accept").orElse("").contains("application/openmetrics-text")
+        ? TextFormat.OPEN_METRICS
+        : TextFormat.PROMETHEUS;
+  }
+}

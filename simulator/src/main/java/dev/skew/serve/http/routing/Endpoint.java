@@ -1,0 +1,86 @@
+package dev.skew.serve.http.routing;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpMethod;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+
+/**
+ * An HTTP route and its handler.
+ *
+ * @param path has variables in braces; a variable ending in dots matches the rest of the path
+ * @param access the required authorization
+ */
+public record Endpoint(HttpMethod method, String path, Access access, Handler handler) {
+
+  public enum Access {
+    /** No token is required. */
+    PUBLIC,
+    /** Requires the server token, if one is configured. */
+    SERVER,
+    /** Requires either role of the sandbox. */
+    ON_CALL,
+    /** Requires the sandbox's trainer role. */
+    TRAINER
+  }
+
+  @FunctionalInterface
+  public interface Handler {
+    CompletionStage<HttpResponse> handle(Call call);
+  }
+
+  public static final String SANDBOX = "/api/sandboxes/{id}";
+
+  private static final String REST = "...}";
+
+  boolean deletesSandbox() {
+    return method.equals(HttpMethods.DELETE) && path.equals(SANDBOX);
+  }
+
+  /**
+   * Matches a request path.
+   *
+   * @param segments the decoded segments
+   * @return the path variables, or empty if the path does not match
+   */
+  Optional<Map<String, String>> match(List<String> segments) {
+    String[] pattern = path.substring(1).split("/", -1);
+    Map<String, String> variables = new HashMap<>();
+    for (int i = 0; i < pattern.length; i++) {
+      if (pattern[i].endsWith(REST)) {
+        String name = pattern[i].substring(1, pattern[i].length() - REST.length());
+        variables.put(
+            name,
+            String.join("/", segments.subList(Math.min(i, segments.size()), segments.size())));
+        return segments.size() > i ? Optional.of(variables) : Optional.empty();
+      }
+      if (i >= segments.size()) {
+        return Optional.empty();
+      }
+      if (pattern[i].startsWith("{")) {
+        variables.put(pattern[i].substring(1, pattern[i].length() - 1), segments.get(i));
+      } else if (!pattern[i].equals(segments.get(i))) {
+        return Optional.empty();
+      }
+    }
+    return pattern.length == segments.size() ? Optional.of(variables) : Optional.empty();
+  }
+
+  /** The decoded segments of a path. */
+  static List<String> segments(org.apache.pekko.http.javadsl.model.Uri uri) {
+    if (uri.path().contains("//")) {
+      throw new HttpProblem(StatusCodes.NOT_FOUND, "the path contains an empty segment (//)");
+    }
+    List<String> segments = new ArrayList<>();
+    uri.pathSegments().forEach(segments::add);
+    return segments.isEmpty()
+        ? List.of("")
+        : segments; // The root path splits into one empty segment.
+  }
+}

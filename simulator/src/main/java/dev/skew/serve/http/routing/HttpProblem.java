@@ -1,0 +1,71 @@
+package dev.skew.serve.http.routing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.StatusCode;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.jspecify.annotations.Nullable;
+
+/** An error response in the problem details format (RFC 9457). */
+public final class HttpProblem extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private final transient StatusCode status;
+  private final transient Map<String, Object> extensions = new TreeMap<>();
+
+  /**
+   * @param detail describes the error and how to fix it
+   */
+  public HttpProblem(StatusCode status, String detail) {
+    super(detail, null, false, false);
+    this.status = status;
+  }
+
+  public static HttpProblem badRequest(String detail) {
+    return new HttpProblem(StatusCodes.BAD_REQUEST, detail);
+  }
+
+  /** A bad request that an exception's message explains. */
+  public static HttpProblem badRequest(Exception cause) {
+    return badRequest(String.valueOf(cause.getMessage()));
+  }
+
+  /** Reads a field of a request, and responds with 400 if the reader rejects its value. */
+  public static <T> T parse(String field, Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException e) {
+      throw badRequest(field + ": " + e.getMessage());
+    }
+  }
+
+  /** A 400 response that lists the problems of a file or a field. */
+  public static HttpProblem invalid(String description, List<?> problems) {
+    return badRequest("invalid " + description)
+        .with("problems", problems.stream().map(Object::toString).toList());
+  }
+
+  public static <T> T required(@Nullable T value, String name, String description) {
+    if (value == null) {
+      throw badRequest(name + " is required: " + description);
+    }
+    return value;
+  }
+
+  /** Adds an extension member, such as the limit that was exceeded. */
+  public HttpProblem with(String field, Object value) {
+    extensions.put(field, value);
+    return this;
+  }
+
+  StatusCode status() {
+    return status;
+  }
+
+  Map<String, Object> extensions() {
+    return extensions;
+  }
+}

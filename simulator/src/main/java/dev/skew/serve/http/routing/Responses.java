@@ -1,0 +1,52 @@
+package dev.skew.serve.http.routing;
+
+import dev.skew.serve.sandbox.MonitoringNotes;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.Location;
+import org.apache.pekko.util.ByteString;
+
+/** Responses that several endpoints share. */
+public final class Responses {
+
+  private Responses() {}
+
+  public static CompletionStage<HttpResponse> completed(HttpResponse response) {
+    return CompletableFuture.completedFuture(response);
+  }
+
+  /**
+   * Starts a job and responds with its location once it can be queried.
+   *
+   * @param collection the collection path, such as {@code /api/sweeps}
+   * @param start starts the job with the given ID
+   * @param notes messages about the files of the request
+   */
+  public static CompletionStage<HttpResponse> startJob(
+      String collection, MonitoringNotes notes, Function<String, CompletionStage<?>> start) {
+    String id = UUID.randomUUID().toString().substring(0, 8);
+    return start
+        .apply(id)
+        .thenApply(
+            started ->
+                Bodies.json(
+                        StatusCodes.CREATED,
+                        json -> {
+                          json.writeStringField("id", id);
+                          notes.writeTo(json);
+                        })
+                    .addHeader(Location.create(collection + "/" + id)));
+  }
+
+  /** A text response with an arbitrary content type. */
+  public static CompletionStage<HttpResponse> text(String contentType, String text) {
+    return completed(
+        HttpResponse.create()
+            .withEntity(ContentTypes.parse(contentType), ByteString.fromString(text)));
+  }
+}

@@ -1,0 +1,177 @@
+package dev.skew.serve.http.sandbox;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.course.Course;
+import dev.skew.rehearse.course.CourseDrill;
+import dev.skew.rehearse.course.Level;
+import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.sandbox.InheritedHistory;
+import dev.skew.serve.sandbox.MonitoringFiles;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SelfPacedSettings;
+import dev.skew.serve.training.Attempt;
+import dev.skew.serve.training.Briefing;
+import dev.skew.serve.training.Progress;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.Location;
+import org.jspecify.annotations.Nullable;
+
+/** The course: its drills, the progress of trainees, and new attempts. */
+public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
+
+  public List<Endpoint> all() {
+    return List.of(
+        new Endpoint(GET, "/api/course", Access.SERVER, call -> Responses.completed(catalog())),
+        new Endpoint(POST, "/api/course/attempts", Access.SERVER, this::start),
+        new Endpoint(GET, "/api/course/trainees", Access.SERVER, this::trainees),
+        new Endpoint(GET, "/api/course/trainees/{trainee}", Access.SERVER, this::trainee));
+  }
+
+  private static HttpResponse catalog() {
+    return Bodies.json(
+        json -> JsonText.objects(json, "levels", List.of(Level.values()), CourseEndpoints::level));
+  }
+
+  private static void level(JsonGenerator json, Level level) throws IOException {
+    json.writeNumberField("level", level.number());
+    json.writeStringField("title", level.title());
+    json.writeStringField("summary", level.summary());
+    JsonText.objects(
+        json,
+        "drills",
+        Course.standard().drills(level),
+        (out, drill) -> Briefing.of(drill, false).writeTo(out));
+  }
+
+  private CompletionStage<HttpResponse> trainees(Call call) {
+    return archiver
+        .team()
+        .trainees()
+        .thenApply(
+            all ->
+                Bodies.json(
+                    json ->
+                        JsonText.objects(
+                            json,
+                            "trainees",
+                            all,
+                            (out, progress) -> progress.writeTo(out, Course.standard()))));
+  }
+
+  private CompletionStage<HttpResponse> trainee(Call call) {
+    return archiver
+        .team()
+        .progress(name(call.variable("trainee")))
+        .thenApply(progress -> Bodies.json(json -> progress.writeTo(json, Course.standard())));
+  }
+
+  private static String name(String given) {
+    if (!Attempt.isName(given)) {
+      throw HttpProblem.badRequest("trainee must be " + Attempt.NAME_RULE);
+    }
+    return given.strip();
+  }
+
+  /**
+   * A request for a drill.
+   *
+   * @param drill the trainee's next one by default
+   * @param seed fresh by default; a drill with a known seed does not count toward progress
+   * @param step the virtual time that a command costs; real time by default
+   */
+  record AttemptRequest(
+      @Nullable String trainee,
+      @Nullable String drill,
+      boolean surprise,
+      @Nullable Long seed,
+      @Nullable String step) {}
+
+  private CompletionStage<HttpResponse> start(Call call) {
+    return call.json(AttemptRequest.class)
+        .thenCompose(
+            request ->
+                archiver
+                    .team()
+                    .progress(request.trainee() == null ? "" : name(request.trainee()))
+                    .thenCompose(progress -> start(request, progress)));
+  }
+
+  private CompletionStage<HttpResponse> start(AttemptRequest request, Progress progress) {
+    CourseDrill drill = choose(request, progress);
+    SelfPacedSettings training =
+        new SelfPacedSettings(
+            drill.name(),
+            request.seed() == null ? progress.trainee() : "",
+            request.surprise(),
+            request.step() == null ? 0 : SandboxEndpoints.stepNanos(request.step()));
+    Scenario scenario =
+        factory.read(new ScenarioDirectory.ScenarioSource(drill.name(), drill.text()));
+    SandboxFactory.SandboxSpec sandbox =
+        new SandboxFactory.SandboxSpec(
+            "course/" + drill.name(),
+            drill.text(),
+            request.seed() == null ? Attempt.freshSeed() : request.seed(),
+            MonitoringFiles.NONE,
+            SandboxDefinition.Omission.NONE,
+            true,
+            DrillLog.ALL_HINTS,
+            scenario.model(),
+            SandboxFactory.builtInRules(scenario),
+            training);
+
+    return archiver
+        .evictIfFull(factory.limits().sandboxes())
+        .thenCompose(room -> factory.create(sandbox, training.initialPace(), InheritedHistory.NONE))
+        .thenApply(created -> started(created, Briefing.of(drill, request.surprise())));
+  }
+
+  private static CourseDrill choose(AttemptRequest request, Progress progress) {
+    Course course = Course.standard();
+    String name = request.drill();
+    if (name == null) {
+      return request.surprise()
+          ? course.surprise(progress.passed(), Attempt.freshSeed())
+          : progress.next(course);
+    }
+    if (request.surprise()) {
+      throw HttpProblem.badRequest("drill and surprise cannot be used together");
+    }
+    List<String> names = course.drills().stream().map(CourseDrill::name).toList();
+    return course
+        .find(name)
+        .orElseThrow(
+            () ->
+                HttpProblem.badRequest(
+                    "unknown drill '" + name + "'" + Suggestions.hint(name, names)));
+  }
+
+  /** Omits the seed and the trainer token, either of which would reveal the cause. */
+  private static HttpResponse started(SandboxFactory.Created created, Briefing briefing) {
+    return Bodies.json(
+            StatusCodes.CREATED,
+            json -> {
+              json.writeStringField("id", created.id());
+              json.writeStringField("token", created.onCallToken());
+              json.writeFieldName("drill");
+              JsonText.object(json, briefing::writeTo);
+            })
+        .addHeader(Location.create("/api/sandboxes/" + created.id()));
+  }
+}

@@ -1,0 +1,438 @@
+package dev.skew.serve.http.sandbox;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.course.Course;
+import dev.skew.rehearse.course.CourseDrill;
+import dev.skew.rehearse.course.Responder;
+import dev.skew.rehearse.drill.Claim;
+import dev.skew.rehearse.drill.ClaimReader;
+import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.drill.DrillLog.HintRequest;
+import dev.skew.rehearse.drill.DrillMonitor;
+import dev.skew.rehearse.drill.DrillScript;
+import dev.skew.rehearse.drill.DrillSyntaxException;
+import dev.skew.rehearse.drill.Hints;
+import dev.skew.rehearse.drill.Hints.Hint;
+import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.drill.ScoreJson;
+import dev.skew.rehearse.drill.ScoreReader;
+import dev.skew.rehearse.review.Review;
+import dev.skew.rehearse.review.ReviewJson;
+import dev.skew.rehearse.review.ReviewMarkdown;
+import dev.skew.rehearse.review.ReviewPage;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.ClaimOrHint;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.SelfPacedSettings;
+import dev.skew.serve.training.Attempt;
+import dev.skew.serve.training.Briefing;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints for the claims, hints, score and report of a drill. */
+public final class DrillEndpoints {
+
+  private static final String DEFAULT_RESPONDER = "on-call";
+
+  private final Sandboxes sandboxes;
+  private final FinalScores scores;
+  private final BudgetedRunner runner;
+  private final Executor blocking;
+
+  /**
+   * @param blocking runs replays
+   */
+  public DrillEndpoints(RunArchiver archiver, BudgetedRunner runner, Executor blocking) {
+    this.sandboxes = archiver.sandboxes();
+    this.scores = new FinalScores(archiver);
+    this.runner = runner;
+    this.blocking = blocking;
+  }
+
+  public List<Endpoint> all(DrillPacer pacer) {
+    String drill = "/api/sandboxes/{id}/drill";
+    return List.of(
+        new Endpoint(GET, drill, Access.ON_CALL, this::listClaimsAndHints),
+        new Endpoint(
+            GET, drill + "/classes", Access.ON_CALL, call -> Responses.completed(classes())),
+        new Endpoint(POST, drill + "/claim", Access.ON_CALL, pacer.withStepCost(this::claim)),
+        new Endpoint(POST, drill + "/hint", Access.ON_CALL, pacer.withStepCost(this::hint)),
+        new Endpoint(GET, drill + "/score", Access.ON_CALL, this::score),
+        new Endpoint(GET, drill + "/reference", Access.ON_CALL, this::reference),
+        new Endpoint(GET, drill + "/report", Access.ON_CALL, this::report));
+  }
+
+  /** Lists all registered classes, whatever the scenario, so that the list reveals no fault. */
+  private static HttpResponse classes() {
+    return Bodies.json(
+        json -> {
+          json.writeArrayFieldStart("classes");
+          for (FaultClass each : FaultTypes.classes()) {
+            json.writeStartObject();
+            json.writeStringField("name", each.label());
+            json.writeObjectField("aliases", each.aliases());
+            json.writeEndObject();
+          }
+          json.writeEndArray();
+        });
+  }
+
+  /** Lists the claims and hints so far, without revealing whether the claims are correct. */
+  private CompletionStage<HttpResponse> listClaimsAndHints(Call call) {
+    ResponderActivity activity = call.sandbox().activity();
+    return sandboxes.query(
+        call.id(),
+        run -> {
+          DrillLog log = log(RunInputs.of(run), activity, hintLevels(call));
+          List<Hint> hints = new Hints(run.drill().faults(), log).given();
+          return Bodies.json(
+              json -> {
+                writeCourse(json, call.sandbox().plan(), log, run);
+                json.writeArrayFieldStart("claims");
+                for (Claim each : log.claims()) {
+                  json.writeStartObject();
+                  json.writeNumberField("at", JsonNumbers.seconds(each.atNanos()));
+                  json.writeStringField("who", each.who());
+                  json.writeStringField("claim", each.line().replaceFirst("^claim ", ""));
+                  json.writeEndObject();
+                }
+                json.writeEndArray();
+                json.writeArrayFieldStart("hints");
+                for (Hint each : hints) {
+                  json.writeStartObject();
+                  json.writeNumberField("at", JsonNumbers.seconds(each.request().atNanos()));
+                  json.writeStringField("who", each.request().who());
+                  json.writeNumberField("level", each.level());
+                  json.writeStringField("hint", each.text());
+                  json.writeEndObject();
+                }
+                json.writeEndArray();
+              });
+        });
+  }
+
+  /**
+   * Describes a course drill, or another self-paced drill that has a title. What identifies the
+   * cause is added only after the end.
+   */
+  private static void writeCourse(
+      JsonGenerator json, SandboxDefinition plan, DrillLog log, SandboxRun run) throws IOException {
+    SelfPacedSettings training = plan.training();
+    if (training == null) {
+      return;
+    }
+    boolean isOver = run.isOver();
+    Scenario scenario = run.request().scenario();
+    CourseDrill drill = Course.of(scenario.model()).find(training.drill()).orElse(null);
+    Optional<Briefing> briefing =
+        drill == null
+            ? scenario
+                .drill()
+                .filter(part -> !part.title().isEmpty())
+                .map(part -> new Briefing(part.title(), part.briefing(), null))
+            : Optional.of(Briefing.of(drill, training.isSurprise() && !isOver));
+    if (briefing.isEmpty()) {
+      return;
+    }
+    json.writeObjectFieldStart("course");
+    briefing.get().writeTo(json);
+    json.writeStringField("trainee", training.trainee());
+    if (isOver) {
+      json.writeNumberField("seed", plan.seed());
+      JsonText.strings(
+          json,
+          "debrief",
+          drill == null ? scenario.debrief(plan.seed()) : drill.debrief(plan.seed()));
+      JsonText.objects(json, "path", log.typed(), DrillEndpoints::writeCommand);
+    }
+    json.writeEndObject();
+  }
+
+  private static void writeCommand(JsonGenerator json, DrillScript.ShellLine typed)
+      throws IOException {
+    json.writeNumberField("at", JsonNumbers.seconds(typed.atNanos()));
+    json.writeStringField("who", typed.who());
+    json.writeStringField("line", typed.line());
+  }
+
+  /**
+   * A responder's diagnosis.
+   *
+   * @param claim the fault and its location, such as {@code partition etcd-3,etcd-4}, or {@code
+   *     nothing}
+   */
+  record ClaimBody(@Nullable String who, @Nullable String claim) {}
+
+  private CompletionStage<HttpResponse> claim(Call call) {
+    return call.json(ClaimBody.class)
+        .thenCompose(
+            request -> {
+              String words =
+                  HttpProblem.required(
+                      request.claim(),
+                      "claim",
+                      "a fault type and location, such as partition etcd-3,etcd-4");
+              return claim(call, responderName(call, request.who()), words)
+                  .thenCompose(claim -> addToPath(call, claim.who(), claim.line(), claim));
+            })
+        .thenApply(
+            claim ->
+                Bodies.json(
+                    json -> {
+                      json.writeStringField("who", claim.who());
+                      json.writeNumberField("at", JsonNumbers.seconds(claim.atNanos()));
+                      json.writeStringField("claim", claim.line());
+                    }));
+  }
+
+  CompletionStage<Claim> claim(Call call, String who, String words) {
+    return sandboxes
+        .query(
+            call.id(),
+            run -> {
+              Claim claim = claim(DrillState.of(run), who, words);
+              run.drill().onClaim(claim);
+              return claim;
+            })
+        .thenCompose(claim -> storeClaim(call, claim));
+  }
+
+  /** The debrief lists a claim or a hint from the API as if it had been typed. */
+  private <T> CompletionStage<T> addToPath(Call call, String who, String line, T result) {
+    return new DrillTools(sandboxes, this, call, who).record(line).thenApply(stored -> result);
+  }
+
+  private record DrillState(Scenario scenario, long nanos, boolean isOver) {
+
+    static DrillState of(SandboxRun run) {
+      return new DrillState(run.request().scenario(), run.nowNanos(), run.isOver());
+    }
+
+    void requireRunning() {
+      if (isOver) {
+        throw new HttpProblem(StatusCodes.CONFLICT, "the drill has ended and its score is final");
+      }
+    }
+
+    void requireEnded() {
+      if (!isOver) {
+        throw new HttpProblem(
+            StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
+      }
+    }
+  }
+
+  private static Claim claim(DrillState state, String who, String words) {
+    state.requireRunning();
+    try {
+      return new ClaimReader(state.scenario()).read(who, state.nanos(), words);
+    } catch (DrillSyntaxException e) {
+      throw HttpProblem.badRequest(String.join("; ", e.problems()));
+    }
+  }
+
+  private CompletionStage<Claim> storeClaim(Call call, Claim claim) {
+    String words = claim.line().replaceFirst("^claim ", "");
+    return store(call, new ClaimOrHint(claim.who(), claim.atNanos(), words))
+        .thenApply(
+            stored -> {
+              long atNanos = stored.sayings().get(stored.sayings().size() - 1).atNanos();
+              return new Claim(claim.who(), atNanos, claim.faultClass(), claim.nodes());
+            });
+  }
+
+  private CompletionStage<ResponderActivity> store(Call call, ClaimOrHint entry) {
+    return sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.AddClaimOrHint(entry, replyTo));
+  }
+
+  /** The given name, or else that of the trainee. */
+  static String responderName(Call call, @Nullable String who) {
+    if (who == null || who.isBlank()) {
+      SelfPacedSettings training = call.sandbox().plan().training();
+      return training == null || training.trainee().isEmpty()
+          ? DEFAULT_RESPONDER
+          : training.trainee();
+    }
+    if (!Attempt.isName(who)) {
+      throw HttpProblem.badRequest("who must be " + Attempt.NAME_RULE);
+    }
+    return who;
+  }
+
+  record HintBody(@Nullable String who) {}
+
+  private CompletionStage<HttpResponse> hint(Call call) {
+    return call.json(HintBody.class)
+        .thenCompose(request -> hint(call, responderName(call, request.who())))
+        .thenCompose(hint -> addToPath(call, hint.request().who(), "hint", hint))
+        .thenApply(
+            hint ->
+                Bodies.json(
+                    json -> {
+                      json.writeNumberField("level", hint.level());
+                      json.writeStringField("hint", hint.text());
+                    }));
+  }
+
+  CompletionStage<Hint> hint(Call call, String who) {
+    return sandboxes
+        .query(call.id(), DrillState::of)
+        .thenCompose(
+            state -> {
+              state.requireRunning();
+              return store(call, new ClaimOrHint(who, state.nanos(), ""));
+            })
+        .thenCompose(
+            activity ->
+                sandboxes.query(
+                    call.id(),
+                    run -> {
+                      DrillLog log = log(RunInputs.of(run), activity, hintLevels(call));
+                      List<Hint> given = new Hints(run.drill().faults(), log).given();
+                      return given.get(given.size() - 1);
+                    }));
+  }
+
+  /**
+   * Builds the responders' log for scoring.
+   *
+   * @param hintLevels the number of hint levels that the trainer allows
+   */
+  static DrillLog log(RunInputs inputs, ResponderActivity activity, int hintLevels) {
+    List<HintRequest> hints =
+        activity.sayings().stream()
+            .filter(each -> each.claim().isEmpty())
+            .map(each -> new HintRequest(each.who(), each.atNanos()))
+            .toList();
+    List<DrillScript.ShellLine> typed =
+        activity.lines().stream()
+            .map(each -> new DrillScript.ShellLine(each.atNanos(), each.who(), each.text()))
+            .sorted(Comparator.comparingLong(DrillScript.ShellLine::atNanos))
+            .toList();
+    return new DrillLog(
+        activity.claims(inputs.request().scenario()),
+        hints,
+        inputs.injections(),
+        hintLevels,
+        typed);
+  }
+
+  private CompletionStage<HttpResponse> score(Call call) {
+    return scores
+        .of(call.id())
+        .thenCompose(
+            stored ->
+                stored.isPresent()
+                    ? Responses.text("application/json", stored.get())
+                    : scoreSoFar(call));
+  }
+
+  private CompletionStage<HttpResponse> scoreSoFar(Call call) {
+    return runInputs(call)
+        .thenApplyAsync(inputs -> score(inputs.request(), log(inputs, call)), blocking);
+  }
+
+  /**
+   * The inputs for scoring. They reveal the faults, so only the trainer gets them before the end.
+   */
+  private CompletionStage<RunInputs> runInputs(Call call) {
+    return sandboxes
+        .query(call.id(), DrillState::of)
+        .thenCompose(
+            state -> {
+              if (!call.isTrainer()) {
+                state.requireEnded();
+              }
+              return sandboxes.query(call.id(), RunInputs::of);
+            });
+  }
+
+  private static int hintLevels(Call call) {
+    return call.sandbox().plan().hintLevels();
+  }
+
+  private static DrillLog log(RunInputs inputs, Call call) {
+    return log(inputs, call.sandbox().activity(), hintLevels(call));
+  }
+
+  private HttpResponse score(RunRequest request, DrillLog log) {
+    DrillMonitor watch = new DrillMonitor(request, log);
+    Score score = Score.of(watch, runner.run(request, watch), log);
+    return Bodies.json(json -> ScoreJson.write(json, score));
+  }
+
+  private CompletionStage<HttpResponse> reference(Call call) {
+    return runInputs(call)
+        .thenApplyAsync(inputs -> Responder.reference(inputs.request()), blocking)
+        .thenApply(
+            path ->
+                Bodies.json(
+                    json -> JsonText.objects(json, "path", path, DrillEndpoints::writeCommand)));
+  }
+
+  /** Builds the debrief, which takes one run per action to measure the effect of omitting it. */
+  private CompletionStage<HttpResponse> report(Call call) {
+    String accepted = call.header("Accept").orElse("");
+    String stored = call.sandbox().score();
+    return runInputs(call)
+        .thenApplyAsync(
+            inputs ->
+                Review.of(runner, inputs.request(), log(inputs, call), inputs.alerting(), true)
+                    .withReference(Responder.reference(inputs.request())),
+            blocking)
+        .thenCompose(
+            review ->
+                render(
+                    stored == null ? review : review.withScore(ScoreReader.read(stored)),
+                    accepted));
+  }
+
+  private static CompletionStage<HttpResponse> render(Review review, String accepted) {
+    if (accepted.contains("application/json")) {
+      return CompletableFuture.completedFuture(Bodies.json(json -> ReviewJson.write(json, review)));
+    }
+    return accepted.contains("text/markdown")
+        ? Responses.text("text/markdown; charset=UTF-8", ReviewMarkdown.of(review))
+        : Responses.text("text/html; charset=UTF-8", ReviewPage.of(review));
+  }
+
+  /**
+   * The inputs that reproduce a sandbox's run.
+   *
+   * @param injections the zero-based indexes of the trainer's commands
+   */
+  record RunInputs(RunRequest request, List<Integer> injections, AlertingConfig alerting) {
+
+    static RunInputs of(SandboxRun run) {
+      return new RunInputs(run.request(), run.injections(), run.setup().alerting());
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.sandbox.Pace;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.SelfPacedSettings;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.pattern.Patterns;
+
+/** Advances the clock of a self-paced drill on behalf of the on-call role. */
+public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
+
+  private static final Duration SKIP_POLL = Duration.ofMillis(10);
+  private static final Duration CLOCK_POLL = Duration.ofMillis(50);
+
+  /** The maximum number of consecutive polls that find the clock unchanged. */
+  private static final int MAX_STALLS = 1000;
+
+  static boolean isStepped(Call call) {
+    SelfPacedSettings training = call.sandbox().plan().training();
+    return training != null && training.isStepped();
+  }
+
+  /** In a stepped drill, advances the clock by one step before a request is handled. */
+  Endpoint.Handler withStepCost(Endpoint.Handler handler) {
+    return call -> {
+      SelfPacedSettings training = call.sandbox().plan().training();
+      if (training == null || !training.isStepped() || call.isTrainer()) {
+        return handler.handle(call);
+      }
+      return sandboxes
+          .query(call.id(), run -> run.nowNanos() + training.stepNanos())
+          .thenCompose(
+              target -> skipTo(call, target).thenCompose(pace -> awaitTime(call, target, 0)))
+          .thenCompose(reached -> handler.handle(call));
+    };
+  }
+
+  /**
+   * Starts to fast-forward. At the target, a stepped drill pauses and any other continues in real
+   * time.
+   */
+  CompletionStage<Pace> skipTo(Call call, long targetNanos) {
+    requireNoLimit(call);
+    boolean isStepped = isStepped(call);
+    return sandboxes.ask(
+        call.id(),
+        replyTo ->
+            new SandboxProtocol.SetPace(
+                pace ->
+                    isStepped
+                        ? pace.fastForwardTo(Math.max(targetNanos, pace.fastForwardTargetNanos()))
+                        : pace.skippingTo(targetNanos),
+                replyTo));
+  }
+
+  private CompletionStage<Long> awaitTime(Call call, long targetNanos, int stalls) {
+    if (stalls > MAX_STALLS) {
+      throw new HttpProblem(
+          StatusCodes.CONFLICT, "the trainer has paused the sandbox; retry later");
+    }
+    return sandboxes
+        .query(call.id(), run -> run.isOver() ? Long.MAX_VALUE : run.nowNanos())
+        .thenCompose(
+            now ->
+                now >= targetNanos
+                    ? CompletableFuture.completedFuture(now)
+                    : whileAdvancing(
+                        call,
+                        now,
+                        true,
+                        moved -> awaitTime(call, targetNanos, moved ? 0 : stalls + 1)));
+  }
+
+  /** Waits briefly, then calls {@code next} with whether the clock has advanced. */
+  <T> CompletionStage<T> whileAdvancing(
+      Call call, long sinceNanos, boolean isSkipping, Function<Boolean, CompletionStage<T>> next) {
+    if (isSkipping) {
+      requireNoLimit(call);
+    }
+    return Patterns.after(
+            isSkipping ? SKIP_POLL : CLOCK_POLL,
+            system,
+            () -> sandboxes.query(call.id(), SandboxRun::nowNanos))
+        .thenCompose(now -> next.apply(now > sinceNanos));
+  }
+
+  private static void requireNoLimit(Call call) {
+    call.sandbox()
+        .status()
+        .limit()
+        .ifPresent(
+            limit -> {
+              throw new HttpProblem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit);
+            });
+  }
+}

@@ -1,0 +1,142 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.rehearse.course.Course;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.SelfPacedSettings;
+import dev.skew.serve.sandbox.ShellWait;
+import dev.skew.serve.training.Briefing;
+import dev.skew.serve.training.DrillTool;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The shell commands that concern the drill instead of the cluster.
+ *
+ * @param who the name under which claims, hints and command lines are stored
+ */
+record DrillTools(Sandboxes sandboxes, DrillEndpoints drill, Call call, String who) {
+
+  void addTo(Shell shell) {
+    SelfPacedSettings training = call.sandbox().plan().training();
+    for (DrillTool each : DrillTool.values()) {
+      if (training != null || !each.isSelfPacedOnly()) {
+        shell.delegate(each.label(), each.description(), each.usage());
+      }
+    }
+    if (training != null && training.isStepped() && !call.isTrainer()) {
+      shell.beforeTool(
+          tool ->
+              DrillTool.named(tool.tool()).filter(DrillTool::isSelfPacedOnly).isPresent()
+                  ? Duration.ZERO
+                  : Duration.ofNanos(training.stepNanos()));
+    }
+  }
+
+  /** Stores a responder's line for the debrief, and returns the updated responder activity. */
+  CompletionStage<ResponderActivity> record(String line) {
+    return sandboxes
+        .ask(call.id(), SandboxProtocol.Describe::new)
+        .thenCompose(
+            sandbox ->
+                sandbox.plan().isDrill()
+                        && !call.isTrainer()
+                        && !line.isBlank()
+                        && sandbox.activity().hasRoomForLines()
+                    ? sandboxes
+                        .query(call.id(), run -> lineIfRunning(run, line))
+                        .thenCompose(typed -> store(typed, sandbox.activity()))
+                    : CompletableFuture.completedFuture(sandbox.activity()));
+  }
+
+  private Optional<ResponderActivity.Line> lineIfRunning(SandboxRun run, String line) {
+    return run.isOver()
+        ? Optional.empty()
+        : Optional.of(ResponderActivity.Line.of(run.nowNanos(), who, line));
+  }
+
+  /** Diagnosis remains possible while the journal is unavailable. */
+  private CompletionStage<ResponderActivity> store(
+      Optional<ResponderActivity.Line> line, ResponderActivity before) {
+    return line.isEmpty()
+        ? CompletableFuture.completedFuture(before)
+        : sandboxes
+            .<ResponderActivity>ask(
+                call.id(), replyTo -> new SandboxProtocol.RecordLine(line.get(), replyTo))
+            .exceptionally(failure -> before);
+  }
+
+  static boolean skipsAhead(Turn.Request request) {
+    return request.call().words().isEmpty()
+        && DrillTool.named(request.call().tool()).filter(DrillTool::skipsAhead).isPresent();
+  }
+
+  /**
+   * Starts {@code wait} or {@code finish}.
+   *
+   * @param knownNotices how many notices the responder has seen
+   */
+  static ShellWait skip(
+      Turn.Request request, SandboxRun run, ResponderActivity activity, int knownNotices) {
+    if (request.call().tool().equals(DrillTool.FINISH.label())) {
+      return new ShellWait(
+              run.endNanos(), w -> false, w -> request.then().apply(ShellAnswer.NOTHING))
+          .skipping(now -> Long.MAX_VALUE);
+    }
+    return new ShellWait(
+            run.nowNanos() + DrillTool.MAX_WAIT.toNanos(),
+            w -> w.notices(activity).size() > knownNotices,
+            w ->
+                request
+                    .then()
+                    .apply(
+                        DrillTool.waited(w.isOver() || w.notices(activity).size() > knownNotices)))
+        .skipping(now -> now + DrillTool.WAIT_STEP.toNanos());
+  }
+
+  CompletionStage<ShellAnswer> execute(Turn.Request request) {
+    String tool = request.call().tool();
+    DrillTool command = DrillTool.named(tool).orElse(null);
+    CompletionStage<ShellAnswer> result;
+    if (command != null && request.call().words().equals(List.of("--help"))) {
+      result = completed(ShellAnswer.of(command.usage()));
+    } else if (command == DrillTool.CLAIM) {
+      result =
+          drill
+              .claim(call, who, String.join(" ", request.call().words()))
+              .thenApply(claim -> ShellAnswer.of("recorded: " + claim.line()));
+    } else if (command == null) {
+      result = completed(ShellAnswer.failure(1, tool + ": not available in this session"));
+    } else if (!request.call().words().isEmpty()) {
+      result = completed(command.unexpectedArguments());
+    } else if (command == DrillTool.HINT) {
+      result = drill.hint(call, who).thenApply(hint -> ShellAnswer.of(hint.text()));
+    } else {
+      result = completed(briefing());
+    }
+    return result.exceptionally(failure -> ShellAnswer.failure(1, ShellSession.reason(failure)));
+  }
+
+  private ShellAnswer briefing() {
+    Optional<SelfPacedSettings> training = Optional.ofNullable(call.sandbox().plan().training());
+    Model model = Model.of(call.sandbox().plan().model());
+    return training
+        .flatMap(each -> Course.of(model).find(each.drill()))
+        .map(each -> ShellAnswer.of(Briefing.of(each, training.get().isSurprise()).plainText()))
+        .orElseGet(() -> ShellAnswer.failure(1, "briefing: only course drills have a briefing"));
+  }
+
+  private static CompletionStage<ShellAnswer> completed(ShellAnswer answer) {
+    return CompletableFuture.completedFuture(answer);
+  }
+}

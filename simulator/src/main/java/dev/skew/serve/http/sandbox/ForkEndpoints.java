@@ -1,0 +1,253 @@
+package dev.skew.serve.http.sandbox;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.rehearse.drill.Drills;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.rehearse.whatif.Fork;
+import dev.skew.rehearse.whatif.ForkException;
+import dev.skew.rehearse.whatif.ForkRunner;
+import dev.skew.rehearse.whatif.RunComparison;
+import dev.skew.rehearse.whatif.ScheduledAction;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.result.RunJson;
+import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.InheritedHistory;
+import dev.skew.serve.sandbox.Pace;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that fork a sandbox and compare the branch with the baseline. */
+public final class ForkEndpoints {
+
+  private final Sandboxes sandboxes;
+  private final SandboxFactory factory;
+  private final BudgetedRunner runner;
+  private final Executor blocking;
+
+  /** The progress of the latest comparison on this server, by sandbox. */
+  private final Map<String, ComparisonProgress> comparisons = new ConcurrentHashMap<>();
+
+  /** The combined progress of the baseline and the branch. */
+  private static final class ComparisonProgress {
+
+    private final long endNanos;
+    private final AtomicLong simulatedNanos = new AtomicLong();
+
+    ComparisonProgress(long endNanos) {
+      this.endNanos = endNanos;
+    }
+
+    /** Creates a listener for one of the two runs. */
+    Consumer<Checkpoint> listener() {
+      AtomicLong before = new AtomicLong();
+      return checkpoint ->
+          simulatedNanos.addAndGet(checkpoint.atNanos() - before.getAndSet(checkpoint.atNanos()));
+    }
+
+    double fraction() {
+      return Math.min(1, simulatedNanos.get() / (2.0 * endNanos));
+    }
+  }
+
+  public ForkEndpoints(
+      Sandboxes sandboxes, SandboxFactory factory, BudgetedRunner runner, Executor blocking) {
+    this.sandboxes = sandboxes;
+    this.factory = factory;
+    this.runner = runner;
+    this.blocking = blocking;
+  }
+
+  public List<Endpoint> all() {
+    return List.of(
+        new Endpoint(GET, "/api/sandboxes/{id}/forks", Access.TRAINER, this::listActions),
+        new Endpoint(POST, "/api/sandboxes/{id}/forks", Access.TRAINER, this::fork));
+  }
+
+  /**
+   * A request to fork a sandbox.
+   *
+   * @param at the virtual time, such as 5m; now by default
+   * @param with commands to add, each at its own time or at the fork
+   * @param without actions to omit, by name or by a substring of the command
+   * @param speed the speed of the new sandbox, which is paused by default
+   * @param compare whether to run baseline and branch to the end and compare them
+   */
+  record ForkRequest(
+      @Nullable String at,
+      @Nullable List<Addition> with,
+      @Nullable List<String> without,
+      @Nullable Double speed,
+      @Nullable Boolean compare) {}
+
+  /** A command to add to the branch. */
+  record Addition(@Nullable String at, @Nullable String command) {}
+
+  /** Lists the past and scheduled actions that a branch can omit. */
+  private CompletionStage<HttpResponse> listActions(Call call) {
+    return sandboxes
+        .query(call.id(), SandboxRun::request)
+        .thenApply(
+            request ->
+                Bodies.json(
+                    json -> {
+                      json.writeArrayFieldStart("acts");
+                      for (ScheduledAction action :
+                          ScheduledAction.from(0, untilEnd(request, call.sandbox().plan()))) {
+                        json.writeStartObject();
+                        json.writeStringField("name", action.name());
+                        json.writeNumberField("at", JsonNumbers.seconds(action.atNanos()));
+                        json.writeStringField("command", action.line());
+                        json.writeEndObject();
+                      }
+                      json.writeEndArray();
+                      ComparisonProgress progress = comparisons.get(call.id());
+                      if (progress == null) {
+                        json.writeNullField("compared");
+                      } else {
+                        json.writeNumberField("compared", progress.fraction());
+                      }
+                    }));
+  }
+
+  /** The inputs and current time of the sandbox being forked. */
+  private record Baseline(RunRequest request, long nowNanos, AlertingConfig alerting) {}
+
+  private CompletionStage<HttpResponse> fork(Call call) {
+    return call.json(ForkRequest.class)
+        .thenCompose(
+            request ->
+                sandboxes
+                    .query(
+                        call.id(),
+                        run -> new Baseline(run.request(), run.nowNanos(), run.setup().alerting()))
+                    .thenApplyAsync(base -> createBranch(call, request, base), blocking))
+        .thenCompose(response -> response);
+  }
+
+  private CompletionStage<HttpResponse> createBranch(
+      Call call, ForkRequest request, Baseline base) {
+    long at = request.at() == null ? base.nowNanos() : SandboxEndpoints.nanos(request.at());
+    List<TimedCommand> with =
+        Objects.requireNonNullElse(request.with(), List.<Addition>of()).stream()
+            .map(each -> command(each, at))
+            .toList();
+    List<String> without = Objects.requireNonNullElse(request.without(), List.of());
+    SandboxDefinition plan = call.sandbox().plan();
+    Pace pace = SandboxEndpoints.pace(request.speed() == null ? 0 : request.speed());
+    long sharedNanos = Math.min(at, base.nowNanos());
+    List<Checkpoint> shared =
+        call.sandbox().checkpoints().stream().filter(each -> each.atNanos() < sharedNanos).toList();
+    if (with.isEmpty() && without.isEmpty()) {
+      List<TimedCommand> past =
+          base.request().commands().stream().filter(each -> each.atNanos() <= at).toList();
+      return factory.createAndRespond(
+          specOf(plan, plan.omission()), pace, new InheritedHistory(past, at, shared));
+    }
+    try {
+      Fork fork = Fork.of(untilEnd(base.request(), plan), at, with, without);
+      SandboxFactory.SandboxSpec spec = specOf(plan, omission(plan.omission(), fork));
+      InheritedHistory past = new InheritedHistory(fork.request().commands(), at, shared);
+      if (Boolean.FALSE.equals(request.compare())) {
+        return factory.createAndRespond(spec, pace, past);
+      }
+      RunComparison comparison = compare(call.id(), fork, base.alerting());
+      return factory.createAndRespond(spec, pace, past, json -> comparison(json, comparison));
+    } catch (ForkException e) {
+      throw HttpProblem.invalid("fork", e.problems());
+    }
+  }
+
+  private RunComparison compare(String sandbox, Fork fork, AlertingConfig alerting)
+      throws ForkException {
+    ComparisonProgress progress = new ComparisonProgress(fork.base().endNanos());
+    comparisons.put(sandbox, progress);
+    try {
+      return new ForkRunner(runner, alerting.rules(), blocking, alerting.routing())
+          .compare(fork, progress::listener);
+    } finally {
+      comparisons.remove(sandbox, progress);
+    }
+  }
+
+  private static SandboxFactory.SandboxSpec specOf(
+      SandboxDefinition plan, SandboxDefinition.Omission omission) {
+    return new SandboxFactory.SandboxSpec(
+        plan.scenarioFile(),
+        plan.scenarioText(),
+        plan.seed(),
+        plan.monitoring(),
+        omission,
+        plan.isDrill(),
+        plan.hintLevels(),
+        Model.of(plan.model()),
+        plan.builtInRules(),
+        null);
+  }
+
+  /** Extends a request from the sandbox's current time to the end of the run. */
+  private static RunRequest untilEnd(RunRequest request, SandboxDefinition plan) {
+    RunRequest full =
+        new RunRequest(
+            request.scenario(), request.seed(), request.commands(), OptionalLong.empty());
+    return plan.isDrill() ? Drills.request(full) : full;
+  }
+
+  private static TimedCommand command(Addition addition, long atNanos) {
+    if (addition.command() == null) {
+      throw HttpProblem.badRequest("with: each entry requires a command");
+    }
+    return new TimedCommand(
+        addition.at() == null ? atNanos : SandboxEndpoints.nanos(addition.at()),
+        addition.command());
+  }
+
+  /** Omitted commands are simply not issued, but timeline faults must be listed by name. */
+  private static SandboxDefinition.Omission omission(SandboxDefinition.Omission before, Fork fork) {
+    List<String> names =
+        fork.without().stream()
+            .filter(action -> !action.isOperatorCommand())
+            .map(ScheduledAction::name)
+            .toList();
+    if (names.isEmpty()) {
+      return before;
+    }
+    if (!before.names().isEmpty()) {
+      throw new HttpProblem(
+          StatusCodes.CONFLICT,
+          "this sandbox is a branch that already omits faults; fork the original sandbox");
+    }
+    return new SandboxDefinition.Omission(fork.atNanos(), names);
+  }
+
+  private static void comparison(JsonGenerator json, RunComparison comparison) throws IOException {
+    json.writeObjectFieldStart("comparison");
+    RunJson.comparison(json, comparison);
+    json.writeEndObject();
+  }
+}

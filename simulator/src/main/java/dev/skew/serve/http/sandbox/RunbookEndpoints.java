@@ -1,0 +1,82 @@
+package dev.skew.serve.http.sandbox;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.runbook.Checklist;
+import dev.skew.rehearse.runbook.ChecklistJson;
+import dev.skew.rehearse.runbook.Runbook;
+import dev.skew.rehearse.runbook.Tick;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+
+/** Endpoints for runbooks and their checklist progress. */
+public record RunbookEndpoints(Sandboxes sandboxes) {
+
+  public List<Endpoint> all() {
+    String runbooks = "/api/sandboxes/{id}/runbooks";
+    return List.of(
+        new Endpoint(GET, runbooks, Access.ON_CALL, this::runbooks),
+        new Endpoint(GET, runbooks + "/{name}", Access.ON_CALL, this::runbook),
+        new Endpoint(POST, runbooks + "/{name}/steps/{step}", Access.ON_CALL, this::tick));
+  }
+
+  private CompletionStage<HttpResponse> runbooks(Call call) {
+    return sandboxes.query(
+        call.id(), run -> Bodies.json(json -> ChecklistJson.write(json, run.checklists())));
+  }
+
+  private CompletionStage<HttpResponse> runbook(Call call) {
+    String name = call.variable("name");
+    return sandboxes
+        .query(call.id(), run -> checklist(run, name))
+        .thenApply(checklist -> Bodies.json(json -> ChecklistJson.write(json, checklist)));
+  }
+
+  private static Checklist checklist(SandboxRun run, String name) {
+    return run.checklists()
+        .of(name)
+        .orElseThrow(
+            () -> {
+              List<String> known = run.checklists().runbooks().stream().map(Runbook::name).toList();
+              return new HttpProblem(
+                  StatusCodes.NOT_FOUND,
+                  "unknown runbook '" + name + "'" + Suggestions.hint(name, known));
+            });
+  }
+
+  private CompletionStage<HttpResponse> tick(Call call) {
+    String name = call.variable("name");
+    String step = call.variable("step");
+    return sandboxes
+        .query(call.id(), run -> tick(run, name, step))
+        .thenCompose(
+            tick ->
+                sandboxes.<ResponderActivity>ask(
+                    call.id(), replyTo -> new SandboxProtocol.TickStep(tick, replyTo)))
+        .thenCompose(stored -> runbook(call));
+  }
+
+  private static Tick tick(SandboxRun run, String name, String step) {
+    int steps = checklist(run, name).items().size();
+    int number = step.matches("[0-9]{1,4}") ? Integer.parseInt(step) : -1;
+    if (number < 0 || number > steps) {
+      throw new HttpProblem(
+          StatusCodes.NOT_FOUND,
+          "%s: step must be 1 to %d, or 0 to reset progress, got %s".formatted(name, steps, step));
+    }
+    return new Tick(name, number, run.nowNanos());
+  }
+}

@@ -1,0 +1,450 @@
+package dev.skew.serve.http.sandbox;
+
+import static dev.skew.serve.http.routing.Endpoint.SANDBOX;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.Seed;
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceJson;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.tune.trial.Experiment;
+import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.rehearse.whatif.ScheduledAction;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.scenario.MonitoringRequest;
+import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.sandbox.CommandResult;
+import dev.skew.serve.sandbox.Directory;
+import dev.skew.serve.sandbox.InheritedHistory;
+import dev.skew.serve.sandbox.MissedScrape;
+import dev.skew.serve.sandbox.MonitoringSetup;
+import dev.skew.serve.sandbox.Pace;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.SandboxStatus;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.SelfPacedSettings;
+import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.fault.nemesis.PlannedEntry;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that create and delete sandboxes, control their clocks and run commands. */
+public final class SandboxEndpoints {
+
+  /** How long a deletion waits for the run to be added to the team's record. */
+  private static final int RECORD_TIMEOUT_SECONDS = 10;
+
+  private final Sandboxes sandboxes;
+  private final ScenarioDirectory scenarios;
+  private final SandboxFactory factory;
+  private final CommandRateLimiter rate;
+  private final RunArchiver archiver;
+
+  public SandboxEndpoints(
+      RunArchiver archiver,
+      ScenarioDirectory scenarios,
+      SandboxFactory factory,
+      CommandRateLimiter rate) {
+    this.archiver = archiver;
+    this.sandboxes = archiver.sandboxes();
+    this.scenarios = scenarios;
+    this.factory = factory;
+    this.rate = rate;
+  }
+
+  public List<Endpoint> all(DrillPacer pacer) {
+    return List.of(
+        new Endpoint(POST, "/api/sandboxes", Access.SERVER, this::create),
+        new Endpoint(GET, "/api/sandboxes", Access.SERVER, this::list),
+        new Endpoint(GET, SANDBOX, Access.ON_CALL, this::show),
+        new Endpoint(DELETE, SANDBOX, Access.TRAINER, this::delete),
+        new Endpoint(POST, "/api/sandboxes/{id}/clock", Access.TRAINER, this::clock),
+        new Endpoint(
+            POST,
+            "/api/sandboxes/{id}/commands",
+            Access.ON_CALL,
+            pacer.withStepCost(this::command)));
+  }
+
+  /**
+   * A request to create a sandbox.
+   *
+   * @param scenario a name, the text of a scenario file, or the same as an object
+   * @param speed virtual seconds per second; 0 starts paused
+   * @param rules see {@link dev.skew.serve.http.scenario.RuleField}; the built-in rules by default
+   * @param fault the only fault class to inject, or {@code none}; all by default
+   * @param hints the number of hint levels in a drill, from 0 to 3; all by default
+   * @param step makes it a stepped drill, in which a command costs this much virtual time
+   * @param selfPaced makes it a drill in real time in which the on-call role may skip ahead
+   */
+  record CreateRequest(
+      @Nullable JsonNode scenario,
+      @Nullable Long seed,
+      @Nullable Double speed,
+      @Nullable JsonNode rules,
+      @Nullable String routing,
+      @Nullable String profile,
+      @Nullable String fault,
+      @Nullable MissedScrape missedScrape,
+      boolean drill,
+      @Nullable Integer hints,
+      @Nullable Integer model,
+      @Nullable String step,
+      boolean selfPaced) {}
+
+  private CompletionStage<HttpResponse> create(Call call) {
+    return call.json(CreateRequest.class).thenCompose(this::create);
+  }
+
+  private CompletionStage<HttpResponse> create(CreateRequest request) {
+    ScenarioDirectory.ScenarioSource source =
+        scenarios.resolve(request.scenario()).withModel(request.model());
+    MonitoringRequest given =
+        new MonitoringRequest(request.rules(), request.routing(), request.profile());
+    Scenario scenario = factory.read(source, given);
+    MonitoringSetup setup = factory.monitoring(given, scenario);
+    long seed = request.seed() == null ? 1 : request.seed();
+    SelfPacedSettings training = training(request);
+    return factory.createAndRespond(
+        new SandboxFactory.SandboxSpec(
+            source.displayName(scenario),
+            source.text(),
+            seed,
+            setup.files().withMissedScrape(validate(request.missedScrape(), scenario)),
+            request.fault() == null
+                ? SandboxDefinition.Omission.NONE
+                : omitAllExcept(request.fault(), scenario, seed),
+            request.drill() || training != null,
+            hintLevels(request.hints()),
+            scenario.model(),
+            SandboxFactory.builtInRules(scenario),
+            training),
+        training == null ? pace(request.speed()) : training.initialPace(),
+        InheritedHistory.NONE,
+        setup.notes()::writeTo);
+  }
+
+  private static @Nullable SelfPacedSettings training(CreateRequest request) {
+    if (request.step() != null && request.speed() != null) {
+      throw HttpProblem.badRequest("step and speed cannot be used together");
+    }
+    if (request.selfPaced() && request.speed() != null) {
+      throw HttpProblem.badRequest("selfPaced and speed cannot be used together");
+    }
+    if (request.step() != null) {
+      return new SelfPacedSettings("", "", false, stepNanos(request.step()));
+    }
+    return request.selfPaced() ? new SelfPacedSettings("", "", false, 0) : null;
+  }
+
+  static long stepNanos(String step) {
+    long nanos = nanos(step);
+    if (nanos < SimTime.SECOND || nanos > 300 * SimTime.SECOND) {
+      throw HttpProblem.badRequest("step must be between 1s and 5m, got " + step);
+    }
+    return nanos;
+  }
+
+  /** Omits the timeline entries outside one fault class, as in a trial of rule tuning. */
+  private static SandboxDefinition.Omission omitAllExcept(
+      String label, Scenario scenario, long seed) {
+    Experiment experiment = Experiment.byClass(scenario);
+    Optional<NamedFault> fault =
+        experiment.faults().keySet().stream()
+            .filter(each -> each.label().equals(label))
+            .findFirst();
+    if (fault.isEmpty() && !label.equals("none")) {
+      throw HttpProblem.badRequest(
+          "fault: '%s' is not in this scenario; expected one of %s, none"
+              .formatted(
+                  label,
+                  experiment.faults().keySet().stream()
+                      .map(NamedFault::label)
+                      .collect(Collectors.joining(", "))));
+    }
+    List<TimelineEntry> kept = fault.map(experiment.faults()::get).orElse(List.of());
+    Set<String> scheduled =
+        ScheduledAction.from(0, RunRequest.of(scenario, seed)).stream()
+            .map(ScheduledAction::name)
+            .collect(Collectors.toSet());
+    return new SandboxDefinition.Omission(
+        0,
+        PlannedEntry.of(scenario.timeline(), new Seed(seed)).stream()
+            .filter(each -> !kept.contains(each.entry()))
+            .map(PlannedEntry::name)
+            .filter(scheduled::contains)
+            .toList());
+  }
+
+  private static @Nullable MissedScrape validate(@Nullable MissedScrape missed, Scenario scenario) {
+    List<String> known =
+        scenario.topology().nodes().stream().map(node -> node.id().name()).toList();
+    for (String node : missed == null ? List.<String>of() : missed.nodes()) {
+      if (!known.contains(node)) {
+        throw HttpProblem.badRequest(
+            "missedScrape: unknown node '" + node + "'" + Suggestions.hint(node, known));
+      }
+    }
+    return missed;
+  }
+
+  private static int hintLevels(@Nullable Integer requested) {
+    int levels = requested == null ? DrillLog.ALL_HINTS : requested;
+    if (levels < 0 || levels > DrillLog.ALL_HINTS) {
+      throw HttpProblem.badRequest(
+          "hints must be between 0 (none) and %d (all), got %d"
+              .formatted(DrillLog.ALL_HINTS, levels));
+    }
+    return levels;
+  }
+
+  static Pace pace(@Nullable Double speed) {
+    if (speed == null) {
+      return Pace.running(1);
+    }
+    return speed == 0 ? Pace.running(1).paused() : running(speed);
+  }
+
+  private static Pace running(double speed) {
+    try {
+      return Pace.running(speed);
+    } catch (IllegalArgumentException e) {
+      throw HttpProblem.badRequest(e);
+    }
+  }
+
+  private CompletionStage<HttpResponse> list(Call call) {
+    return sandboxes.list().thenCompose(this::list);
+  }
+
+  private CompletionStage<HttpResponse> list(List<Directory.Entry> entries) {
+    List<CompletableFuture<String>> problems =
+        entries.stream().map(entry -> sandboxes.problem(entry.id()).toCompletableFuture()).toList();
+    return CompletableFuture.allOf(problems.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            inspected ->
+                Bodies.json(
+                    json -> {
+                      json.writeArrayFieldStart("sandboxes");
+                      for (int i = 0; i < entries.size(); i++) {
+                        writeEntry(json, entries.get(i), problems.get(i).join());
+                      }
+                      json.writeEndArray();
+                    }));
+  }
+
+  private static void writeEntry(JsonGenerator json, Directory.Entry entry, String problem)
+      throws IOException {
+    json.writeStartObject();
+    json.writeStringField("id", entry.id());
+    if (!entry.isDrill()) {
+      json.writeStringField("scenario", entry.scenario());
+    }
+    json.writeBooleanField("drill", entry.isDrill());
+    json.writeStringField("created", entry.created().toString());
+    if (!problem.isEmpty()) {
+      json.writeStringField("unreadable", problem);
+    }
+    json.writeEndObject();
+  }
+
+  private CompletionStage<HttpResponse> show(Call call) {
+    Pace pace = call.sandbox().pace();
+    SandboxDefinition plan = call.sandbox().plan();
+    SandboxStatus status = call.sandbox().status();
+    return sandboxes.query(
+        call.id(),
+        run ->
+            Bodies.json(
+                json -> {
+                  json.writeStringField("id", call.id());
+                  writeTime(json, run, status.limit().isPresent() ? pace.paused() : pace);
+                  json.writeNumberField("model", plan.model());
+                  Bodies.optional(json, "limit", status.limit());
+                  Bodies.optional(json, "divergence", status.divergence());
+                  json.writeStringField(
+                      "date", Instant.EPOCH.plusNanos(run.dateNanos()).toString());
+                  if (call.isTrainer()) {
+                    json.writeStringField("scenario", plan.scenarioFile());
+                    json.writeNumberField("seed", plan.seed());
+                    json.writeNumberField("endSeconds", JsonNumbers.seconds(run.endNanos()));
+                    json.writeStringField("traceHash", run.checkpoint().hash());
+                    json.writeNumberField(
+                        "traceHashAt", JsonNumbers.seconds(run.checkpoint().atNanos()));
+                  }
+                }));
+  }
+
+  private static void writeTime(JsonGenerator json, SandboxRun run, Pace pace) throws IOException {
+    String state =
+        run.isOver() ? "over" : pace.stateAt(run.nowNanos()).name().toLowerCase(Locale.ROOT);
+    json.writeStringField("state", state);
+    json.writeNumberField("speed", pace.speed());
+    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
+  }
+
+  private CompletionStage<HttpResponse> delete(Call call) {
+    return archiver
+        .archive(call.id())
+        .toCompletableFuture()
+        .orTimeout(RECORD_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .exceptionally(failure -> call.id()) // A failed sandbox must be deleted too.
+        .thenCompose(sandboxes::delete)
+        .thenApply(id -> HttpResponse.create().withStatus(StatusCodes.NO_CONTENT));
+  }
+
+  /**
+   * A request to control the clock.
+   *
+   * @param action pause, resume, speed, step or run-until; optional if a speed is given
+   * @param by the length of a step, such as 10s
+   * @param until the virtual time at which to pause, such as 5m
+   */
+  record ClockRequest(
+      @Nullable String action,
+      @Nullable Double speed,
+      @Nullable String by,
+      @Nullable String until) {}
+
+  private CompletionStage<HttpResponse> clock(Call call) {
+    return call.json(ClockRequest.class)
+        .thenCompose(
+            request ->
+                sandboxes.query(call.id(), run -> change(request, run.nowNanos(), run.endNanos())))
+        .thenCompose(
+            change ->
+                sandboxes.<Pace>ask(
+                    call.id(), replyTo -> new SandboxProtocol.SetPace(change, replyTo)))
+        .thenCompose(pace -> sandboxes.query(call.id(), run -> paceResponse(call, run, pace)));
+  }
+
+  private static HttpResponse paceResponse(Call call, SandboxRun run, Pace pace) {
+    Optional<String> limit = call.sandbox().status().limit();
+    if (limit.isPresent() && pace.state() != Pace.State.PAUSED) {
+      throw new HttpProblem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit.get());
+    }
+    return Bodies.json(json -> writeTime(json, run, pace));
+  }
+
+  /** Validates the speed now: the sandbox applies the change later, to its pace at that time. */
+  private static UnaryOperator<Pace> toSpeed(double speed) {
+    Pace next = running(speed);
+    return pace -> next;
+  }
+
+  private static UnaryOperator<Pace> change(ClockRequest request, long nowNanos, long endNanos) {
+    String action =
+        request.action() == null ? (request.speed() == null ? "" : "speed") : request.action();
+    return switch (action) {
+      case "pause" -> Pace::paused;
+      case "resume" ->
+          request.speed() == null ? pace -> Pace.running(pace.speed()) : toSpeed(request.speed());
+      case "speed" -> {
+        double speed = HttpProblem.required(request.speed(), "speed", "a number such as 10");
+        yield speed == 0 ? Pace::paused : toSpeed(speed);
+      }
+      case "step" -> {
+        long by = nanos(request.by() == null ? "1s" : request.by());
+        yield pace -> pace.fastForwardTo(nowNanos + by);
+      }
+      case "run-until" -> {
+        long until =
+            nanos(HttpProblem.required(request.until(), "until", "a virtual time such as 5m"));
+        if (until < nowNanos || until > endNanos) {
+          throw HttpProblem.badRequest(
+              "until must be between the current time (%s s) and the end (%s s), got %s"
+                  .formatted(
+                      JsonNumbers.seconds(nowNanos),
+                      JsonNumbers.seconds(endNanos),
+                      request.until()));
+        }
+        yield pace -> pace.fastForwardTo(until);
+      }
+      default ->
+          throw HttpProblem.badRequest(
+              "action must be pause, resume, speed, step or run-until, got '" + action + "'");
+    };
+  }
+
+  static long nanos(String duration) {
+    try {
+      return Quantities.duration(duration).toNanos();
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      throw HttpProblem.badRequest(e);
+    }
+  }
+
+  /**
+   * @param id the idempotency key
+   */
+  record CommandRequest(@Nullable String command, @Nullable String id) {}
+
+  private CompletionStage<HttpResponse> command(Call call) {
+    return call.json(CommandRequest.class)
+        .thenCompose(
+            request -> {
+              String line =
+                  HttpProblem.required(
+                      request.command(),
+                      "command",
+                      "a fault command or operator action, such as chaos network heal");
+              call.role().authorize(line);
+              rate.acquire(call.id());
+              String id =
+                  request.id() == null
+                      ? call.header("Idempotency-Key").orElseGet(() -> UUID.randomUUID().toString())
+                      : request.id();
+              return sandboxes
+                  .<CommandResult>ask(
+                      call.id(),
+                      replyTo ->
+                          new SandboxProtocol.Execute(id, line.strip(), call.isTrainer(), replyTo))
+                  .thenApply(result -> commandResponse(id, result));
+            });
+  }
+
+  private static HttpResponse commandResponse(String id, CommandResult result) {
+    boolean isRejected = result.outcome().stream().anyMatch(FaultEvent.Refused.class::isInstance);
+    return Bodies.json(
+        json -> {
+          json.writeStringField("id", id);
+          json.writeStringField("command", result.line());
+          json.writeNumberField("at", JsonNumbers.seconds(result.atNanos()));
+          json.writeBooleanField("refused", isRejected);
+          json.writeArrayFieldStart("outcome");
+          for (FaultEvent event : result.outcome()) {
+            json.writeRawValue(new TraceJson().fieldsOf(event).toString());
+          }
+          json.writeEndArray();
+        });
+  }
+}

@@ -1,0 +1,170 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.kernel.text.JsonText;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.HttpSettings;
+import dev.skew.serve.http.scenario.MonitoringRequest;
+import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.sandbox.AccessTokens;
+import dev.skew.serve.sandbox.InheritedHistory;
+import dev.skew.serve.sandbox.MemoryBudget;
+import dev.skew.serve.sandbox.MonitoringFiles;
+import dev.skew.serve.sandbox.MonitoringSetup;
+import dev.skew.serve.sandbox.Pace;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.SelfPacedSettings;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.Location;
+import org.jspecify.annotations.Nullable;
+
+/** Validates and creates sandboxes, and issues their tokens. */
+public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, MemoryBudget budget) {
+
+  /**
+   * The specification of a sandbox.
+   *
+   * @param builtInRules the rule files that apply if none are given
+   * @param training null unless it is a self-paced drill
+   */
+  record SandboxSpec(
+      String scenarioFile,
+      String scenarioText,
+      long seed,
+      MonitoringFiles monitoring,
+      SandboxDefinition.Omission omission,
+      boolean isDrill,
+      int hintLevels,
+      Model model,
+      List<SandboxDefinition.RuleText> builtInRules,
+      @Nullable SelfPacedSettings training) {}
+
+  /** A new sandbox and its tokens. */
+  record Created(String id, String trainerToken, String onCallToken) {}
+
+  /** The built-in rule files, to be stored with a sandbox that has no rules of its own. */
+  static List<SandboxDefinition.RuleText> builtInRules(Scenario scenario) {
+    return scenario.model().rulePacks().stream()
+        .map(
+            pack ->
+                new SandboxDefinition.RuleText(pack.fileName(), scenario.model().ruleText(pack))
+                    .adaptedTo(scenario))
+        .toList();
+  }
+
+  /**
+   * Parses a scenario.
+   *
+   * @throws HttpProblem if it is invalid or exceeds a limit
+   */
+  public Scenario read(ScenarioDirectory.ScenarioSource source) {
+    Scenario scenario;
+    try {
+      scenario = ScenarioReader.read(source.file(), source.text(), source.model());
+    } catch (ScenarioException e) {
+      throw HttpProblem.invalid("scenario", e.problems());
+    }
+    int nodes = scenario.topology().nodes().size();
+    if (nodes > limits.nodes()) {
+      throw HttpProblem.badRequest(
+              "the scenario has %d nodes, but skew.limits.nodes is %d"
+                  .formatted(nodes, limits.nodes()))
+          .with("limit", limits.nodes());
+    }
+    requireMemory(scenario, List.of());
+    return scenario;
+  }
+
+  /** Parses a scenario and applies the request's profile. */
+  public Scenario read(ScenarioDirectory.ScenarioSource source, MonitoringRequest request) {
+    Scenario scenario = read(source);
+    return request.readProfile().map(scenario::withMonitoring).orElse(scenario);
+  }
+
+  /** Parses the files of a request and checks them against the server's limits. */
+  public MonitoringSetup monitoring(MonitoringRequest request, Scenario scenario) {
+    MonitoringSetup setup = request.read(scenario);
+    // A recording can be larger than a message between servers.
+    if (Bodies.text(setup.files()).getBytes(StandardCharsets.UTF_8).length > limits.bodyBytes()) {
+      throw HttpProblem.badRequest(
+              "the rules, routing and profile exceed skew.limits.body (%d bytes)"
+                  .formatted(limits.bodyBytes()))
+          .with("limit", limits.bodyBytes());
+    }
+    requireMemory(scenario, setup.rules().groups());
+    return setup;
+  }
+
+  private void requireMemory(Scenario scenario, List<RuleGroup> rules) {
+    Optional<String> rejection = budget.rejectionReason(scenario, rules);
+    if (rejection.isPresent()) {
+      throw HttpProblem.badRequest(rejection.get()).with("limit", budget.sandboxBytes());
+    }
+  }
+
+  /** Creates a sandbox and responds with its ID, tokens and location. */
+  CompletionStage<HttpResponse> createAndRespond(
+      SandboxSpec spec, Pace pace, InheritedHistory past) {
+    return createAndRespond(spec, pace, past, json -> {});
+  }
+
+  /**
+   * @param extraFields writes additional response fields
+   */
+  CompletionStage<HttpResponse> createAndRespond(
+      SandboxSpec spec, Pace pace, InheritedHistory past, JsonText.Content extraFields) {
+    return create(spec, pace, past)
+        .thenApply(
+            created ->
+                Bodies.json(
+                        StatusCodes.CREATED,
+                        json -> {
+                          json.writeStringField("id", created.id());
+                          json.writeStringField("scenario", spec.scenarioFile());
+                          json.writeNumberField("seed", spec.seed());
+                          json.writeNumberField("model", spec.model().number());
+                          json.writeObjectFieldStart("tokens");
+                          json.writeStringField("trainer", created.trainerToken());
+                          json.writeStringField("onCall", created.onCallToken());
+                          json.writeEndObject();
+                          extraFields.writeTo(json);
+                        })
+                    .addHeader(Location.create("/api/sandboxes/" + created.id())));
+  }
+
+  CompletionStage<Created> create(SandboxSpec spec, Pace pace, InheritedHistory past) {
+    String trainer = AccessTokens.generate();
+    String onCall = AccessTokens.generate();
+    SandboxDefinition plan =
+        new SandboxDefinition(
+            spec.scenarioFile(),
+            spec.scenarioText(),
+            spec.seed(),
+            "",
+            spec.omission(),
+            spec.isDrill(),
+            spec.hintLevels(),
+            new SandboxDefinition.TokenHashes(
+                AccessTokens.hash(trainer), AccessTokens.hash(onCall)),
+            Instant.now(),
+            spec.model().number(),
+            spec.monitoring().rules().isEmpty() ? spec.builtInRules() : List.of(),
+            spec.monitoring(),
+            spec.training());
+    return sandboxes
+        .create(plan, pace, past, limits.sandboxes())
+        .thenApply(id -> new Created(id, trainer, onCall));
+  }
+}

@@ -1,0 +1,233 @@
+package dev.skew.serve.http.sandbox;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.http.sandbox.ShellSession.ShellReply;
+import dev.skew.serve.http.telemetry.SqlQueue;
+import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.training.Notice;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.ws.Message;
+import org.apache.pekko.http.javadsl.model.ws.TextMessage;
+import org.apache.pekko.http.javadsl.model.ws.WebSocketUpgrade;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints of the on-call shell over HTTP and WebSocket, with completion and notices. */
+public record ShellEndpoints(
+    DrillPacer pacer, DrillEndpoints drill, FinalScores scores, SqlQueue sql) {
+
+  /** Above the shell's own limit, so that the shell reports an overlong line. */
+  private static final long MAX_LINE_LENGTH = 100_000;
+
+  private static final Duration LINE_TIMEOUT = Duration.ofSeconds(10);
+
+  public List<Endpoint> all() {
+    String path = "/api/sandboxes/{id}/shell";
+    return List.of(
+        new Endpoint(POST, path, Access.ON_CALL, this::execute),
+        new Endpoint(GET, path, Access.ON_CALL, this::connect),
+        new Endpoint(POST, path + "/continue", Access.ON_CALL, this::resume),
+        new Endpoint(POST, path + "/completions", Access.ON_CALL, this::complete),
+        new Endpoint(GET, "/api/sandboxes/{id}/notices", Access.ON_CALL, this::notices));
+  }
+
+  /**
+   * A command line to run.
+   *
+   * @param session the session whose variables and current host it uses; a new one by default
+   * @param interactive whether the client is a terminal, which shows output as it is produced
+   */
+  record ExecuteRequest(
+      @Nullable String line, @Nullable String session, @Nullable String who, boolean interactive) {}
+
+  private CompletionStage<HttpResponse> execute(Call call) {
+    return call.json(ExecuteRequest.class)
+        .thenCompose(request -> execute(call, request))
+        .thenApply(Bodies::json);
+  }
+
+  private CompletionStage<JsonText.Content> execute(Call call, ExecuteRequest request) {
+    String line = request.line();
+    if (line == null) {
+      throw HttpProblem.badRequest("line is required; send help to list the shell commands");
+    }
+    if (request.interactive()) {
+      HttpProblem.required(
+          request.session(), "session", "the name under which the command continues");
+    }
+    ShellSession session = session(call, request.session(), request.who(), request.interactive());
+    if (request.interactive() && Shell.isUnfinished(line)) {
+      return session
+          .execute("")
+          .thenApply(
+              output ->
+                  json -> {
+                    write(json, output, true);
+                    json.writeBooleanField("incomplete", true);
+                  });
+    }
+    return session.execute(line).thenCompose(output -> reply(call, output, request.interactive()));
+  }
+
+  /** Requests more output of a running command, or interrupts it as Ctrl-C does. */
+  record ContinueRequest(@Nullable String session, @Nullable String who, boolean interrupt) {}
+
+  private CompletionStage<HttpResponse> resume(Call call) {
+    return call.json(ContinueRequest.class)
+        .thenCompose(
+            request -> {
+              String name =
+                  HttpProblem.required(request.session(), "session", "the session of the command");
+              return session(call, name, request.who(), true).resume(request.interrupt());
+            })
+        .thenApply(output -> Bodies.json(json -> write(json, output, true)));
+  }
+
+  /** A line to complete. The cursor is at its end by default. */
+  record CompletionRequest(
+      @Nullable String line, @Nullable Integer cursor, @Nullable String session) {}
+
+  private CompletionStage<HttpResponse> complete(Call call) {
+    return call.json(CompletionRequest.class)
+        .thenCompose(
+            request -> {
+              String line = HttpProblem.required(request.line(), "line", "the text to complete");
+              int cursor = request.cursor() == null ? line.length() : request.cursor();
+              if (cursor < 0 || cursor > line.length()) {
+                throw HttpProblem.badRequest(
+                    "cursor must be between 0 and %d, got %d".formatted(line.length(), cursor));
+              }
+              return session(call, request.session(), null, true)
+                  .withShell(shell -> shell.complete(line, cursor));
+            })
+        .thenApply(
+            completion ->
+                Bodies.json(
+                    json -> {
+                      json.writeNumberField("start", completion.start());
+                      JsonText.strings(json, "candidates", completion.candidates());
+                    }));
+  }
+
+  private CompletionStage<HttpResponse> notices(Call call) {
+    String after = call.parameter("after").orElse("0");
+    if (!after.matches("\\d{1,9}")) {
+      throw HttpProblem.badRequest("after must be the number of notices to omit, got " + after);
+    }
+    return pacer
+        .sandboxes()
+        .query(call.id(), world -> world.notices(call.sandbox().activity()))
+        .thenApply(all -> all.stream().skip(Integer.parseInt(after)).toList())
+        .thenApply(unseen -> Bodies.json(json -> write(json, unseen)));
+  }
+
+  /**
+   * Runs a session over a WebSocket, with one line per incoming frame and one JSON reply per line.
+   */
+  private CompletionStage<HttpResponse> connect(Call call) {
+    WebSocketUpgrade upgrade =
+        call.request()
+            .getAttribute(AttributeKeys.webSocketUpgrade)
+            .orElseThrow(
+                () ->
+                    new HttpProblem(
+                        StatusCodes.UPGRADE_REQUIRED,
+                        "WebSocket upgrade required; use POST to run a single command"));
+    String name = call.parameter("session").orElseGet(() -> UUID.randomUUID().toString());
+    Materializer materializer = call.materializer();
+    Flow<Message, Message, NotUsed> flow =
+        Flow.<Message>create()
+            .filter(Message::isText)
+            .mapAsync(1, message -> text(message.asTextMessage(), materializer))
+            .mapAsync(1, line -> session(call, name, null, false).execute(line))
+            .takeWhile(output -> !output.hasExited(), true)
+            .mapAsync(1, output -> reply(call, output, false))
+            .map(fields -> TextMessage.create(JsonText.object(fields)));
+    return Responses.completed(upgrade.handleMessagesWith(flow));
+  }
+
+  private static CompletionStage<String> text(TextMessage message, Materializer materializer) {
+    return message
+        .getStreamedText()
+        .limitWeighted(MAX_LINE_LENGTH, part -> (long) part.length())
+        .completionTimeout(LINE_TIMEOUT)
+        .runFold(new StringBuilder(), StringBuilder::append, materializer)
+        .thenApply(StringBuilder::toString);
+  }
+
+  private ShellSession session(
+      Call call, @Nullable String name, @Nullable String who, boolean isInteractive) {
+    // Sessions of the same name are separate for each role.
+    String key = call.role() + " " + (name == null ? UUID.randomUUID() : name);
+    DrillTools tools =
+        new DrillTools(pacer.sandboxes(), drill, call, DrillEndpoints.responderName(call, who));
+    return new ShellSession(pacer, tools, sql, key, isInteractive);
+  }
+
+  /** Adds the score once a self-paced drill has ended. */
+  private CompletionStage<JsonText.Content> reply(
+      Call call, ShellReply output, boolean isInteractive) {
+    CompletionStage<Optional<String>> score =
+        output.isOver() && !isInteractive && call.sandbox().plan().training() != null
+            ? scores.of(call.id())
+            : CompletableFuture.completedFuture(Optional.empty());
+    return score.thenApply(
+        stored ->
+            json -> {
+              write(json, output, isInteractive);
+              if (stored.isPresent()) {
+                json.writeFieldName("score");
+                json.writeRawValue(stored.get());
+              }
+            });
+  }
+
+  private static void write(JsonGenerator json, ShellReply output, boolean isInteractive)
+      throws IOException {
+    json.writeStringField("out", output.output().out());
+    json.writeStringField("err", output.output().err());
+    json.writeNumberField("exitCode", output.output().exitCode());
+    json.writeStringField("prompt", output.prompt());
+    json.writeBooleanField("left", output.hasExited());
+    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(output.nowNanos()));
+    json.writeBooleanField("over", output.isOver());
+    if (isInteractive) {
+      json.writeBooleanField("running", output.isRunning());
+      JsonText.objects(json, "chunks", output.output().chunks(), ShellEndpoints::write);
+    } else {
+      write(json, output.notices());
+    }
+  }
+
+  private static void write(JsonGenerator json, ShellAnswer.Chunk chunk) throws IOException {
+    json.writeStringField("stream", chunk.isError() ? "err" : "out");
+    json.writeStringField("text", chunk.text());
+  }
+
+  private static void write(JsonGenerator json, List<Notice> notices) throws IOException {
+    JsonText.objects(json, "notices", notices, (out, notice) -> notice.writeTo(out));
+  }
+}

@@ -1,0 +1,322 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.runbook.Tick;
+import dev.skew.rehearse.shell.Outcome;
+import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.telemetry.SqlQueue;
+import dev.skew.serve.sandbox.CommandResult;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxAlertmanager;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.ShellSessionState;
+import dev.skew.serve.sandbox.ShellWait;
+import dev.skew.serve.training.Notice;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles one request to a shell session in a sandbox. Changes are journaled like any command, and
+ * waits follow the sandbox's virtual time.
+ */
+final class ShellSession {
+
+  /** Longer than the timeout of any tool. */
+  private static final long RESPONSE_TIMEOUT_NANOS = 60 * SimTime.MINUTE;
+
+  /** After this much wall time, an interactive request returns the output so far. */
+  private static final long SLICE_NANOS = 250_000_000;
+
+  /** A non-interactive request stops waiting if the clock is paused for this long. */
+  private static final long STALL_TIMEOUT_NANOS = 30_000_000_000L;
+
+  /** A line is interrupted before its request times out, so that its output is not lost. */
+  private static final long MAX_REQUEST_NANOS = 270_000_000_000L;
+
+  /** The clock stops at the end of the run, so a loop that waits for a change would spin. */
+  private static final int MAX_WAITS_AFTER_END = 50;
+
+  private final Sandboxes sandboxes;
+  private final DrillPacer pacer;
+  private final DrillTools tools;
+  private final SqlQueue sql;
+  private final Call call;
+  private final String name;
+  private final boolean isInteractive;
+  private final long startWallNanos = System.nanoTime();
+  private ResponderActivity activity;
+  private int waitsAfterEnd;
+
+  /**
+   * The reply to a request.
+   *
+   * @param output the output since the previous reply
+   * @param isRunning whether the command continues
+   * @param notices since the previous reply
+   */
+  record ShellReply(
+      ShellAnswer output,
+      String prompt,
+      boolean hasExited,
+      boolean isRunning,
+      List<Notice> notices,
+      long nowNanos,
+      boolean isOver) {}
+
+  /**
+   * @param name the session name
+   * @param isInteractive whether a command that waits is returned in parts
+   */
+  ShellSession(
+      DrillPacer pacer, DrillTools tools, SqlQueue sql, String name, boolean isInteractive) {
+    this.sandboxes = pacer.sandboxes();
+    this.pacer = pacer;
+    this.tools = tools;
+    this.sql = sql;
+    this.call = tools.call();
+    this.name = name;
+    this.isInteractive = isInteractive;
+    this.activity = call.sandbox().activity();
+  }
+
+  CompletionStage<ShellReply> execute(String line) {
+    return tools
+        .record(line)
+        .thenCompose(
+            current -> {
+              activity = current;
+              return step(
+                  run -> {
+                    terminal(run).reset();
+                    return terminal(run).shell().type(line);
+                  });
+            });
+  }
+
+  /** Continues the command of an earlier interactive request. */
+  CompletionStage<ShellReply> resume(boolean interrupts) {
+    return inspect(run -> terminal(run).resume())
+        .thenCompose(
+            wait -> {
+              if (wait.isEmpty()) {
+                return inspect(run -> reply(run, ShellAnswer.NOTHING, false));
+              }
+              return interrupts ? step(this::interrupt) : await(wait.get());
+            });
+  }
+
+  <T> CompletionStage<T> withShell(Function<Shell, T> query) {
+    return inspect(run -> query.apply(terminal(run).shell()));
+  }
+
+  private Turn interrupt(SandboxRun run) {
+    return Turn.done(terminal(run).shell().cancel());
+  }
+
+  private ShellSessionState terminal(SandboxRun run) {
+    ShellSessionState terminal = run.shellSession(name, activity);
+    terminal.setUpOnce(
+        () -> {
+          tools.addTo(terminal.shell());
+          terminal
+              .shell()
+              .shareThread(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+        });
+    return terminal;
+  }
+
+  private <T> CompletionStage<T> inspect(Function<SandboxRun, T> query) {
+    return sandboxes.query(call.id(), query);
+  }
+
+  private CompletionStage<ShellReply> step(Function<SandboxRun, Turn> next) {
+    return inspect(next).thenCompose(this::handleTurn);
+  }
+
+  private CompletionStage<ShellReply> handleTurn(Turn turn) {
+    if (turn instanceof Turn.Act act) {
+      return perform(act);
+    }
+    if (turn instanceof Turn.Sleep sleep) {
+      return inspect(SandboxRun::nowNanos)
+          .thenApply(
+              now ->
+                  new ShellWait(now + sleep.time().toNanos(), w -> false, w -> sleep.then().get()))
+          .thenCompose(wait -> await(stepped(wait, now -> wait.untilNanos())));
+    }
+    if (turn instanceof Turn.Tick tick) {
+      return inspect(run -> new Tick(tick.runbook(), tick.step(), run.nowNanos()))
+          .thenCompose(
+              given ->
+                  sandboxes.<ResponderActivity>ask(
+                      call.id(), replyTo -> new SandboxProtocol.TickStep(given, replyTo)))
+          .thenCompose(stored -> step(run -> tick.then().get()));
+    }
+    if (turn instanceof Turn.Offload offload) {
+      return sql.submit(call.id(), offload.work()).thenCompose(then -> step(run -> then.get()));
+    }
+    if (turn instanceof Turn.Request request && SandboxAlertmanager.isChange(request)) {
+      return changeSilences(request);
+    }
+    if (turn instanceof Turn.Request request) {
+      return DrillTools.skipsAhead(request)
+          ? inspect(run -> DrillTools.skip(request, run, activity, knownNotices(run)))
+              .thenCompose(this::await)
+          : tools.execute(request).thenCompose(answer -> step(run -> request.then().apply(answer)));
+    }
+    return inspect(run -> reply(run, ((Turn.Done) turn).answer(), false));
+  }
+
+  private CompletionStage<ShellReply> changeSilences(Turn.Request request) {
+    return sandboxes
+        .<ResponderActivity>ask(call.id(), replyTo -> SandboxAlertmanager.command(request, replyTo))
+        .thenApply(
+            current -> {
+              activity = current;
+              return ShellAnswer.NOTHING;
+            })
+        .exceptionally(failure -> ShellAnswer.failure(1, "amtool: error: " + reason(failure)))
+        .thenCompose(
+            answer ->
+                step(
+                    run -> {
+                      terminal(run); // Makes the new silences visible to the rest of the line.
+                      return request.then().apply(answer);
+                    }));
+  }
+
+  /** An interactive client polls for notices; other clients receive them only in replies. */
+  private int knownNotices(SandboxRun run) {
+    return isInteractive ? run.notices(activity).size() : terminal(run).sentNotices();
+  }
+
+  private ShellWait stepped(ShellWait wait, LongUnaryOperator next) {
+    return DrillPacer.isStepped(call) ? wait.skipping(next) : wait;
+  }
+
+  private ShellReply reply(SandboxRun run, ShellAnswer output, boolean isRunning) {
+    ShellSessionState terminal = terminal(run);
+    return new ShellReply(
+        terminal.unsent(output),
+        terminal.shell().prompt(),
+        terminal.shell().hasExited(),
+        isRunning,
+        isInteractive ? List.of() : terminal.unsent(run.notices(activity)),
+        run.nowNanos(),
+        run.isOver());
+  }
+
+  private CompletionStage<ShellReply> perform(Turn.Act act) {
+    return submit(act)
+        .handle(
+            (result, failure) -> {
+              if (failure != null) {
+                return step(run -> act.then().apply(Outcome.refused(reason(failure))));
+              }
+              return act.isAnswered()
+                  ? await(waitForResponse(act, result))
+                  : step(run -> act.then().apply(Outcome.of(result.outcome())));
+            })
+        .thenCompose(Function.identity());
+  }
+
+  private CompletionStage<CommandResult> submit(Turn.Act act) {
+    try {
+      if (act.isInjection()) { // Operator tools need no authorization; only fault injection does.
+        call.role().authorize(act.line());
+      }
+    } catch (HttpProblem problem) {
+      return CompletableFuture.failedFuture(problem);
+    }
+    boolean isInjection = act.isInjection() && call.isTrainer();
+    return sandboxes.ask(
+        call.id(),
+        replyTo ->
+            new SandboxProtocol.Execute(
+                UUID.randomUUID().toString(), act.line(), isInjection, replyTo));
+  }
+
+  /** Each skip is journaled, so they double in length, from 10 ms up to a second. */
+  private ShellWait waitForResponse(Turn.Act act, CommandResult result) {
+    ShellWait wait =
+        new ShellWait(
+            result.atNanos() + RESPONSE_TIMEOUT_NANOS,
+            run -> run.responseTo(result.index()).isPresent(),
+            run ->
+                act.then()
+                    .apply(
+                        run.responseTo(result.index())
+                            .map(answer -> Outcome.of(List.of(answer)))
+                            .orElseGet(() -> Outcome.of(result.outcome()))));
+    return stepped(
+        wait,
+        now ->
+            now
+                + Math.min(
+                    Math.max(now - result.atNanos(), 10 * SimTime.MILLISECOND), SimTime.SECOND));
+  }
+
+  static String reason(Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    return String.valueOf(cause.getMessage());
+  }
+
+  /** The next turn, a reply with the output so far, or neither. */
+  private record PollResult(@Nullable Turn turn, @Nullable ShellReply partial, long nowNanos) {}
+
+  private CompletionStage<ShellReply> await(ShellWait wait) {
+    return await(wait, System.nanoTime());
+  }
+
+  private CompletionStage<ShellReply> await(ShellWait wait, long sinceWallNanos) {
+    return inspect(run -> poll(run, wait, sinceWallNanos))
+        .thenCompose(
+            polled -> {
+              if (polled.turn() != null) {
+                return handleTurn(polled.turn());
+              }
+              if (polled.partial() != null) {
+                return CompletableFuture.completedFuture(polled.partial());
+              }
+              ShellWait next = wait.at(polled.nowNanos());
+              if (next.skippingToNanos() > wait.skippingToNanos()) {
+                return pacer.skipTo(call, next.skippingToNanos()).thenCompose(pace -> await(next));
+              }
+              return pacer.whileAdvancing(
+                  call,
+                  polled.nowNanos(),
+                  wait.skip() != null,
+                  moved -> moved ? await(wait) : await(wait, sinceWallNanos));
+            });
+  }
+
+  private PollResult poll(SandboxRun run, ShellWait wait, long sinceWallNanos) {
+    long wallNanos = System.nanoTime();
+    if ((run.isOver() && ++waitsAfterEnd > MAX_WAITS_AFTER_END)
+        || wallNanos - startWallNanos > MAX_REQUEST_NANOS) {
+      return new PollResult(interrupt(run), null, run.nowNanos());
+    }
+    if (isInteractive && wallNanos - startWallNanos > SLICE_NANOS) {
+      terminal(run).suspend(wait);
+      return new PollResult(null, reply(run, terminal(run).shell().output(), true), run.nowNanos());
+    }
+    boolean continues = wait.isDone(run) || wallNanos - sinceWallNanos > STALL_TIMEOUT_NANOS;
+    return new PollResult(continues ? wait.then().apply(run) : null, null, run.nowNanos());
+  }
+}

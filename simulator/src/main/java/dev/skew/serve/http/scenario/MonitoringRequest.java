@@ -1,0 +1,109 @@
+package dev.skew.serve.http.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.recording.Recording;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.sandbox.MonitoringFiles;
+import dev.skew.serve.sandbox.MonitoringSetup;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The fields {@code rules}, {@code routing} and {@code profile} of a request. */
+public record MonitoringRequest(
+    @Nullable JsonNode rules, @Nullable String routing, @Nullable String profile) {
+
+  /** The files that a recording contains. */
+  public static MonitoringRequest of(Recording recording) {
+    ArrayNode files = JsonNodeFactory.instance.arrayNode();
+    recording
+        .rules()
+        .forEach(each -> files.addObject().put("name", each.name()).put("text", each.text()));
+    return new MonitoringRequest(
+        files.isEmpty() ? null : files,
+        recording.routing().map(SourceText::text).orElse(null),
+        recording.profile().map(SourceText::text).orElse(null));
+  }
+
+  /** The given profile, if any. */
+  public Optional<MonitoringProfile> readProfile() {
+    if (profile == null) {
+      return Optional.empty();
+    }
+    Optional<MonitoringProfile> builtIn = MonitoringProfile.builtIn(profile.strip());
+    try {
+      return builtIn.isPresent()
+          ? builtIn
+          : Optional.of(MonitoringProfile.read("profile", profile));
+    } catch (BadFileException e) {
+      throw invalid("profile", e);
+    }
+  }
+
+  /** Parses the files for a scenario that has the profile. Built-in rules are adapted to it. */
+  public MonitoringSetup read(Scenario scenario) {
+    return read("rules", scenario);
+  }
+
+  /** The same for rules in another field. */
+  public MonitoringSetup read(String field, Scenario scenario) {
+    List<SandboxDefinition.RuleText> files =
+        RuleField.files(field, rules, scenario.model()).stream()
+            .map(each -> RuleField.isBuiltIn(each) ? each.adaptedTo(scenario) : each)
+            .toList();
+    try {
+      return stored(files).read(scenario);
+    } catch (BadFileException e) {
+      throw invalid("rules", e);
+    }
+  }
+
+  /** A cluster with every simulated system under the profile, for requests without a scenario. */
+  public Scenario referenceScenario() {
+    return ReferenceSeries.scenario()
+        .withMonitoring(readProfile().orElse(MonitoringProfile.DEFAULT));
+  }
+
+  public void requireRules() {
+    if (RuleField.isAbsent(rules)) {
+      throw HttpProblem.badRequest(
+          "rules is required: the contents of a rule file, a built-in name or a list of files");
+    }
+  }
+
+  private MonitoringFiles stored(List<SandboxDefinition.RuleText> files) {
+    return new MonitoringFiles(
+        files,
+        routingWithoutCredentials(),
+        readProfile().flatMap(MonitoringProfile::source).map(SourceText::text).orElse(""),
+        null,
+        List.of());
+  }
+
+  /** Empty if no routing was given. */
+  public String routingWithoutCredentials() {
+    try {
+      return routing == null ? "" : Routing.withoutCredentials("routing", routing);
+    } catch (BadFileException e) {
+      throw invalid("routing", e);
+    }
+  }
+
+  public static HttpProblem invalid(String field, BadFileException e) {
+    return HttpProblem.invalid(
+        field,
+        Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()).map(BadFileException.class::cast))
+            .flatMap(each -> each.problems().stream())
+            .toList());
+  }
+}

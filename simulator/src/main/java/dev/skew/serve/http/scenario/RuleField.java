@@ -1,0 +1,127 @@
+package dev.skew.serve.http.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.alert.RuleRedaction;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a request field that holds rules. A name is never used as a path or URL. */
+public final class RuleField {
+
+  private static final int MAX_FILES = 1000;
+  private static final Pattern FILE_NAME = Pattern.compile("\\P{Cc}{1,500}");
+
+  /** A single word, which cannot be the text of a rule file. */
+  private static final Pattern NAME = Pattern.compile("(?![-#{\\[])\\S{0,200}(?<!:)");
+
+  private RuleField() {}
+
+  public static boolean isAbsent(@Nullable JsonNode value) {
+    return value == null || value.isNull();
+  }
+
+  /** The files of a text, a built-in name, or a list of named files and built-in names. */
+  static List<SandboxDefinition.RuleText> files(
+      String field, @Nullable JsonNode value, Model model) {
+    if (value == null || value.isNull()) {
+      return List.of();
+    }
+    if (value.isTextual()) {
+      return List.of(
+          isName(value)
+              ? builtIn(field, value.asText(), model)
+              : new SandboxDefinition.RuleText(field, RuleRedaction.apply(value.asText())));
+    }
+    if (!value.isArray() || value.isEmpty() || value.size() > MAX_FILES) {
+      throw invalid(
+          "%s must be the contents of a rule file, a built-in name, or a list of 1 to %d files"
+              .formatted(field, MAX_FILES));
+    }
+    Map<String, SandboxDefinition.RuleText> files = new LinkedHashMap<>();
+    for (int i = 0; i < value.size(); i++) {
+      String location = field + "[" + i + "]";
+      SandboxDefinition.RuleText file = item(location, value.get(i), model);
+      if (files.put(file.file(), file) != null) {
+        throw invalid(location + ": duplicate name '" + file.file() + "'; names must be unique");
+      }
+    }
+    return List.copyOf(files.values());
+  }
+
+  /** The value to store with a job. Built-in files are included, as they can change. */
+  public static @Nullable JsonNode resolved(String field, @Nullable JsonNode value, Model model) {
+    if (value == null || value.isNull()) {
+      return null;
+    }
+    if (value.isTextual() && !isName(value)) {
+      return JsonNodeFactory.instance.textNode(RuleRedaction.apply(value.asText()));
+    }
+    ArrayNode list = JsonNodeFactory.instance.arrayNode();
+    files(field, value, model)
+        .forEach(each -> list.addObject().put("name", each.file()).put("text", each.text()));
+    return list;
+  }
+
+  /** Whether both name and text are those of a built-in file. */
+  static boolean isBuiltIn(SandboxDefinition.RuleText file) {
+    return Stream.of(RulePack.values())
+        .filter(pack -> pack.fileName().equals(file.file()))
+        .anyMatch(
+            pack ->
+                Stream.of(Model.values()).anyMatch(model -> file.text().equals(text(pack, model))));
+  }
+
+  private static boolean isName(JsonNode value) {
+    return value.isTextual() && NAME.matcher(value.asText()).matches();
+  }
+
+  private static SandboxDefinition.RuleText item(String location, JsonNode item, Model model) {
+    if (isName(item)) {
+      return builtIn(location, item.asText(), model);
+    }
+    if (item.size() != 2 || !item.path("name").isTextual() || !item.path("text").isTextual()) {
+      throw invalid(
+          location + " must be a built-in name or an object with the strings name and text");
+    }
+    String name = item.get("name").asText();
+    if (!FILE_NAME.matcher(name).matches()) {
+      throw invalid(location + ".name must have 1 to 500 printable characters");
+    }
+    return new SandboxDefinition.RuleText(name, RuleRedaction.apply(item.get("text").asText()));
+  }
+
+  private static SandboxDefinition.RuleText builtIn(String location, String name, Model model) {
+    if (name.isEmpty()) {
+      throw invalid(location + " is empty; send the contents of a rule file or a built-in name");
+    }
+    List<String> names = new ArrayList<>();
+    for (RulePack pack : RulePack.values()) {
+      if (pack.fileName().equals(name) || pack.fileName().equals(name + ".yml")) {
+        return new SandboxDefinition.RuleText(pack.fileName(), text(pack, model));
+      }
+      names.add(pack.fileName().replace(".yml", ""));
+    }
+    throw invalid(
+        "%s: unknown built-in rules '%s'; send the contents of a file, or one of %s"
+            .formatted(location, name, String.join(", ", names)));
+  }
+
+  private static String text(RulePack pack, Model model) {
+    return model.rulePacks().contains(pack) ? model.ruleText(pack) : pack.text();
+  }
+
+  private static HttpProblem invalid(String problem) {
+    return HttpProblem.invalid("rules", List.of(problem));
+  }
+}

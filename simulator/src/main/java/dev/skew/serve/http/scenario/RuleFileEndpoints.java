@@ -1,0 +1,69 @@
+package dev.skew.serve.http.scenario;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.result.CheckedRules;
+import dev.skew.serve.sandbox.MonitoringSetup;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** The built-in rule files, and the analysis of {@code skew check}. */
+public record RuleFileEndpoints(Executor blocking) {
+
+  public List<Endpoint> all() {
+    return List.of(
+        new Endpoint(GET, "/api/rules", Access.SERVER, call -> Responses.completed(builtIn())),
+        new Endpoint(
+            POST,
+            "/api/rules/check",
+            Access.SERVER,
+            call ->
+                call.json(MonitoringRequest.class)
+                    .thenApplyAsync(RuleFileEndpoints::check, blocking)));
+  }
+
+  private static HttpResponse builtIn() {
+    List<RuleSource> files =
+        Stream.of(RulePack.values())
+            .map(pack -> new RuleSource(pack.fileName(), pack.text()))
+            .toList();
+    return Bodies.json(
+        json -> {
+          json.writeObjectField("files", files);
+          json.writeObjectField("profiles", MonitoringProfile.BUILT_IN);
+        });
+  }
+
+  private static HttpResponse check(MonitoringRequest request) {
+    request.requireRules();
+    Scenario reference = request.referenceScenario();
+    MonitoringSetup setup = request.read(reference);
+    MonitoringProfile profile = reference.monitoring();
+    CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile);
+    return Bodies.json(
+        json -> {
+          CheckedRules.writeFindings(
+              json,
+              RuleLint.findings(
+                  setup.rules(), ReferenceSeries.lintContext(setup.rules().groups(), profile)));
+          json.writeObjectField("notes", setup.notes().notes());
+          checked.writeCoverage(json, setup.rules());
+          if (setup.routing().isPresent()) {
+            checked.writeDelivery(json, setup.routing().get(), System.currentTimeMillis());
+          }
+        });
+  }
+}

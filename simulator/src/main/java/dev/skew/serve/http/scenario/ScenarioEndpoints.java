@@ -1,0 +1,146 @@
+package dev.skew.serve.http.scenario;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.Problem;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.scenario.ScenarioSchema;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.result.JsonNumbers;
+import dev.skew.world.fault.FaultScript;
+import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Endpoints that list, return and validate scenario files. */
+public final class ScenarioEndpoints {
+
+  private final ScenarioDirectory scenarios;
+  private final ScenarioCatalog catalog;
+
+  public ScenarioEndpoints(ScenarioDirectory scenarios) {
+    this.scenarios = scenarios;
+    this.catalog = new ScenarioCatalog(scenarios);
+  }
+
+  public List<Endpoint> all() {
+    return List.of(
+        new Endpoint(GET, "/api/scenarios", Access.SERVER, this::list),
+        new Endpoint(POST, "/api/scenarios", Access.SERVER, this::check),
+        new Endpoint(GET, "/api/scenarios/{name...}", Access.SERVER, this::text),
+        new Endpoint(GET, "/api/scenario-schema", Access.PUBLIC, this::schema));
+  }
+
+  private CompletionStage<HttpResponse> list(Call call) {
+    return Responses.completed(Bodies.json(catalog::writeTo));
+  }
+
+  private CompletionStage<HttpResponse> text(Call call) {
+    return Responses.text("application/yaml; charset=UTF-8", scenarios.text(call.variable("name")));
+  }
+
+  private CompletionStage<HttpResponse> schema(Call call) {
+    return Responses.text("application/schema+json; charset=UTF-8", ScenarioSchema.json());
+  }
+
+  record CheckRequest(String text) {}
+
+  /** Validation errors are the result, so the status is 200 either way. */
+  private CompletionStage<HttpResponse> check(Call call) {
+    return call.json(CheckRequest.class)
+        .thenApply(
+            request -> {
+              try {
+                Scenario scenario = ScenarioReader.read(ScenarioDirectory.INLINE, request.text());
+                return Bodies.json(
+                    json -> {
+                      writeProblems(List.of(), json);
+                      json.writeObjectFieldStart("outline");
+                      writeOutline(scenario, json);
+                      json.writeEndObject();
+                    });
+              } catch (ScenarioException e) {
+                return Bodies.json(json -> writeProblems(e.problems(), json));
+              }
+            });
+  }
+
+  private static void writeProblems(List<Problem> problems, JsonGenerator json) throws IOException {
+    json.writeArrayFieldStart("problems");
+    for (Problem each : problems) {
+      json.writeStartObject();
+      json.writeNumberField("line", each.line());
+      json.writeNumberField("column", each.column());
+      json.writeStringField("field", each.path());
+      json.writeStringField("message", each.message());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private static void writeOutline(Scenario scenario, JsonGenerator json) throws IOException {
+    json.writeStringField("name", scenario.name());
+    json.writeNumberField("durationSeconds", seconds(scenario.duration()));
+    json.writeObjectFieldStart("nodes");
+    for (var each : countByRole(scenario).entrySet()) {
+      json.writeNumberField(each.getKey(), each.getValue());
+    }
+    json.writeEndObject();
+    json.writeNumberField("expectations", scenario.expect().size());
+    json.writeArrayFieldStart("faults");
+    for (TimelineEntry entry : scenario.timeline()) {
+      for (FaultScript.Step step : entry.script().steps()) {
+        json.writeStartObject();
+        writeFault(entry, step, scenario.duration(), json);
+        json.writeEndObject();
+      }
+    }
+    json.writeEndArray();
+  }
+
+  private static Map<String, Long> countByRole(Scenario scenario) {
+    return scenario.topology().nodes().stream()
+        .map(node -> node.roleName())
+        .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
+  }
+
+  private static void writeFault(
+      TimelineEntry entry, FaultScript.Step step, Duration end, JsonGenerator json)
+      throws IOException {
+    json.writeStringField("command", FaultGrammar.render(step.command()));
+    json.writeNumberField("atSeconds", seconds(entry.window().from().plus(step.after())));
+    if (!entry.window().from().equals(entry.window().to())) {
+      json.writeNumberField("latestSeconds", seconds(entry.window().to().plus(step.after())));
+    }
+    if (step.command().duration().isPresent()) {
+      json.writeNumberField("forSeconds", seconds(step.command().duration().get()));
+    }
+    TimelineEntry.Repeat repeat = entry.repeat();
+    if (repeat != null) {
+      Duration until = repeat.until().compareTo(end) < 0 ? repeat.until() : end;
+      json.writeNumberField("everySeconds", seconds(repeat.every()));
+      json.writeNumberField("untilSeconds", seconds(until));
+    }
+  }
+
+  private static BigDecimal seconds(Duration time) {
+    return JsonNumbers.seconds(time.toNanos());
+  }
+}

@@ -1,0 +1,141 @@
+package dev.skew.serve.http.telemetry;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.telemetry.EventPages.Page;
+import dev.skew.serve.sandbox.EventFeed;
+import dev.skew.serve.sandbox.EventFeed.Position;
+import dev.skew.serve.sandbox.Sandboxes;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.BackpressureTimeoutException;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Streams the events of a sandbox as server-sent events (HTML Living Standard).
+ *
+ * <p>Each stream pulls from the feed on demand, so a slow client blocks no other. A client resumes
+ * by sending its last event ID.
+ */
+public final class EventEndpoints {
+
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
+
+  /** A client that stops reading for this long is disconnected. */
+  private static final Duration BACKPRESSURE_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final ByteString HEARTBEAT = ByteString.fromString(":\n\n");
+
+  private final Sandboxes sandboxes;
+  private final Executor executor;
+  private final int maxStreams;
+  private final AtomicInteger streams = new AtomicInteger();
+
+  /** Weak keys let the pages be collected with their feed. */
+  private final Map<EventFeed, EventPages> pages = Collections.synchronizedMap(new WeakHashMap<>());
+
+  /**
+   * @param executor continues streams when new events arrive
+   */
+  public EventEndpoints(Sandboxes sandboxes, Executor executor, int maxStreams) {
+    this.sandboxes = sandboxes;
+    this.executor = executor;
+    this.maxStreams = maxStreams;
+  }
+
+  public List<Endpoint> all() {
+    return List.of(new Endpoint(GET, "/api/sandboxes/{id}/events", Access.ON_CALL, this::events));
+  }
+
+  public int openStreams() {
+    return streams.get();
+  }
+
+  private CompletionStage<HttpResponse> events(Call call) {
+    Position start = start(call);
+    return sandboxes
+        .query(call.id(), run -> new FeedState(run.feed(), run.isOver()))
+        .thenApply(state -> stream(call, start, state));
+  }
+
+  private record FeedState(EventFeed feed, boolean isOver) {}
+
+  /** The position after the client's last event ID, or the start of the feed. */
+  private static Position start(Call call) {
+    Optional<String> last = call.header("Last-Event-ID").or(() -> call.parameter("after"));
+    try {
+      return last.map(Position::parse).orElse(Position.START);
+    } catch (IllegalArgumentException e) {
+      throw HttpProblem.badRequest(e);
+    }
+  }
+
+  private HttpResponse stream(Call call, Position start, FeedState state) {
+    EventPages shared = pages.computeIfAbsent(state.feed(), unseen -> new EventPages());
+    Function<Position, Page> reader =
+        position -> shared.after(state.feed(), position, call.isTrainer());
+    if (state.isOver() && reader.apply(start).text().isEmpty()) {
+      return HttpResponse.create()
+          .withStatus(StatusCodes.NO_CONTENT); // Stops browsers from reconnecting.
+    }
+    if (streams.incrementAndGet() > maxStreams) {
+      streams.decrementAndGet();
+      throw new HttpProblem(
+              StatusCodes.TOO_MANY_REQUESTS,
+              "too many event streams; close one or raise skew.limits.streams")
+          .with("limit", maxStreams);
+    }
+    Source<ByteString, NotUsed> bytes =
+        Source.unfoldAsync(start, position -> next(reader, position))
+            .keepAlive(HEARTBEAT_INTERVAL, () -> heartbeat(call.id()))
+            .backpressureTimeout(BACKPRESSURE_TIMEOUT)
+            .onErrorComplete(BackpressureTimeoutException.class)
+            .watchTermination(
+                (unused, ended) -> {
+                  ended.whenComplete((done, failure) -> streams.decrementAndGet());
+                  return unused;
+                });
+    return HttpResponse.create()
+        .addHeader(RawHeader.create("Cache-Control", "no-store"))
+        .withEntity(HttpEntities.create(MediaTypes.TEXT_EVENT_STREAM.toContentType(), bytes));
+  }
+
+  private CompletionStage<Optional<Pair<Position, ByteString>>> next(
+      Function<Position, Page> reader, Position position) {
+    Page page = reader.apply(position);
+    if (!page.text().isEmpty()) {
+      return CompletableFuture.completedFuture(
+          Optional.of(Pair.create(page.reached(), page.text())));
+    }
+    return page.isLast()
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : page.more().thenComposeAsync(published -> next(reader, position), executor);
+  }
+
+  /** Keeps a paused sandbox from being passivated while a client is connected. */
+  private ByteString heartbeat(String id) {
+    sandboxes.locate(id);
+    return HEARTBEAT;
+  }
+}

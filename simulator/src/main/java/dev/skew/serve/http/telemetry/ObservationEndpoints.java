@@ -1,0 +1,348 @@
+package dev.skew.serve.http.telemetry;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.observe.dashboard.DashboardView;
+import dev.skew.observe.dashboard.Dashboards;
+import dev.skew.observe.sql.SqlAnswer;
+import dev.skew.observe.sql.SqlDatabase;
+import dev.skew.observe.sql.SqlLimits;
+import dev.skew.observe.sql.SqlQueryException;
+import dev.skew.observe.table.Table;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.result.AlertJson;
+import dev.skew.serve.result.DashboardJson;
+import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.result.SqlJson;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.ResponderActivity.Acknowledgement;
+import dev.skew.serve.sandbox.ResponderActivity.Matcher;
+import dev.skew.serve.sandbox.ResponderActivity.StoredSilence;
+import dev.skew.serve.sandbox.SandboxException;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.world.fault.Quantities;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.pattern.StatusReply;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints for the dashboards, alerts, silences and SQL tables of a sandbox. */
+public final class ObservationEndpoints {
+
+  private final Sandboxes sandboxes;
+  private final SqlLimits limits;
+  private final SqlQueue sql;
+
+  /**
+   * @param queryTimeout the query timeout
+   */
+  public ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, SqlQueue sql) {
+    this.sandboxes = sandboxes;
+    this.limits =
+        new SqlLimits(
+            SqlLimits.STANDARD.rows(),
+            Math.toIntExact(Math.max(1, queryTimeout.toSeconds())),
+            SqlLimits.STANDARD.memoryMegabytes());
+    this.sql = sql;
+  }
+
+  public List<Endpoint> all() {
+    String sandbox = "/api/sandboxes/{id}";
+    return List.of(
+        new Endpoint(GET, sandbox + "/dashboards", Access.ON_CALL, this::dashboards),
+        new Endpoint(GET, sandbox + "/dashboards/{name}", Access.ON_CALL, this::dashboard),
+        new Endpoint(GET, sandbox + "/alerts", Access.ON_CALL, this::alerts),
+        new Endpoint(
+            POST, sandbox + "/alerts/{fingerprint}/acknowledge", Access.ON_CALL, this::acknowledge),
+        new Endpoint(GET, sandbox + "/silences", Access.ON_CALL, this::silences),
+        new Endpoint(POST, sandbox + "/silences", Access.ON_CALL, this::silence),
+        new Endpoint(DELETE, sandbox + "/silences/{silence}", Access.ON_CALL, this::expireSilence),
+        new Endpoint(POST, sandbox + "/sql", Access.ON_CALL, this::sql));
+  }
+
+  private CompletionStage<HttpResponse> dashboards(Call call) {
+    return CompletableFuture.completedFuture(
+        Bodies.json(
+            json -> {
+              json.writeArrayFieldStart("dashboards");
+              for (Map.Entry<String, String> each : Dashboards.titles().entrySet()) {
+                json.writeStartObject();
+                json.writeStringField("name", each.getKey());
+                json.writeStringField("title", each.getValue());
+                json.writeEndObject();
+              }
+              json.writeEndArray();
+            }));
+  }
+
+  private CompletionStage<HttpResponse> dashboard(Call call) {
+    String name = call.variable("name");
+    if (!Dashboards.titles().containsKey(name)) {
+      throw new HttpProblem(
+          StatusCodes.NOT_FOUND,
+          "unknown dashboard '"
+              + name
+              + "'"
+              + Suggestions.hint(name, Dashboards.titles().keySet()));
+    }
+    OptionalLong at = call.nanos("at");
+    return sandboxes.query(
+        call.id(),
+        run -> {
+          long atNanos = Math.min(at.orElse(Long.MAX_VALUE), run.nowNanos());
+          DashboardView view =
+              run.monitoring()
+                  .dashboards()
+                  .view(name, run.monitoring().series(), run.monitoring().millisAt(atNanos));
+          return Bodies.json(
+              json -> {
+                DashboardJson.write(json, view);
+                Bodies.optional(
+                    json,
+                    "warning",
+                    run.monitoring().dashboardWarning(name, run.monitoring().millisAt(atNanos)));
+              });
+        });
+  }
+
+  private CompletionStage<HttpResponse> alerts(Call call) {
+    ResponderActivity activity = call.sandbox().activity();
+    return sandboxes.query(
+        call.id(),
+        run -> {
+          AlertHistory alerts = run.alerts(activity, run.nowNanos());
+          return Bodies.json(
+              json -> {
+                json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
+                AlertJson.write(json, alerts);
+                run.setup().notes().writeTo(json);
+                writeAcknowledgements(json, activity);
+                silences(json, activity);
+              });
+        });
+  }
+
+  private static void writeAcknowledgements(JsonGenerator json, ResponderActivity activity)
+      throws IOException {
+    json.writeObjectFieldStart("acknowledged");
+    for (Map.Entry<String, Acknowledgement> each : activity.acknowledged().entrySet()) {
+      json.writeObjectFieldStart(each.getKey());
+      json.writeNumberField("at", JsonNumbers.seconds(each.getValue().atNanos()));
+      json.writeStringField("by", each.getValue().by());
+      json.writeEndObject();
+    }
+    json.writeEndObject();
+  }
+
+  record AcknowledgeRequest(@Nullable String by) {}
+
+  private CompletionStage<HttpResponse> acknowledge(Call call) {
+    String fingerprint = call.variable("fingerprint");
+    return call.json(AcknowledgeRequest.class)
+        .thenCompose(
+            request ->
+                handle(
+                    call,
+                    run -> firing(run, fingerprint),
+                    (now, replyTo) ->
+                        new SandboxProtocol.Acknowledge(
+                            fingerprint,
+                            new Acknowledgement(now, nameOrAnonymous(request.by())),
+                            replyTo)))
+        .thenApply(activity -> Bodies.json(json -> writeAcknowledgements(json, activity)));
+  }
+
+  private static long firing(SandboxRun run, String fingerprint) {
+    boolean isKnown =
+        run.monitoring().alerts(run.routing(), run.nowNanos()).episodes().stream()
+            .anyMatch(each -> AlertJson.fingerprint(each.labels()).equals(fingerprint));
+    if (!isKnown) {
+      throw new SandboxException(
+          SandboxException.Kind.UNKNOWN, "no alert has the fingerprint " + fingerprint);
+    }
+    return run.nowNanos();
+  }
+
+  private static String nameOrAnonymous(@Nullable String by) {
+    return by == null || by.isBlank() ? "anonymous" : by;
+  }
+
+  private CompletionStage<HttpResponse> silences(Call call) {
+    return CompletableFuture.completedFuture(silences(call.sandbox().activity()));
+  }
+
+  private static HttpResponse silences(ResponderActivity activity) {
+    return Bodies.json(json -> silences(json, activity));
+  }
+
+  private static void silences(JsonGenerator json, ResponderActivity activity) throws IOException {
+    json.writeArrayFieldStart("silences");
+    for (StoredSilence each : activity.silences()) {
+      json.writeStartObject();
+      json.writeStringField("id", each.id());
+      json.writeArrayFieldStart("matchers");
+      for (Matcher matcher : each.matchers()) {
+        json.writeStartObject();
+        json.writeStringField("name", matcher.name());
+        json.writeStringField("value", matcher.value());
+        json.writeBooleanField("isRegex", matcher.isRegex());
+        json.writeBooleanField("isEqual", matcher.isEqual());
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+      json.writeNumberField("from", JsonNumbers.seconds(each.fromNanos()));
+      json.writeNumberField("until", JsonNumbers.seconds(each.untilNanos()));
+      json.writeStringField("createdBy", each.by());
+      json.writeStringField("comment", each.why());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  /**
+   * A request to create a silence.
+   *
+   * @param delay the virtual time until it starts; zero by default
+   * @param duration in virtual time; one hour by default
+   */
+  record SilenceRequest(
+      @Nullable List<MatcherRequest> matchers,
+      @Nullable String delay,
+      @Nullable String duration,
+      @Nullable String createdBy,
+      @Nullable String comment) {}
+
+  /** A matcher as in the Alertmanager API; literal equality by default. */
+  record MatcherRequest(
+      @Nullable String name, @Nullable String value, boolean isRegex, @Nullable Boolean isEqual) {
+
+    Matcher matcher() {
+      if (name == null || value == null) {
+        throw HttpProblem.badRequest("each matcher requires a name and a value");
+      }
+      Matcher matcher = new Matcher(name, value, isRegex, isEqual == null || isEqual);
+      HttpProblem.parse(name, matcher::toLabelMatcher);
+      return matcher;
+    }
+  }
+
+  private CompletionStage<HttpResponse> silence(Call call) {
+    return call.json(SilenceRequest.class)
+        .thenCompose(request -> silence(call, request))
+        .thenApply(ObservationEndpoints::silences);
+  }
+
+  private CompletionStage<ResponderActivity> silence(Call call, SilenceRequest request) {
+    if (request.matchers() == null
+        || request.matchers().isEmpty()
+        || request.matchers().contains(null)) {
+      throw HttpProblem.badRequest("matchers is required: a non-empty list without null entries");
+    }
+    List<Matcher> matchers = request.matchers().stream().map(MatcherRequest::matcher).toList();
+    if (matchers.stream().allMatch(each -> each.toLabelMatcher().matches(Labels.EMPTY))) {
+      throw HttpProblem.badRequest(
+          "at least one matcher must not match the empty string; to silence all"
+              + " alerts, use alertname=~\".+\"");
+    }
+    long delay = nanos("delay", request.delay(), "0s");
+    long durationNanos = nanos("duration", request.duration(), "1h");
+    if (durationNanos == 0) {
+      throw HttpProblem.badRequest("duration: must be greater than zero");
+    }
+    String id = UUID.randomUUID().toString();
+    String by = nameOrAnonymous(request.createdBy());
+    String comment = request.comment() == null ? "" : request.comment();
+    return handle(
+        call,
+        SandboxRun::nowNanos,
+        (now, replyTo) ->
+            new SandboxProtocol.Silence(
+                new StoredSilence(
+                    id, matchers, now + delay, now + delay + durationNanos, by, comment),
+                replyTo));
+  }
+
+  private static long nanos(String name, @Nullable String duration, String defaultValue) {
+    return HttpProblem.parse(
+        name, () -> Quantities.duration(duration == null ? defaultValue : duration).toNanos());
+  }
+
+  private CompletionStage<HttpResponse> expireSilence(Call call) {
+    String id = call.variable("silence");
+    if (call.sandbox().activity().silences().stream().noneMatch(each -> each.id().equals(id))) {
+      throw new HttpProblem(StatusCodes.NOT_FOUND, "unknown silence " + id);
+    }
+    return handle(
+            call,
+            SandboxRun::nowNanos,
+            (now, replyTo) -> new SandboxProtocol.ExpireSilence(id, now, replyTo))
+        .thenApply(ObservationEndpoints::silences);
+  }
+
+  /** Sends the sandbox a command stamped with its current virtual time. */
+  private CompletionStage<ResponderActivity> handle(
+      Call call,
+      Function<SandboxRun, Long> clock,
+      BiFunction<Long, ActorRef<StatusReply<ResponderActivity>>, SandboxProtocol.Command> command) {
+    return sandboxes
+        .query(call.id(), clock)
+        .thenCompose(now -> sandboxes.ask(call.id(), replyTo -> command.apply(now, replyTo)));
+  }
+
+  /**
+   * @param values one for each {@code ?} placeholder
+   */
+  record SqlRequest(@Nullable String query, @Nullable List<String> values) {}
+
+  /** The tables at one point in time. */
+  private record TableSnapshot(List<Table> tables, long dateNanos) {}
+
+  private CompletionStage<HttpResponse> sql(Call call) {
+    return call.json(SqlRequest.class)
+        .thenCompose(
+            request -> {
+              if (request.query() == null) {
+                throw HttpProblem.badRequest("query is required; SHOW TABLES lists the tables");
+              }
+              return sandboxes
+                  .query(call.id(), run -> new TableSnapshot(run.tables(), run.dateNanos()))
+                  .thenCompose(snapshot -> sql.submit(call.id(), () -> execute(snapshot, request)));
+            });
+  }
+
+  private HttpResponse execute(TableSnapshot snapshot, SqlRequest request) {
+    List<String> values = request.values() == null ? List.of() : request.values();
+    SqlDatabase database =
+        new SqlDatabase(snapshot.tables(), snapshot.dateNanos(), limits, Optional.empty());
+    try {
+      SqlAnswer result = database.execute(String.valueOf(request.query()), values);
+      return Bodies.json(json -> SqlJson.write(json, result));
+    } catch (SqlQueryException e) {
+      throw HttpProblem.badRequest(e);
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package dev.skew.system.mysql.client;
+
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.mysql.server.ServerConfig;
+import dev.skew.system.mysql.server.ServerReport;
+import dev.skew.system.mysql.status.HeartbeatTable;
+import dev.skew.system.mysql.status.StatementException;
+import dev.skew.world.replica.StatementResult;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+
+/** The statements that change a table. They run in a session of the server, and can wait there. */
+record WriteStatements(MysqlConnection connection, ClientSession session) {
+
+  private static final String KV = "(?:`?app`?\\.)?`?kv`?";
+  private static final String HEARTBEAT = "`?heartbeat`?\\.`?heartbeat`?";
+  private static final String VALUE = "('[^']*'|\"[^\"]*\"|\\d+)";
+  private static final String BY_KEY = " where `?k`?\\s*=\\s*('[^']*'|\"[^\"]*\")(?: limit 1)?";
+  private static final String ROW =
+      "(?: into)? "
+          + KV
+          + "\\s*(?:\\(\\s*`?k`?\\s*,\\s*`?v`?\\s*\\))?\\s*values?\\s*\\(\\s*"
+          + (VALUE + "\\s*,\\s*" + VALUE)
+          + "\\s*\\)";
+
+  /** Changes that need only a metadata lock and are invisible to later statements. */
+  private static final String INSTANT =
+      "(?:add (?:column )?(?!(?:k|v|index|key|unique|primary|foreign|constraint|fulltext)\\b)\\w+ (?:(?:tiny|small|big)?int|text|date|datetime|(?:var)?char\\(\\d{1,3}\\))(?: (?:default )?null)?"
+          + "|comment\\s*=?\\s*'[^']*')(?:\\s*,\\s*algorithm\\s*=\\s*instant)?";
+
+  List<StatementForm> forms() {
+    return List.of(
+        StatementForm.of("insert" + ROW, (match, server) -> write("insert", match, 1, 2, server)),
+        StatementForm.of(
+            "insert"
+                + ROW
+                + " on duplicate key update `?v`?\\s*=\\s*(?:values\\s*\\(\\s*`?v`?\\s*\\)|\\2)",
+            (match, server) -> write("replace", match, 1, 2, server)),
+        StatementForm.of("replace" + ROW, (match, server) -> write("replace", match, 1, 2, server)),
+        StatementForm.of(
+            "update " + KV + " set `?v`?\\s*=\\s*" + VALUE + BY_KEY,
+            (match, server) -> write("update", match, 2, 1, server)),
+        StatementForm.of(
+            "delete from " + KV + BY_KEY,
+            (match, server) -> write("delete --key " + word(match.group(1)), server)),
+        StatementForm.of(
+            "delete from "
+                + HEARTBEAT
+                + " where `?server_id`?\\s*(=|<>|!=)\\s*(\\d{1,9}|@@(?:global\\.)?server_id)",
+            this::deleteHeartbeat),
+        StatementForm.of("alter table " + KV + " " + INSTANT, (match, server) -> alter(server)),
+        StatementForm.of(
+            "alter table .*",
+            (match, server) ->
+                MysqlActions.unsupported("ALTER TABLE app.kv can ADD COLUMN or set a COMMENT")),
+        StatementForm.of(
+            "(?:insert|replace|update|delete) .*",
+            (match, server) ->
+                MysqlActions.unsupported(
+                    "a statement can change one row of app.kv by k, or delete from heartbeat.heartbeat by server_id")));
+  }
+
+  /** The statements that may follow {@code SET gtid_next}. */
+  List<StatementForm> transactionForms() {
+    return List.of(
+        StatementForm.of(
+            "begin(?: work)?|start transaction",
+            (match, server) -> {
+              session.begin();
+              return Turn.print("");
+            }),
+        StatementForm.of("(commit|rollback)(?: work)?", this::end));
+  }
+
+  private Turn end(Matcher match, ServerReport server) {
+    String gtid = session.end();
+    if (gtid == null || match.group(1).equalsIgnoreCase("rollback")) {
+      return Turn.print("");
+    }
+    return session.isLogged()
+        ? run("commit-empty --gtid " + gtid, server)
+        : MysqlActions.unsupported("an empty transaction needs sql_log_bin = 1");
+  }
+
+  private Turn write(String operation, Matcher match, int key, int value, ServerReport server) {
+    return write(
+        "%s --key %s --value %s"
+            .formatted(operation, word(match.group(key)), word(match.group(value))),
+        server);
+  }
+
+  private Turn write(String change, ServerReport server) {
+    return session.lockWaitSeconds() > 0 && !server.view().metadataWaits().isEmpty()
+        ? MysqlActions.unsupported("a write follows only the global lock_wait_timeout")
+        : run("write --op " + change + logFlag(), server);
+  }
+
+  private static String word(String literal) {
+    String word = SqlScript.unquote(literal);
+    if (!word.matches("\\w[\\w.:/-]{0,63}")) {
+      throw StatementException.unsupported(
+          "a key or value has 1 to 64 letters, digits and underscores, and after the first also . : / -");
+    }
+    return word;
+  }
+
+  private Turn deleteHeartbeat(Matcher match, ServerReport server) {
+    HeartbeatTable.checkExists(server);
+    String id = match.group(2).toLowerCase(Locale.ROOT);
+    return run(
+        "delete-heartbeat --server-id "
+            + (id.startsWith("@@") ? ServerConfig.serverId(server.node().self()) : id)
+            + (match.group(1).equals("=") ? "" : " --others")
+            + logFlag(),
+        server);
+  }
+
+  private Turn alter(ServerReport server) {
+    if (!session.isLogged()) {
+      throw StatementException.unsupported("ALTER TABLE needs sql_log_bin = 1");
+    }
+    long seconds = session.lockWaitSeconds();
+    return run(
+        "alter-table" + (seconds == 0 ? "" : " --lock-wait-timeout " + seconds + "s"), server);
+  }
+
+  private String logFlag() {
+    return session.isLogged() ? "" : " --no-binlog";
+  }
+
+  private Turn run(String command, ServerReport server) {
+    long ticket = server.view().adminStatements() + 1;
+    return MysqlActions.runChaos("mysql " + command, server)
+        .andThen(
+            sent ->
+                sent.exitCode() != 0
+                    ? Turn.done(sent)
+                    : connection.await(
+                        server,
+                        now -> now.view().adminResult(ticket).map(WriteStatements::answer)));
+  }
+
+  private static Turn answer(StatementResult result) {
+    return result.error().code() == 0 ? Turn.print("") : MysqlActions.failure(result.error());
+  }
+}

@@ -1,0 +1,196 @@
+package dev.skew.system.mysql.cluster;
+
+import dev.skew.kernel.Checks;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.scenario.HostSettings;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.ReplicationSettings;
+import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.system.mysql.server.HeartbeatWriter;
+import dev.skew.system.mysql.server.MysqlSoftware;
+import dev.skew.system.mysql.server.ReplicationObservation;
+import dev.skew.system.mysql.server.ServerConfig;
+import dev.skew.system.mysql.status.HeartbeatTable;
+import dev.skew.system.mysql.status.MysqlExporter;
+import dev.skew.world.check.CheckOptions;
+import dev.skew.world.host.HostSpec;
+import dev.skew.world.node.MachineChanged;
+import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.replica.MysqlNode;
+import dev.skew.world.replica.ReplicaEvent;
+import dev.skew.world.replica.ReplicaSettings;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Endpoints;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The MySQL servers of one run. The first starts as the primary, the others as its replicas. */
+public final class MysqlDeployment extends Deployment {
+
+  private final ReplicationObservation servers;
+  private final FaultCauseTracker causes;
+
+  public MysqlDeployment(SystemSchema system, Cluster cluster) {
+    super(system, cluster);
+    servers = new ReplicationObservation(members(), cluster);
+    servers.listenTo(cluster.trace());
+    causes = new FaultCauseTracker(cluster);
+    cluster.trace().on(MachineChanged.class, (atNanos, event) -> joinIfSpare(event.node()));
+    long heartbeatNanos =
+        cluster.scenario().machinery().replication().server().heartbeatInterval().toNanos();
+    if (heartbeatNanos > 0 && !members().isEmpty()) {
+      new HeartbeatWriter(cluster, servers, heartbeatNanos).schedule();
+    }
+  }
+
+  /** A spare belongs to the replica set once its server runs. A listener cannot act directly. */
+  private void joinIfSpare(NodeId node) {
+    if (members().contains(node) && cluster.isOutside(node) && cluster.isUp(node)) {
+      cluster.queue().schedule(cluster.queue().nowNanos(), payload -> cluster.joined(node), null);
+    }
+  }
+
+  public FaultCauseTracker causes() {
+    return causes;
+  }
+
+  public MysqlSoftware software(NodeId node) {
+    return (MysqlSoftware) cluster.software(node);
+  }
+
+  public ReplicationObservation servers() {
+    return servers;
+  }
+
+  /** After the services. */
+  @Override
+  public int installOrder() {
+    return 50;
+  }
+
+  @Override
+  public ServerSoftware install(Topology.Node node) {
+    NodeId id = node.id();
+    NodeId primary = servers.firstPrimary();
+    ReplicationSettings replication = cluster.scenario().machinery().replication();
+    HostSpec host = cluster.scenario().machinery().section(HostSettings.class).of(id.name());
+    ServerConfig config =
+        new ServerConfig(node.version(), replication.server(), host.maxServerFiles());
+    MysqlNode first =
+        new MysqlNode(
+            members(),
+            id,
+            id.equals(primary) ? null : primary,
+            settings(replication),
+            cluster.clocks().of(id),
+            cluster.seed().fork("mysql", id.name()).random());
+    MysqlSoftware software =
+        new MysqlSoftware(
+            image -> cluster.newDisk(id, image), first, config, cluster.queue()::nowNanos);
+    if (host.enforceLimits() && !replication.server().legacyProtocol()) {
+      software.limitLogTo(() -> cluster.operatingSystem(id).storage().data().availableBytes());
+    }
+    return software;
+  }
+
+  private static ReplicaSettings settings(ReplicationSettings scenario) {
+    ReplicationSettings.Server server = scenario.server();
+    return new ReplicaSettings(
+        LinkProfiles.latency(scenario.applyTime()),
+        scenario.throttle().toNanos(),
+        new ReplicaSettings.Log(scenario.retention().toNanos(), scenario.fileBytes()),
+        new ReplicaSettings.Connection(
+            scenario.heartbeat().toNanos(),
+            scenario.netTimeout().toNanos(),
+            scenario.connectRetry().toNanos()),
+        scenario.autoPosition(),
+        scenario.takeoverTimeout().toNanos(),
+        new ReplicaSettings.Server(
+            server.maxConnections(),
+            server.connectionLifetime().toNanos(),
+            server.waitTimeout().toNanos(),
+            server.lockWaitTimeout().toNanos(),
+            server.longQueryTime().toNanos(),
+            server.managedConfiguration(),
+            server.legacyProtocol(),
+            server.semiSync(),
+            server.semiSyncTimeout().toNanos()));
+  }
+
+  @Override
+  public Exporter exporter(Cluster.Host host, MachineClock clock) {
+    return new MysqlExporter(host.handle(), clock, new HeartbeatTable(cluster, servers)::read);
+  }
+
+  @Override
+  public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
+    return MysqlExporter.lagExporter(host.handle(), clock);
+  }
+
+  @Override
+  public boolean hasSidecarExporter() {
+    return true;
+  }
+
+  @Override
+  public Endpoints endpoints(Topology.Node client, Endpoints configured) {
+    return new ReplicaEndpoints(client, cluster, servers);
+  }
+
+  @Override
+  public Optional<Checks> checks() {
+    return Optional.of(new Checks(CheckOptions.forReplicas(), servers));
+  }
+
+  @Override
+  public HealthCheck health() {
+    return servers;
+  }
+
+  @Override
+  public @Nullable Meter meter(MeasureType type, MeterContext context) {
+    return type instanceof Measure measure
+        ? new ReplicaMeters(servers, context.verdicts(), context.exactSamples()).of(measure)
+        : null;
+  }
+
+  @Override
+  public List<MeasureType> reportedMeasures() {
+    return List.of(
+        Measure.REPLICA_LAG_MAX,
+        Measure.TRANSACTIONS_LOST,
+        Measure.DIVERGED_REPLICAS,
+        Measure.REPLICAS_BROKEN);
+  }
+
+  @Override
+  public void narrate(TimelineSink timeline) {
+    cluster
+        .trace()
+        .on(
+            ReplicaEvent.class,
+            (atNanos, event) ->
+                ReplicaTimeline.of(event)
+                    .ifPresent(line -> timeline.add(atNanos, line.level(), line.text())));
+  }
+
+  @Override
+  public void compact() {
+    if (servers.isCompactionDue()) {
+      servers.compact(
+          members().stream().map(member -> software(member).node()).toList(),
+          cluster.scenario().machinery().retention().replicatedTransactions());
+    }
+  }
+}

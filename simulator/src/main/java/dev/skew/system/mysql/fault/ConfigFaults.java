@@ -1,0 +1,145 @@
+package dev.skew.system.mysql.fault;
+
+import static dev.skew.system.mysql.fault.ServerFaults.command;
+import static dev.skew.system.mysql.fault.ServerFaults.errorIf;
+import static dev.skew.system.mysql.fault.ServerFaults.refuse;
+import static dev.skew.system.mysql.fault.ServerFaults.sendCommand;
+
+import dev.skew.kernel.Reason;
+import dev.skew.system.mysql.fault.ServerFault.InstallPlugin;
+import dev.skew.system.mysql.fault.ServerFault.ResetPersist;
+import dev.skew.system.mysql.fault.ServerFault.SetGlobal;
+import dev.skew.system.mysql.status.GlobalVariables;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.replica.Plugin;
+import dev.skew.world.replica.ServerOrder;
+import dev.skew.world.replica.ServerOrder.Scope;
+import dev.skew.world.replica.ServerVariable;
+import dev.skew.world.replica.ServerView;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The commands for a server's variables and plugins. */
+public final class ConfigFaults {
+
+  private static final Flag<ServerVariable> VARIABLE =
+      named("variable", List.of(ServerVariable.values()), ServerVariable::label);
+  private static final Flag<Optional<ServerVariable>> RESET_VARIABLE =
+      ServerFaults.optional(VARIABLE, "variable to remove (default: all)");
+  private static final Flag<Integer> VALUE =
+      Flag.count("value", null, "new value in MySQL's unit; 1 for ON and 0 for OFF");
+  private static final Flag<Scope> SCOPE =
+      Flag.choice(
+          "scope",
+          Scope.values(),
+          Scope.GLOBAL,
+          "until the next restart, also after it, or only after it");
+  private static final Flag<Plugin> PLUGIN =
+      named("plugin", List.of(Plugin.values()), Plugin::label);
+  private static final Flag<Boolean> OFF = Flag.toggle("off", "uninstall the plugin");
+
+  static final FaultType<SetGlobal> SET =
+      command("set-global", SetGlobal.class)
+          .atOnce()
+          .with(VARIABLE, SetGlobal::variable)
+          .with(VALUE, SetGlobal::value)
+          .with(SCOPE, SetGlobal::scope)
+          .make(
+              "change a variable (SET GLOBAL, SET PERSIST)",
+              args -> new SetGlobal(args.get(VARIABLE), args.get(VALUE), args.get(SCOPE)))
+          .select(ServerFaults::select)
+          .refuse(
+              active -> refuse(active, (node, view) -> refuseSet(active.fault().variable(), view)))
+          .apply(
+              active ->
+                  sendCommand(
+                      active,
+                      new ServerOrder.SetVariable(
+                          active.fault().variable(),
+                          active.fault().value(),
+                          active.fault().scope())))
+          .drillIf(SetGlobal::disablesLogExpiry, FaultClass.DISK);
+
+  public static final List<FaultType<?>> OTHERS =
+      List.of(
+          command("reset-persist", ResetPersist.class)
+              .atOnce()
+              .with(RESET_VARIABLE, ResetPersist::variable)
+              .make(
+                  "remove persisted variables (RESET PERSIST)",
+                  args -> new ResetPersist(args.get(RESET_VARIABLE)))
+              .select(ServerFaults::select)
+              .refuse(active -> refuse(active, (node, view) -> refuseReset(active.fault(), view)))
+              .apply(
+                  active ->
+                      sendCommand(
+                          active,
+                          new ServerOrder.ResetPersist(
+                              active
+                                  .fault()
+                                  .variable()
+                                  .map(List::of)
+                                  .orElse(List.of(ServerVariable.values()))))),
+          command("install-plugin", InstallPlugin.class)
+              .atOnce()
+              .with(PLUGIN, InstallPlugin::plugin)
+              .with(OFF, install -> !install.isInstalled())
+              .make(
+                  "install a plugin for semisynchronous replication (INSTALL PLUGIN)",
+                  args -> new InstallPlugin(args.get(PLUGIN), !args.get(OFF)))
+              .select(ServerFaults::select)
+              .refuse(active -> refuse(active, (node, view) -> refuseInstall(active.fault(), view)))
+              .apply(
+                  active ->
+                      sendCommand(
+                          active,
+                          new ServerOrder.SetPlugin(
+                              active.fault().plugin(), active.fault().isInstalled()))));
+
+  private ConfigFaults() {}
+
+  /** A required flag whose values have MySQL's names, in any case. */
+  private static <T> Flag<T> named(String name, List<T> values, Function<T, String> label) {
+    String all = String.join(", ", values.stream().map(label).toList());
+    Function<String, T> read =
+        text ->
+            values.stream()
+                .filter(each -> label.apply(each).equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(
+                    () -> new IllegalArgumentException("must be one of " + all + ", got " + text));
+    return new Flag<>(name, "NAME", read, label, null, all);
+  }
+
+  private static Optional<Reason> refuseSet(ServerVariable variable, ServerView view) {
+    return errorIf(
+        !GlobalVariables.exists(variable, view),
+        "ERROR 1193 (HY000): Unknown system variable '" + variable.label() + "'");
+  }
+
+  private static Optional<Reason> refuseReset(ResetPersist reset, ServerView view) {
+    return reset
+        .variable()
+        .flatMap(
+            variable ->
+                errorIf(
+                    !view.persisted().containsKey(variable),
+                    "ERROR 3615 (HY000): Variable %s does not exist in persisted config file"
+                        .formatted(variable.label())));
+  }
+
+  private static Optional<Reason> refuseInstall(InstallPlugin install, ServerView view) {
+    String name = install.plugin().label();
+    return errorIf(view.isSuperReadOnly(), SourceFaults.SUPER_READ_ONLY)
+        .or(
+            () ->
+                errorIf(
+                    view.hasPlugin(install.plugin()) == install.isInstalled(),
+                    install.isInstalled()
+                        ? "ERROR 1125 (HY000): Function '" + name + "' already exists"
+                        : "ERROR 1305 (42000): PLUGIN " + name + " does not exist"));
+  }
+}

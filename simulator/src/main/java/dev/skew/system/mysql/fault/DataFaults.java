@@ -1,0 +1,245 @@
+package dev.skew.system.mysql.fault;
+
+import static dev.skew.system.mysql.fault.ServerFaults.command;
+import static dev.skew.system.mysql.fault.ServerFaults.errorIf;
+import static dev.skew.system.mysql.fault.ServerFaults.refuse;
+import static dev.skew.system.mysql.fault.ServerFaults.sendCommand;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.mysql.cluster.FaultCauseTracker.Cause;
+import dev.skew.system.mysql.cluster.MysqlDeployment;
+import dev.skew.system.mysql.fault.ServerFault.AlterTable;
+import dev.skew.system.mysql.fault.ServerFault.CommitEmpty;
+import dev.skew.system.mysql.fault.ServerFault.DeleteHeartbeat;
+import dev.skew.system.mysql.fault.ServerFault.ErrantWrite;
+import dev.skew.system.mysql.fault.ServerFault.MetadataLock;
+import dev.skew.system.mysql.fault.ServerFault.Write;
+import dev.skew.system.mysql.server.ReplicationObservation;
+import dev.skew.system.mysql.server.ServerConfig;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.replica.AdminStatement;
+import dev.skew.world.replica.AdminStatement.Verb;
+import dev.skew.world.replica.Gtid;
+import dev.skew.world.replica.MysqlNode;
+import dev.skew.world.replica.ServerOrder;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The commands that change a server's tables outside the workloads, and the faults they cause. */
+public final class DataFaults {
+
+  private static final Flag<Verb> OPERATION = Flag.choice("op", Verb.values(), null, "statement");
+  private static final Flag<Verb> ERRANT_OPERATION = OPERATION.withDefault(Verb.DELETE);
+  private static final Flag<String> KEY = word("key", "primary key of the row").withDefault(null);
+  private static final Flag<String> ERRANT_KEY =
+      word("key", "primary key of the row (default: that of the first row)");
+  private static final Flag<String> VALUE = word("value", "new value of the row");
+  private static final Flag<Boolean> NO_BINLOG =
+      Flag.toggle("no-binlog", "do not log the change (sql_log_bin = 0)");
+  private static final Flag<Integer> SERVER_ID =
+      Flag.count("server-id", null, "server_id of the row");
+  private static final Flag<Boolean> OTHERS =
+      Flag.toggle("others", "delete the rows of all other servers instead");
+  private static final Flag<Gtid> GTID =
+      new Flag<>("gtid", "GTID", DataFaults::gtid, Gtid::toString, null, "such as mysql-0:42");
+  private static final Flag<Duration> LOCK_WAIT =
+      Flag.duration(
+          "lock-wait-timeout",
+          Duration.ZERO,
+          "lock_wait_timeout of the session; 0s for the global one");
+
+  private static final FaultClass METADATA_LOCK =
+      new FaultClass(
+          106,
+          "metadata-lock",
+          "look for threads that wait for a table metadata lock (SHOW PROCESSLIST)",
+          List.of("MysqlConnectionsNearLimit", "MysqlUnreachable"),
+          "alter-table",
+          "blocked-ddl");
+  static final FaultClass ERRANT_WRITE =
+      new FaultClass(
+          95,
+          "errant-write",
+          "compare gtid_executed and the last SQL error of each replica (SHOW REPLICA STATUS)",
+          List.of("ReplicationStopped"),
+          "errant-transaction",
+          "duplicate-key",
+          "divergence");
+
+  public static final List<FaultType<?>> ALL =
+      List.of(
+          command("metadata-lock", MetadataLock.class)
+              .make(
+                  "leave a transaction open, and run ALTER TABLE on the primary",
+                  args -> new MetadataLock())
+              .select(ServerFaults::select)
+              .refuse(DataFaults::refuseMetadataLock)
+              .apply(DataFaults::blockTable)
+              .undo(active -> sendCommand(active, new ServerOrder.EndTransaction()))
+              .byApplication()
+              .drill(METADATA_LOCK)
+              .search(SearchEntry.onEachNode("metadata lock", ServerConfig.ROLE, "")),
+          command("errant-write", ErrantWrite.class)
+              .atOnce()
+              .with(ERRANT_OPERATION, ErrantWrite::verb)
+              .with(ERRANT_KEY, ErrantWrite::key)
+              .with(VALUE, ErrantWrite::value)
+              .with(NO_BINLOG, write -> !write.isLogged())
+              .make(
+                  "change a row on a replica, despite super_read_only",
+                  args ->
+                      new ErrantWrite(
+                          args.get(ERRANT_OPERATION),
+                          args.get(ERRANT_KEY),
+                          args.get(VALUE),
+                          !args.get(NO_BINLOG)))
+              .select(MysqlFaults::select)
+              .refuse(
+                  active -> MysqlFaults.refuse(active, node -> refuseErrant(active.fault(), node)))
+              .apply(DataFaults::writeErrant)
+              .drill(ERRANT_WRITE),
+          command("write", Write.class)
+              .atOnce()
+              .with(OPERATION, Write::verb)
+              .with(KEY, Write::key)
+              .with(VALUE, Write::value)
+              .with(NO_BINLOG, write -> !write.isLogged())
+              .make(
+                  "change a row of app.kv as the administrator",
+                  args ->
+                      new Write(
+                          args.get(OPERATION),
+                          args.get(KEY),
+                          args.get(VALUE),
+                          !args.get(NO_BINLOG)))
+              .select(ServerFaults::select)
+              .refuse(DataFaults::refuseIfReadOnly)
+              .apply(active -> execute(active, active.fault().statement())),
+          command("delete-heartbeat", DeleteHeartbeat.class)
+              .atOnce()
+              .with(SERVER_ID, DeleteHeartbeat::serverId)
+              .with(OTHERS, DeleteHeartbeat::isOthers)
+              .with(NO_BINLOG, delete -> !delete.isLogged())
+              .make(
+                  "delete the heartbeat row of a former primary",
+                  args ->
+                      new DeleteHeartbeat(
+                          args.get(SERVER_ID), args.get(OTHERS), !args.get(NO_BINLOG)))
+              .select(ServerFaults::select)
+              .refuse(DataFaults::refuseIfReadOnly)
+              .apply(active -> execute(active, active.fault().statement())),
+          command("commit-empty", CommitEmpty.class)
+              .atOnce()
+              .with(GTID, CommitEmpty::gtid)
+              .make(
+                  "commit an empty transaction, so that a GTID is skipped (gtid_next)",
+                  args -> new CommitEmpty(args.get(GTID)))
+              .select(ServerFaults::select)
+              .validate((empty, scope) -> SourceFaults.checkServer(empty.gtid().server(), scope))
+              .refuse(ServerFaults::refuseIfDown)
+              .apply(
+                  active -> execute(active, new AdminStatement.CommitEmpty(active.fault().gtid()))),
+          command("alter-table", AlterTable.class)
+              .atOnce()
+              .with(LOCK_WAIT, AlterTable::lockWait)
+              .make(
+                  "start an instant ALTER TABLE, which waits for open transactions",
+                  args -> new AlterTable(args.get(LOCK_WAIT)))
+              .select(ServerFaults::select)
+              .refuse(DataFaults::refuseIfReadOnly)
+              .apply(
+                  active ->
+                      execute(
+                          active,
+                          new AdminStatement.AlterTable(active.fault().lockWait().toNanos()))));
+
+  private DataFaults() {}
+
+  private static Flag<String> word(String name, String help) {
+    return new Flag<>(name, "TEXT", DataFaults::word, text -> text, "", help);
+  }
+
+  private static String word(String text) {
+    if (!text.matches("[A-Za-z0-9._:/-]{1,64}")) {
+      throw new IllegalArgumentException(
+          "must be 1 to 64 letters, digits or characters of ._:/-, got " + text);
+    }
+    return text;
+  }
+
+  private static Gtid gtid(String text) {
+    if (!text.matches("[\\w.-]{1,63}:[1-9]\\d{0,14}")) {
+      throw new IllegalArgumentException("must be one GTID such as mysql-0:42, got " + text);
+    }
+    int colon = text.indexOf(':');
+    return new Gtid(text.substring(0, colon), Long.parseLong(text.substring(colon + 1)));
+  }
+
+  private static Optional<Reason> refuseIfReadOnly(ActiveFault<?> active) {
+    return refuse(
+        active, (node, view) -> errorIf(view.isSuperReadOnly(), SourceFaults.SUPER_READ_ONLY));
+  }
+
+  private static void execute(ActiveFault<?> active, AdminStatement statement) {
+    sendCommand(active, new ServerOrder.Execute(statement));
+  }
+
+  private static Optional<Reason> refuseMetadataLock(ActiveFault<?> active) {
+    ReplicationObservation servers = active.get(MysqlDeployment.class).servers();
+    return servers.writable().contains(servers.primary())
+        ? refuse(active, (node, view) -> ServerFaults.refuseTransaction(active, node, view))
+        : Optional.of(MysqlReason.PRIMARY_UNAVAILABLE.with(servers.primary().name()));
+  }
+
+  /** On a replica, the applier waits once the statement has been replicated. */
+  private static void blockTable(ActiveFault<MetadataLock> active) {
+    MysqlDeployment mysql = active.get(MysqlDeployment.class);
+    mysql.causes().watch(Cause.METADATA_LOCK, active);
+    sendCommand(active, new ServerOrder.BeginTransaction(0));
+    active
+        .get(Cluster.class)
+        .deliverLocally(
+            mysql.servers().primary(), new ServerOrder.Execute(new AdminStatement.AlterTable(0)));
+  }
+
+  /** A fault that would change nothing is refused. */
+  private static Optional<Reason> refuseErrant(ErrantWrite write, MysqlNode node) {
+    String key = keyOf(write, node);
+    boolean exists = node.rows().containsKey(key);
+    if (write.verb() == Verb.INSERT && exists) {
+      return Optional.of(MysqlReason.ROW_EXISTS.with(node.self().name(), key));
+    }
+    if (write.verb() != Verb.DELETE && write.value().equals(node.rows().get(key))) {
+      return Optional.of(MysqlReason.ROW_UNCHANGED.with(node.self().name(), key));
+    }
+    boolean needsRow = key.isEmpty() || write.verb() == Verb.UPDATE || write.verb() == Verb.DELETE;
+    return needsRow && !exists
+        ? Optional.of(MysqlReason.NO_SUCH_ROW.with(node.self().name()))
+        : MysqlAdmin.requireReplica(node);
+  }
+
+  private static String keyOf(ErrantWrite write, MysqlNode node) {
+    return write.key().isEmpty()
+        ? node.rows().keySet().stream().findFirst().orElse("")
+        : write.key();
+  }
+
+  private static void writeErrant(ActiveFault<ErrantWrite> active) {
+    ErrantWrite write = active.fault();
+    for (NodeId id : active.nodes()) {
+      MysqlNode node = Objects.requireNonNull(active.get(MysqlDeployment.class).servers().node(id));
+      AdminStatement statement =
+          new AdminStatement.Write(
+              write.verb(), keyOf(write, node), write.value(), write.isLogged(), true);
+      active.get(Cluster.class).deliverLocally(id, new ServerOrder.Execute(statement));
+    }
+  }
+}

@@ -1,0 +1,298 @@
+package dev.skew.system.mysql.fault;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.mysql.cluster.MysqlDeployment;
+import dev.skew.system.mysql.server.ServerConfig;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.FaultTargets.Member;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.NodeSelector.Named;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.ReplicationFault;
+import dev.skew.world.fault.ReplicationFault.AddReplica;
+import dev.skew.world.fault.ReplicationFault.Follow;
+import dev.skew.world.fault.ReplicationFault.Promote;
+import dev.skew.world.fault.ReplicationFault.ReadOnly;
+import dev.skew.world.fault.ReplicationFault.Rebuild;
+import dev.skew.world.fault.ReplicationFault.Recovery;
+import dev.skew.world.fault.ReplicationFault.RemoveReplica;
+import dev.skew.world.fault.ReplicationFault.Start;
+import dev.skew.world.fault.ReplicationFault.Stop;
+import dev.skew.world.fault.ReplicationFault.Threads;
+import dev.skew.world.fault.ReplicationFault.Throttle;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.replica.MysqlNode;
+import dev.skew.world.replica.ReplicaOrder;
+import dev.skew.world.replica.ReplicaThread;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The commands of asynchronous replication. */
+public final class MysqlFaults {
+
+  private static final Flag<NodeSelector> REPLICAS =
+      Flag.nodes("replicas", null, "target replicas: 2, 50%, mysql-1,mysql-2, all, region:eu-west");
+  private static final Flag<NodeSelector> SERVERS =
+      Flag.nodes(
+          "nodes", null, "target replicas, such as 2 or all, or named servers, such as mysql-1");
+  private static final Flag<NodeSelector> SERVER =
+      Flag.node("node", "NAME", "server", "target server, such as mysql-1");
+
+  private static final Flag<Duration> LATENCY =
+      Flag.duration("latency", null, "minimum age of a transaction before it is applied");
+  private static final Flag<Threads> THREAD =
+      Flag.choice(
+          "thread",
+          Threads.values(),
+          Threads.BOTH,
+          "replication thread: receiver, applier or both");
+  private static final Flag<Boolean> FORCE =
+      Flag.toggle(
+          "force",
+          "fail over without contacting the old primary, even if other replicas are ahead");
+  private static final Flag<Boolean> FOLLOW_FORCE =
+      Flag.toggle("force", "proceed even if the server has errant transactions");
+  private static final Flag<Recovery> RECOVERY =
+      Flag.choice(
+          "recovery",
+          Recovery.values(),
+          Recovery.AUTO,
+          "recovery method; auto uses the binary log if it is complete, otherwise a clone");
+  private static final Flag<String> SOURCE = required("source", "server to replicate from");
+  private static final Flag<Boolean> OFF = Flag.toggle("off", "make the servers writable again");
+
+  private static final List<String> ALERTS = List.of("ConsistencyLagHigh", "ReplicationStopped");
+  private static final FaultClass LAG =
+      new FaultClass(
+          90,
+          "replica-lag",
+          "check replication lag on each replica (SHOW REPLICA STATUS)",
+          ALERTS,
+          "lag",
+          "replication-lag",
+          "replication-stopped");
+  private static final FaultClass FAILOVER =
+      new FaultClass(
+          100,
+          "failover",
+          "check which MySQL server accepts writes, and the source of each replica",
+          ALERTS,
+          "promotion",
+          "switchover");
+
+  public static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("throttle", "replication", Throttle.class)
+              .on(REPLICAS)
+              .with(LATENCY, Throttle::latency)
+              .make("delay replication (SOURCE_DELAY)", args -> new Throttle(args.get(LATENCY)))
+              .select(MysqlFaults::select)
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
+              .reconcile(MysqlFaults::throttle)
+              .drill(LAG)
+              .search(
+                  SearchEntry.at(
+                      "replication lag",
+                      "--replicas",
+                      MysqlFaults::searchTargets,
+                      "--latency 1s",
+                      "--latency 10s",
+                      "--latency 2m")),
+          FaultType.of("replication", "stop", Stop.class)
+              .on(SERVERS)
+              .with(THREAD, Stop::threads)
+              .make("stop replication threads", args -> new Stop(args.get(THREAD)))
+              .select(MysqlFaults::select)
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
+              .apply(
+                  active -> sendToThreads(active, active.fault().threads(), ReplicaOrder.Stop::new))
+              .undo(
+                  active ->
+                      sendToThreads(active, active.fault().threads(), ReplicaOrder.Start::new))
+              .drill(LAG)
+              .search(
+                  SearchEntry.at(
+                      "stopped replication",
+                      "--nodes",
+                      MysqlFaults::searchTargets,
+                      "--thread sql",
+                      "--thread io")),
+          FaultType.of("replication", "start", Start.class)
+              .on(SERVERS)
+              .atOnce()
+              .with(THREAD, Start::threads)
+              .make("start replication threads", args -> new Start(args.get(THREAD)))
+              .select(MysqlFaults::select)
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
+              .apply(MysqlFaults::start),
+          FaultType.of("replication", "promote", Promote.class)
+              .on(SERVER)
+              .atOnce()
+              .with(FORCE, Promote::force)
+              .make("promote a replica to primary", args -> new Promote(args.get(FORCE)))
+              .select(MysqlFaults::select)
+              .refuse(
+                  active ->
+                      refuse(
+                          active,
+                          node -> admin(active).refusePromotion(node, active.fault().force())))
+              .apply(
+                  active -> sendCommand(active, new ReplicaOrder.Promote(active.fault().force())))
+              .drill(FAILOVER),
+          FaultType.of("replication", "follow", Follow.class)
+              .on(SERVERS)
+              .atOnce()
+              .with(SOURCE, Follow::source)
+              .with(FOLLOW_FORCE, Follow::force)
+              .make(
+                  "change the replication source of servers",
+                  args -> new Follow(args.get(SOURCE), args.get(FOLLOW_FORCE)))
+              .select(MysqlFaults::select)
+              .preflight((follow, nodes, choices) -> checkSource(follow, choices.scope()))
+              .refuse(
+                  active ->
+                      refuse(active, node -> admin(active).refuseFollowing(node, active.fault())))
+              .apply(active -> sendCommand(active, admin(active).follow(active.fault().source()))),
+          FaultType.of("replication", "read-only", ReadOnly.class)
+              .on(SERVERS)
+              .atOnce()
+              .with(OFF, fault -> !fault.on())
+              .make(
+                  "fence servers by making them read-only (SET PERSIST super_read_only)",
+                  args -> new ReadOnly(!args.get(OFF)))
+              .select(MysqlFaults::select)
+              .refuse(active -> refuse(active, node -> Optional.empty()))
+              .apply(active -> sendCommand(active, new ReplicaOrder.ReadOnly(active.fault().on()))),
+          FaultType.of("replication", "rebuild", Rebuild.class)
+              .on(SERVERS)
+              .atOnce()
+              .make("rebuild replicas by cloning their source", args -> new Rebuild())
+              .select(MysqlFaults::select)
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
+              .apply(active -> sendCommand(active, new ReplicaOrder.Rebuild())),
+          FaultType.of("replication", "add-replica", AddReplica.class)
+              .on(SERVER)
+              .atOnce()
+              .with(RECOVERY, AddReplica::recovery)
+              .make(
+                  "add a server as a replica of the primary",
+                  args -> new AddReplica(args.get(RECOVERY)))
+              .select(MysqlFaults::select)
+              .refuse(
+                  active ->
+                      refuse(
+                          active,
+                          node -> admin(active).refuseAdding(node, active.fault().recovery())))
+              .apply(
+                  active ->
+                      sendCommand(
+                          active,
+                          admin(active).join(active.nodes().get(0), active.fault().recovery()))),
+          FaultType.of("replication", "remove-replica", RemoveReplica.class)
+              .on(SERVERS)
+              .atOnce()
+              .make("remove replicas from the replica set", args -> new RemoveReplica())
+              .select(MysqlFaults::select)
+              .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
+              .apply(active -> sendCommand(active, new ReplicaOrder.Leave())));
+
+  private MysqlFaults() {}
+
+  static Flag<String> required(String name, String help) {
+    Flag<String> optional = Flag.name(name, help);
+    return new Flag<>(name, optional.value(), optional.read(), optional.write(), null, help);
+  }
+
+  /**
+   * Selects among the replicas, unless servers are named. A run starts with the first as primary.
+   */
+  static List<NodeId> select(Fault fault, NodeSelector selector, Choices choices) {
+    if (selector.amount() instanceof Named) {
+      return choices.ofRole(
+          ServerConfig.ROLE, selector, MysqlReason.NO_MYSQL, MysqlReason.CANNOT_REPLICATE);
+    }
+    List<Member> servers = choices.require(ServerConfig.ROLE, MysqlReason.NO_MYSQL);
+    List<Member> replicas =
+        choices
+            .scope()
+            .find(MysqlDeployment.class)
+            .map(mysql -> mysql.servers().replicas())
+            .map(ids -> servers.stream().filter(each -> ids.contains(each.id())).toList())
+            .orElse(servers.subList(1, servers.size()));
+    return choices.among(replicas, selector);
+  }
+
+  private static List<String> searchTargets(FaultScope scope) {
+    return scope.withRole(ServerConfig.ROLE).isEmpty() ? List.of() : List.of("1", "all");
+  }
+
+  private static Optional<Reason> checkSource(Follow follow, FaultScope scope) {
+    return Refusal.ifUnknown(
+        "MySQL server",
+        follow.source(),
+        scope.withRole(ServerConfig.ROLE).stream().map(each -> each.id().name()).toList());
+  }
+
+  /** Rejects the whole command if any server is down or fails the check. */
+  static Optional<Reason> refuse(
+      ActiveFault<?> active, Function<MysqlNode, Optional<Reason>> check) {
+    return active.nodes().stream()
+        .flatMap(node -> admin(active).refusal(node, check).stream())
+        .findFirst();
+  }
+
+  /** {@code SOURCE_DELAY} is a setting, so the last throttle wins. */
+  private static void throttle(ActiveFault<Throttle> active) {
+    for (NodeId node : active.nodes()) {
+      ReplicaOrder command = new ReplicaOrder.UsualDelay();
+      for (Throttle each : active.activeOn(node, Throttle.class)) {
+        command = new ReplicaOrder.Delay(each.latency().toNanos());
+      }
+      active.get(Cluster.class).deliverLocally(node, command);
+    }
+  }
+
+  private static void start(ActiveFault<Start> active) {
+    sendToThreads(active, active.fault().threads(), ReplicaOrder.Start::new);
+    releaseStopped(active);
+  }
+
+  private static void sendToThreads(
+      ActiveFault<?> active, Threads threads, Function<ReplicaThread, ReplicaOrder> command) {
+    for (NodeId node : active.nodes()) {
+      if (threads != Threads.SQL) {
+        active.get(Cluster.class).deliverLocally(node, command.apply(ReplicaThread.IO));
+      }
+      if (threads != Threads.IO) {
+        active.get(Cluster.class).deliverLocally(node, command.apply(ReplicaThread.SQL));
+      }
+    }
+  }
+
+  private static void sendCommand(
+      ActiveFault<? extends ReplicationFault> active, ReplicaOrder command) {
+    active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, command));
+    releaseStopped(active);
+  }
+
+  /** An action that starts threads ends the faults that stopped them. */
+  private static void releaseStopped(ActiveFault<? extends ReplicationFault> active) {
+    active.active(Stop.class).stream()
+        .filter(stop -> active.fault().starts(stop.fault().threads()))
+        .forEach(stop -> stop.release(active.nodes()));
+  }
+
+  private static MysqlAdmin admin(ActiveFault<?> active) {
+    return new MysqlAdmin(active.get(Cluster.class), active.get(MysqlDeployment.class).servers());
+  }
+}

@@ -1,0 +1,277 @@
+package dev.skew.system.mysql.fault;
+
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.mysql.cluster.FaultCauseTracker.Cause;
+import dev.skew.system.mysql.cluster.MysqlDeployment;
+import dev.skew.system.mysql.fault.ServerFault.ConnectionLeak;
+import dev.skew.system.mysql.fault.ServerFault.FlushBinlogs;
+import dev.skew.system.mysql.fault.ServerFault.Kill;
+import dev.skew.system.mysql.fault.ServerFault.LockAccount;
+import dev.skew.system.mysql.fault.ServerFault.LongTransaction;
+import dev.skew.system.mysql.fault.ServerFault.PurgeBinlogs;
+import dev.skew.system.mysql.server.MysqlSoftware;
+import dev.skew.system.mysql.server.ServerConfig;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.replica.Account;
+import dev.skew.world.replica.LogPosition;
+import dev.skew.world.replica.ServerOrder;
+import dev.skew.world.replica.ServerView;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** The commands of {@code chaos mysql}: connections, locks and binary log files. */
+public final class ServerFaults {
+
+  public static final String LOG_NOT_FOUND =
+      "ERROR 1373 (HY000): Target log not found in binlog index";
+
+  public static final List<String> USERS =
+      Stream.of(Account.values()).filter(each -> each != Account.ROOT).map(Account::label).toList();
+
+  private static final Flag<NodeSelector> SERVERS =
+      Flag.nodes("nodes", null, "target servers: mysql-0, 2, 50%, all, region:eu-west");
+  private static final Flag<Double> RATE =
+      new Flag<>(
+          "rate", "N/s", Quantities::frequency, Quantities::frequency, 2.0, "new connections");
+  private static final Flag<Double> ROWS =
+      Flag.probability("rows", 1.0, "share of the rows that it locks");
+  private static final Flag<Integer> ID = Flag.count("id", 0, "thread id from SHOW PROCESSLIST");
+  private static final Flag<String> KILLED_USER =
+      Flag.name("user", "kill all threads of a user: " + String.join(", ", USERS));
+  private static final Flag<Boolean> QUERY =
+      Flag.toggle("query", "interrupt the statement and keep the connection (KILL QUERY)");
+  private static final Flag<String> USER =
+      MysqlFaults.required("user", "account: " + String.join(", ", USERS));
+  private static final Flag<Boolean> OFF = Flag.toggle("off", "unlock the account");
+  private static final Flag<String> TO =
+      Flag.name("to", "first file to keep, such as binlog.000007 (default: the current file)");
+  private static final Flag<Duration> OLDER_THAN =
+      Flag.duration("older-than", Duration.ZERO, "keep files written within this time");
+
+  private static final FaultClass CONNECTIONS =
+      new FaultClass(
+          102,
+          "connection-leak",
+          "count the connections of each MySQL user (SHOW PROCESSLIST)",
+          List.of("MysqlConnectionsNearLimit", "MysqlUnreachable"),
+          "too-many-connections",
+          "max-connections");
+  private static final FaultClass LOCKS =
+      new FaultClass(
+          104,
+          "long-transaction",
+          "find the MySQL thread that blocks others (SELECT * FROM sys.innodb_lock_waits)",
+          List.of("MysqlRowLockWaits", "MysqlSlowQueries"),
+          "lock-wait",
+          "lock-contention");
+
+  public static final List<FaultType<?>> ALL =
+      List.of(
+          command("connection-leak", ConnectionLeak.class)
+              .with(RATE, ConnectionLeak::perSecond)
+              .make(
+                  "start a client that opens connections and never closes them",
+                  args -> new ConnectionLeak(args.get(RATE)))
+              .select(ServerFaults::select)
+              .refuse(active -> refuse(active, ServerFaults::refuseLeak))
+              .reconcile(ServerFaults::updateLeak)
+              .byApplication()
+              .drill(CONNECTIONS),
+          command("long-transaction", LongTransaction.class)
+              .with(ROWS, LongTransaction::rowRatio)
+              .make(
+                  "leave a transaction open that holds row locks",
+                  args -> new LongTransaction(args.get(ROWS)))
+              .select(ServerFaults::select)
+              .refuse(
+                  active -> refuse(active, (node, view) -> refuseTransaction(active, node, view)))
+              .apply(ServerFaults::beginTransaction)
+              .undo(active -> sendCommand(active, new ServerOrder.EndTransaction()))
+              .byApplication()
+              .drill(LOCKS)
+              .search(
+                  SearchEntry.onEachNode(
+                      "long transaction", ServerConfig.ROLE, "--rows 10%", "--rows 100%")),
+          command("kill", Kill.class)
+              .atOnce()
+              .with(ID, Kill::thread)
+              .with(KILLED_USER, Kill::user)
+              .with(QUERY, Kill::isQueryOnly)
+              .make(
+                  "kill a connection, or all connections of a user (KILL)",
+                  args -> new Kill(args.get(ID), args.get(KILLED_USER), args.get(QUERY)))
+              .select(ServerFaults::select)
+              .validate(
+                  (kill, scope) ->
+                      kill.user().isEmpty() ? Optional.empty() : checkUser(kill.user()))
+              .refuse(active -> refuse(active, (node, view) -> refuseKill(active.fault(), view)))
+              .apply(active -> sendCommand(active, killCommand(active.fault()))),
+          command("lock-account", LockAccount.class)
+              .atOnce()
+              .with(USER, LockAccount::user)
+              .with(OFF, lock -> !lock.isLocked())
+              .make(
+                  "refuse new connections of a user (ALTER USER ... ACCOUNT LOCK)",
+                  args -> new LockAccount(args.get(USER), !args.get(OFF)))
+              .select(ServerFaults::select)
+              .validate((lock, scope) -> checkUser(lock.user()))
+              .refuse(ServerFaults::refuseIfDown)
+              .apply(
+                  active ->
+                      sendCommand(
+                          active,
+                          new ServerOrder.LockAccount(
+                              account(active.fault().user()), active.fault().isLocked()))),
+          ConfigFaults.SET,
+          command("flush-binlogs", FlushBinlogs.class)
+              .atOnce()
+              .make("start a new binary log file (FLUSH BINARY LOGS)", args -> new FlushBinlogs())
+              .select(ServerFaults::select)
+              .refuse(ServerFaults::refuseIfDown)
+              .apply(active -> sendCommand(active, new ServerOrder.FlushLogs())),
+          command("purge-binlogs", PurgeBinlogs.class)
+              .atOnce()
+              .with(TO, PurgeBinlogs::before)
+              .with(OLDER_THAN, PurgeBinlogs::minAge)
+              .make(
+                  "delete old binary log files (PURGE BINARY LOGS)",
+                  args -> new PurgeBinlogs(args.get(TO), args.get(OLDER_THAN)))
+              .select(ServerFaults::select)
+              .refuse(active -> refuse(active, (node, view) -> refusePurge(active.fault(), view)))
+              .apply(active -> sendCommand(active, purgeCommand(active.fault()))));
+
+  private ServerFaults() {}
+
+  static <F extends Fault> Verb.Builder<F> command(String name, Class<F> type) {
+    return FaultType.of(ServerConfig.ROLE, name, type).on(SERVERS);
+  }
+
+  static List<NodeId> select(Fault fault, NodeSelector selector, Choices choices) {
+    return choices.ofRole(ServerConfig.ROLE, selector);
+  }
+
+  /** The same flag without a default, so that its absence can be detected. */
+  static <T> Flag<Optional<T>> optional(Flag<T> flag, String help) {
+    return new Flag<>(
+        flag.name(),
+        flag.value(),
+        text -> Optional.of(flag.read().apply(text)),
+        value -> value.map(flag.write()).orElse(""),
+        Optional.empty(),
+        help);
+  }
+
+  static Optional<Reason> errorIf(boolean isFailed, String error) {
+    return isFailed ? Optional.of(Reason.verbatim(error)) : Optional.empty();
+  }
+
+  private static Optional<Reason> checkUser(String user) {
+    return Refusal.ifUnknown("MySQL user", user, USERS);
+  }
+
+  private static Account account(String user) {
+    return Account.valueOf(user.toUpperCase(Locale.ROOT));
+  }
+
+  static Optional<Reason> refuseIfDown(ActiveFault<?> active) {
+    return refuse(active, (node, view) -> Optional.empty());
+  }
+
+  static Optional<Reason> refuse(
+      ActiveFault<?> active, BiFunction<NodeId, ServerView, Optional<Reason>> check) {
+    long nowNanos = active.get(Cluster.class).queue().nowNanos();
+    return MysqlFaults.refuse(active, node -> check.apply(node.self(), node.view(nowNanos)));
+  }
+
+  private static Optional<Reason> refuseLeak(NodeId node, ServerView view) {
+    return view.settings().server().maxConnections() == 0
+        ? Optional.of(MysqlReason.NO_CONNECTION_LIMIT.with(node.name()))
+        : refuseIfLocked(Account.REPORTS, node, view);
+  }
+
+  static Optional<Reason> refuseTransaction(ActiveFault<?> active, NodeId node, ServerView view) {
+    if (!active.activeOn(node, LongTransaction.class).isEmpty()
+        || !active.activeOn(node, ServerFault.MetadataLock.class).isEmpty()) {
+      return Optional.of(MysqlReason.TRANSACTION_ALREADY_OPEN.with(node.name()));
+    }
+    return view.isOutOfConnections()
+        ? Optional.of(Reason.verbatim("ERROR 1040 (08004): Too many connections"))
+        : refuseIfLocked(Account.BATCH, node, view);
+  }
+
+  private static Optional<Reason> refuseIfLocked(Account account, NodeId node, ServerView view) {
+    return view.isLocked(account)
+        ? Optional.of(MysqlReason.ACCOUNT_LOCKED.with(account.label(), node.name()))
+        : Optional.empty();
+  }
+
+  private static Optional<Reason> refuseKill(Kill kill, ServerView view) {
+    return kill.thread() == 0
+            || view.threads().stream().anyMatch(each -> each.id() == kill.thread())
+        ? Optional.empty()
+        : Optional.of(Reason.verbatim("ERROR 1094 (HY000): Unknown thread id: " + kill.thread()));
+  }
+
+  private static ServerOrder killCommand(Kill kill) {
+    return kill.thread() == 0
+        ? new ServerOrder.KillAll(account(kill.user()), kill.isQueryOnly())
+        : new ServerOrder.Kill(kill.thread(), kill.isQueryOnly());
+  }
+
+  private static Optional<Reason> refusePurge(PurgeBinlogs purge, ServerView view) {
+    return purge.before().isEmpty()
+            || view.logFiles().stream().map(LogPosition::fileName).anyMatch(purge.before()::equals)
+        ? Optional.empty()
+        : Optional.of(Reason.verbatim(LOG_NOT_FOUND));
+  }
+
+  private static ServerOrder purgeCommand(PurgeBinlogs purge) {
+    String name = purge.before();
+    int file =
+        name.isEmpty()
+            ? Integer.MAX_VALUE
+            : Integer.parseInt(name.substring(name.indexOf('.') + 1));
+    return new ServerOrder.PurgeLogs(file, purge.minAge().toNanos());
+  }
+
+  /** The rates of several leaks add up. */
+  private static void updateLeak(ActiveFault<ConnectionLeak> active) {
+    Cluster cluster = active.get(Cluster.class);
+    active.get(MysqlDeployment.class).causes().watch(Cause.CONNECTION_LEAK, active);
+    for (NodeId node : active.nodes()) {
+      double perSecond = 0;
+      for (ConnectionLeak leak : active.activeOn(node, ConnectionLeak.class)) {
+        perSecond += leak.perSecond();
+      }
+      long intervalNanos = perSecond == 0 ? 0 : Math.round(SimTime.SECOND / perSecond);
+      ((MysqlSoftware) cluster.software(node)).setLeakInterval(intervalNanos);
+      cluster.deliverLocally(node, new ServerOrder.Leak(intervalNanos));
+    }
+  }
+
+  private static void beginTransaction(ActiveFault<LongTransaction> active) {
+    active.get(MysqlDeployment.class).causes().watch(Cause.LONG_TRANSACTION, active);
+    sendCommand(active, new ServerOrder.BeginTransaction(active.fault().rowRatio()));
+  }
+
+  static void sendCommand(ActiveFault<?> active, ServerOrder command) {
+    active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, command));
+  }
+}

@@ -1,0 +1,222 @@
+package dev.skew.system.mysql.server;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.world.kv.CancelRequest;
+import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.network.Channel;
+import dev.skew.world.network.WireMessage;
+import dev.skew.world.node.NodeContext;
+import dev.skew.world.node.NodeProcess;
+import dev.skew.world.node.ProcessUsage;
+import dev.skew.world.node.WalDisk;
+import dev.skew.world.replica.MysqlNode;
+import dev.skew.world.replica.ReplicaEffect;
+import dev.skew.world.replica.ReplicaEvent;
+import dev.skew.world.replica.ReplicaInput;
+import dev.skew.world.replica.ReplicaMessage;
+import dev.skew.world.replica.ReplicaOrder;
+import dev.skew.world.replica.ReplicaStatus;
+import dev.skew.world.replica.ReplicaTimer;
+import dev.skew.world.replica.ServerOrder;
+import dev.skew.world.topology.NodeId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A MySQL server process, which executes the effects of its {@link MysqlNode}. */
+public final class MysqlServer implements NodeProcess {
+
+  private static final long STREAM_RETRY_NANOS = SimTime.SECOND / 4;
+  private static final long STREAM_TIMEOUT_NANOS = 15 * SimTime.SECOND;
+
+  /** A replica's request for the binary log, and when it first arrived. */
+  private record DumpAttempt(NodeId replica, ReplicaMessage.DumpRequest request, long atNanos) {}
+
+  private final NodeContext context;
+  private final MysqlNode node;
+  private final WalDisk<Long> disk;
+  private final LogSpace space;
+
+  /** The latest request of each replica, and the requests that are scheduled for a retry. */
+  private final Map<NodeId, DumpAttempt> attempts = new HashMap<>(); // never iterated
+
+  private final Set<DumpAttempt> retrying = new HashSet<>(); // never iterated
+
+  private final ServerConfig config;
+  private final long leakIntervalNanos;
+
+  /**
+   * @param leakIntervalNanos that of a leaking client that is already running, or 0
+   */
+  MysqlServer(
+      NodeContext context,
+      MysqlNode node,
+      WalDisk<Long> disk,
+      LogSpace space,
+      ServerConfig config,
+      long leakIntervalNanos) {
+    this.config = config;
+    this.leakIntervalNanos = leakIntervalNanos;
+    this.context = context;
+    this.node = node;
+    this.disk = disk;
+    this.space = space;
+  }
+
+  /** The server's full state, for external observers. */
+  public MysqlNode node() {
+    return node;
+  }
+
+  public ServerReport report() {
+    return ServerReport.of(config, node, context.nowNanos());
+  }
+
+  /** Whether both replication threads are running against a source. */
+  public boolean isReplicating(NodeId source) {
+    ReplicaStatus status = node.status(context.nowNanos());
+    return source.equals(status.source())
+        && status.ioRunning() == ReplicaStatus.IoState.YES
+        && status.sqlRunning();
+  }
+
+  @Override
+  public ProcessUsage usage() {
+    return ServerResources.usage(report());
+  }
+
+  @Override
+  public void onStart() {
+    step(new ReplicaInput.Started());
+    if (leakIntervalNanos > 0) {
+      step(new ReplicaInput.Administered(new ServerOrder.Leak(leakIntervalNanos)));
+    }
+  }
+
+  @Override
+  public void onMessage(NodeId from, Channel channel, WireMessage message) {
+    if (message instanceof ReplicaMessage.CloneData copy && !disk.hasRoomFor(copy.sizeBytes())) {
+      context.trace(new ReplicaEvent.CopyRefused(node.self(), from));
+    } else if (message instanceof ReplicaMessage replicaMessage) {
+      if (message instanceof ReplicaMessage.DumpRequest request) {
+        attempts.put(from, new DumpAttempt(from, request, context.nowNanos()));
+      } else if (message instanceof ReplicaMessage.DumpClosed) {
+        attempts.remove(from);
+      }
+      step(new ReplicaInput.Received(from, replicaMessage));
+    } else if (message instanceof ClientRequest request) {
+      step(new ReplicaInput.Asked(from, request));
+    } else if (message instanceof CancelRequest cancel) {
+      step(new ReplicaInput.Cancelled(from, cancel.id()));
+    } else if (message instanceof ReplicaOrder command) {
+      step(new ReplicaInput.Ordered(command));
+    } else if (message instanceof ServerOrder command) {
+      step(new ReplicaInput.Administered(command));
+    }
+  }
+
+  @Override
+  public void onTerminate() {
+    traceShutdown();
+    context.exit();
+  }
+
+  private void traceShutdown() {
+    if (!config.settings().legacyProtocol()) {
+      context.trace(new ShutDown(node.self()));
+    }
+  }
+
+  @Override
+  public void onTimer(Object token) {
+    if (token instanceof ReplicaTimer timer) {
+      step(new ReplicaInput.TimerFired(timer));
+    } else if (token instanceof DumpAttempt attempt) {
+      retrying.remove(attempt);
+      if (attempt.equals(attempts.get(attempt.replica()))) {
+        step(new ReplicaInput.Received(attempt.replica(), attempt.request()));
+      }
+    }
+  }
+
+  @Override
+  public void onDisk(Object token) {
+    if (token instanceof Long index) {
+      space.onSynced(index);
+      step(new ReplicaInput.Persisted(index));
+    }
+  }
+
+  @Override
+  public void onDisconnect(NodeId peer, Channel channel) {
+    if (channel == Channel.REPLICATION) {
+      step(new ReplicaInput.Disconnected(peer));
+    } else if (channel == Channel.CLIENT_REQUEST) {
+      step(new ReplicaInput.Unreachable(peer));
+    }
+  }
+
+  /**
+   * The simulated network dials the log stream separately, so it can be ready after the request
+   * that real MySQL sends on the same connection. The request is then retried.
+   */
+  @Override
+  public void onUnreachable(NodeId peer, Channel channel) {
+    if (channel == Channel.CLIENT_REQUEST) {
+      step(new ReplicaInput.Unreachable(peer));
+    } else if (channel == Channel.REPLICATION && !config.settings().legacyProtocol()) {
+      DumpAttempt attempt = attempts.get(peer);
+      if (attempt != null
+          && context.nowNanos() - attempt.atNanos() < STREAM_TIMEOUT_NANOS
+          && retrying.add(attempt)) {
+        context.setTimer(STREAM_RETRY_NANOS, attempt);
+      }
+    }
+  }
+
+  private void step(ReplicaInput input) {
+    List<ReplicaEffect> effects = node.on(context.nowNanos(), input);
+    for (int i = 0; i < effects.size(); i++) {
+      perform(effects.get(i));
+    }
+  }
+
+  private void perform(ReplicaEffect effect) {
+    if (effect instanceof ReplicaEffect.Send send) {
+      context.send(send.to(), channelOf(send.message()), send.message());
+    } else if (effect instanceof ReplicaEffect.Respond respond) {
+      context.send(respond.client(), Channel.CLIENT_REPLY, respond.response());
+    } else if (effect instanceof ReplicaEffect.Append append) {
+      Long index = append.index();
+      if (space.hasRoom() && disk.write(index, append.bytes(), context.disk(), index)) {
+        space.onWritten(index, append.bytes());
+      } else {
+        step(new ReplicaInput.DiskFull(index));
+      }
+    } else if (effect instanceof ReplicaEffect.SetTimer timer) {
+      context.setTimer(timer.localNanos(), timer.timer());
+    } else if (effect instanceof ReplicaEffect.Restart) {
+      traceShutdown();
+      context.restart(SimTime.SECOND);
+    } else if (effect instanceof ReplicaEffect.Note noted) {
+      context.trace(noted.event());
+      if (noted.event() instanceof ReplicaEvent.LogPurged
+          || noted.event() instanceof ReplicaEvent.Rebuilt) {
+        releaseDeletedLogs();
+      }
+    }
+  }
+
+  private void releaseDeletedLogs() {
+    if (config.settings().purgeFreesSpace()) {
+      disk.release(Math.max(0, disk.usedBytes() - node.view(context.nowNanos()).logBytes()));
+    }
+  }
+
+  /** A replica's requests use the client channel, while a source's stream has its own. */
+  private static Channel channelOf(ReplicaMessage message) {
+    return message.isStreamed() ? Channel.REPLICATION : Channel.CLIENT_REQUEST;
+  }
+}

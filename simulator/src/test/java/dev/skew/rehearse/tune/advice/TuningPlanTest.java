@@ -1,0 +1,104 @@
+package dev.skew.rehearse.tune.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.Experiment;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TuningPlanTest {
+
+  private static final long MINUTE = 60_000;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "etcd_server_has_leader == 0; etcd",
+        "up{job=~\"etcd|mysql\"} == 0; etcd mysql",
+        "rate(cassandra_storage_totalhints[1m]) > 0; store",
+        "errors:rate5m > 0; services",
+        "rate(http_client_request_duration_seconds_count[1m]) < 1; clients",
+        "rate(http_client_request_duration_seconds_count{server_address=\"etcd\"}[1m]) < 1; etcd",
+        "node_timex_sync_status == 0; clocks",
+        "up == 0; hosts",
+        "absent(mysql_up); mysql",
+        "vector(1); ''",
+        "kube_pod_info > 0; kubernetes",
+        "redis_up > 0; ''"
+      })
+  void systemsFollowFromTheSelectors(String expression, String systems) throws BadFileException {
+    List<Experiment> experiments = plan(ruleSet(expression, "1m")).experiments();
+
+    assertThat(String.join(" ", experiments.stream().map(each -> each.scenario().name()).toList()))
+        .isEqualTo(systems);
+  }
+
+  @Test
+  void runsCoverTheRangesOfRecordingRulesAndFor() throws BadFileException {
+    PlanTiming timing =
+        plan(ruleSet("min_over_time(errors:rate5m[10m] offset 3m) > 0", "20m"))
+            .scenarios()
+            .get(0)
+            .timing();
+
+    assertThat(timing.warmUpMillis()).isEqualTo(20 * MINUTE);
+    assertThat(timing.faultMillis()).isBetween(40 * MINUTE, 45 * MINUTE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "max_over_time(errors:rate5m[6h]) > 0, 0s, lookback of 6h5m",
+    "up == 0, 61m, for: 1h1m",
+    "sum(mysql_up) < sum(etcd_server_has_leader), 0s, several systems"
+  })
+  void aRuleThatNoPlanFitsIsNotTested(String expression, String forDuration, String reason)
+      throws BadFileException {
+    RuleSet ruleSet = ruleSet(expression, forDuration);
+    TuningPlan plan = plan(ruleSet);
+
+    assertThat(plan.scenarios()).isEmpty();
+    assertThat(plan.untested(ruleSet.alerts().get(0)).orElseThrow().reason()).contains(reason);
+  }
+
+  @Test
+  void theProfileAndTheEarlierRulesAreTakenIntoAccount() throws BadFileException {
+    TuningPlan plan =
+        TuningPlan.of(
+            ruleSet("up{job=\"kube-etcd\"} == 0", "1m"),
+            Optional.of(ruleSet("mysql_up == 0", "1m")),
+            MonitoringProfile.builtIn("kube-prometheus").orElseThrow(),
+            Model.DEFAULT);
+
+    assertThat(plan.scenarios()).extracting(PlannedScenario::name).containsExactly("etcd", "mysql");
+  }
+
+  private static TuningPlan plan(RuleSet ruleSet) {
+    return TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+  }
+
+  private static RuleSet ruleSet(String expression, String forDuration) throws BadFileException {
+    String text =
+        """
+        groups:
+        - name: g
+          rules:
+          - record: errors:rate5m
+            expr: rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[5m])
+          - {alert: A, expr: '%s', for: %s}
+        """
+            .formatted(expression, forDuration);
+    return RuleSet.of(RuleFile.read("r.yml", text, RuleFile.Dialect.DEFAULT), Routing.usual());
+  }
+}

@@ -1,0 +1,157 @@
+package dev.skew.rehearse.tune.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.tune.advice.SettingSweep;
+import dev.skew.rehearse.tune.advice.SettingSweep.ScoredVariant;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.advice.Tuning.Addition;
+import dev.skew.rehearse.tune.advice.Tuning.Advice;
+import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.advice.Tuning.Seeds;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.rule.RuleVariant;
+import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.world.fault.spi.FaultClass;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class RuleFileUpdaterTest {
+
+  private static final Score NOTHING = Score.of(List.of(), List.of());
+
+  @Test
+  void unchangedTextIsPreserved() throws BadFileException {
+    String updated =
+        updated(
+            """
+            groups:
+            - name: one
+              rules:
+              # Somebody found out why.
+              - alert: Busy
+                expr: |
+                  load{job="api"}
+                    > 5
+                for: 1m # or two
+              - alert: Late
+                expr: lag > 5 # seconds
+            """,
+            "load{job=\"api\"} > 2",
+            "lag > 5");
+
+    assertThat(updated)
+        .isEqualTo(
+            """
+            groups:
+            - name: one
+              rules:
+              # Somebody found out why.
+              - alert: Busy
+                expr: |
+                  load{job="api"}
+                    > 2
+                for: 30s # or two
+              - alert: Late
+                expr: lag > 5 # seconds
+                for: 30s
+            """);
+  }
+
+  @Test
+  void aRuleOnOneLineStaysOnOne() throws BadFileException {
+    assertThat(updated("groups: [{name: one, rules: [{alert: Late, expr: lag > 5}]}]", "lag > 10"))
+        .isEqualTo("groups: [{name: one, rules: [{alert: Late, expr: lag > 10, for: 30s}]}]");
+  }
+
+  @Test
+  void addedAlertIncludesItsRecordingRules() throws BadFileException {
+    String text = "groups:\n  - name: one\n    rules:\n      - {alert: Late, expr: lag > 5}\n";
+    RuleFile builtIn =
+        read(
+            """
+            groups:
+            - name: more
+              rules:
+              - {record: "job:errors:rate1m", expr: "sum by (job) (rate(errors_total[1m]))"}
+              - {alert: Errors, expr: "job:errors:rate1m > 5", labels: {severity: page}}
+            """);
+    List<Rule> rules = builtIn.groups().get(0).rules();
+    Addition addition =
+        new Addition(
+            "more.yml",
+            (Rule.Alerting) rules.get(1),
+            List.of((Rule.Recording) rules.get(0)),
+            NOTHING);
+
+    String updated =
+        RuleFileUpdater.of(
+            "r.yml", text, tuning(List.of(), Map.of(NamedFault.of(FaultClass.CLOCK), addition)));
+
+    assertThat(updated).startsWith(text);
+    assertThat(read(updated).groups().get(1).rules())
+        .extracting(Rule::name)
+        .containsExactly("job:errors:rate1m", "Errors");
+  }
+
+  /** Applies advice with the given expressions and {@code for: 30s}. */
+  private static String updated(String text, String... expressions) throws BadFileException {
+    RuleSet ruleSet = RuleSet.of(read(text), Routing.usual());
+    List<RuleTuning> rules = new ArrayList<>();
+    for (int i = 0; i < expressions.length; i++) {
+      Rule.Alerting present = ruleSet.alerts().get(i);
+      String other =
+          "groups: [{name: g, rules: [{alert: A, for: 30s, expr: '%s'}]}]"
+              .formatted(expressions[i]);
+      RuleVariant variant =
+          new RuleVariant(RuleSet.of(read(other), Routing.usual()).alerts().get(0), 1);
+      rules.add(
+          new RuleTuning(
+              present.name(),
+              present,
+              NOTHING,
+              Optional.empty(),
+              SettingSweep.of(
+                  List.of(new ScoredVariant(new RuleVariant(present, 0), NOTHING)),
+                  Optional.empty()),
+              Optional.of(new Advice(variant, NOTHING, NOTHING, List.of())),
+              List.of(),
+              List.of(),
+              new Tuning.Delivery(NOTHING, NOTHING, List.of()),
+              List.of()));
+    }
+    return RuleFileUpdater.of("r.yml", text, tuning(rules, Map.of()));
+  }
+
+  private static RuleFile read(String text) throws BadFileException {
+    return RuleFile.read("r.yml", text, RuleFile.Dialect.DEFAULT);
+  }
+
+  private static Tuning tuning(List<RuleTuning> rules, Map<NamedFault, Addition> additions) {
+    return new Tuning(
+        "small",
+        Seeds.of(1, 2),
+        0,
+        0,
+        0,
+        NOTHING,
+        Map.of(),
+        rules,
+        additions,
+        NOTHING,
+        Map.of(),
+        Optional.empty(),
+        List.of(),
+        NOTHING,
+        List.of(),
+        List.of());
+  }
+}

@@ -1,0 +1,276 @@
+package dev.skew.serve.http.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.rehearse.course.Course;
+import dev.skew.rehearse.course.CourseDrill;
+import dev.skew.serve.http.Contract;
+import dev.skew.serve.http.OpenApi;
+import dev.skew.serve.http.RunningServer;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.journal.PostgresServer;
+import dev.skew.serve.training.MemberDown;
+import dev.skew.testkit.Poll;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CourseEndpointsTest {
+
+  private static final CourseDrill DRILL = Course.standard().find("member-down").orElseThrow();
+  private static final String SERVER_TOKEN = "token-of-the-test-server";
+
+  private RunningServer server;
+
+  /** A client for a course drill that uses the on-call token. */
+  private record DrillClient(RunningServer server, JsonNode started) {
+
+    static DrillClient start(RunningServer server, Map<String, ?> request) {
+      return new DrillClient(
+          server,
+          RunningServer.json(
+              server.send("POST", "/api/course/attempts", Bodies.text(request), SERVER_TOKEN)));
+    }
+
+    String id() {
+      return started.required("id").asText();
+    }
+
+    JsonNode send(String method, String path, Map<String, ?> body) {
+      return RunningServer.json(
+          server.send(
+              method,
+              "/api/sandboxes/" + id() + path,
+              body.isEmpty() ? "" : Bodies.text(body),
+              started.required("token").asText()));
+    }
+
+    JsonNode get(String path) {
+      return send("GET", path, Map.of());
+    }
+
+    JsonNode shell(String line) {
+      return send("POST", "/shell", Map.of("line", line, "session", "s"));
+    }
+  }
+
+  private static RunningServer open(Path directory, String settings) {
+    return new RunningServer(directory, "http.token = " + SERVER_TOKEN + ", " + settings);
+  }
+
+  private static JsonNode asTrainer(RunningServer server, String path) {
+    return RunningServer.json(server.send("GET", path, "", SERVER_TOKEN));
+  }
+
+  private static void assertDescribed(String schema, JsonNode body) {
+    JsonNode described = OpenApi.get().document().at("/components/schemas/" + schema);
+    assertThat(Contract.errors(described, body.toString())).isEmpty();
+  }
+
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    server = open(directory, "");
+  }
+
+  @AfterAll
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void aResultOutlivesTheServerAndTheSandbox(@TempDir Path directory) {
+    playAndRestart(directory, "");
+  }
+
+  @Test
+  @Tag("soak")
+  void progressIsKeptInPostgresql(@TempDir Path directory, @TempDir Path database)
+      throws IOException, InterruptedException {
+    try (PostgresServer postgres = PostgresServer.startIn(database)) {
+      playAndRestart(
+          directory,
+          "journal { kind = postgresql, url = \"%s\", user = %s, password = %s }, "
+              .formatted(postgres.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD));
+    }
+  }
+
+  private static void playAndRestart(Path directory, String journal) {
+    Map<String, String> request = Map.of("trainee", "Zoë K", "drill", DRILL.name(), "step", "15s");
+    String id;
+    try (RunningServer first = open(directory, journal)) {
+      DrillClient drill = DrillClient.start(first, request);
+      id = drill.id();
+      assertThat(drill.shell("wait").at("/notices/0/kind").asText()).isEqualTo("page");
+      drill.shell(MemberDown.RESPONSE);
+      JsonNode last = drill.shell("finish");
+
+      assertThat(last.at("/score/resolved").asBoolean()).as(last.toString()).isTrue();
+      assertThat(last.get("notices").findValuesAsText("kind")).endsWith("end");
+      assertDescribed("Printed", last);
+      assertThat(drill.get("/drill/reference").get("path").toString()).contains("claim ");
+    }
+
+    try (RunningServer second = open(directory, journal + "limits.sandboxes = 1")) {
+      JsonNode course = asTrainer(second, "/api/sandboxes/" + id + "/drill").get("course");
+      assertThat(course.get("path").findValuesAsText("line")).startsWith("wait").endsWith("finish");
+      assertThat(asTrainer(second, "/api/sandboxes/" + id).has("divergence")).isFalse();
+      assertDescribed("CourseDrill", course);
+
+      assertThat(DrillClient.start(second, request).id()).isNotEqualTo(id);
+      JsonNode progress = asTrainer(second, "/api/course/trainees/Zo%C3%AB%20K");
+      assertThat(progress.get("passed").asInt()).isOne();
+      assertThat(progress.at("/results/0/attempts").asInt()).isOne();
+      assertThat(progress.at("/results/0/best/seed")).isEqualTo(course.get("seed"));
+      assertThat(asTrainer(second, "/api/course/trainees").get("trainees"))
+          .containsExactly(progress);
+      assertDescribed("TraineeProgress", progress);
+    }
+  }
+
+  @Test
+  void aDrillCanBeForkedPastTheDurationOfItsScenario() {
+    DrillClient drill = DrillClient.start(server, Map.of("drill", DRILL.name(), "step", "1s"));
+    drill.shell("sleep 240");
+    Map<String, ?> request =
+        Map.of("at", "200s", "with", List.of(Map.of("command", "chaos writes freeze")));
+
+    JsonNode fork =
+        RunningServer.json(
+            server.send(
+                "POST",
+                "/api/sandboxes/" + drill.id() + "/forks",
+                Bodies.text(request),
+                SERVER_TOKEN));
+
+    assertThat(fork.has("comparison")).as(fork.toString()).isTrue();
+    String branch = "/api/sandboxes/" + fork.get("id").asText();
+    Poll.until(() -> asTrainer(server, branch).path("virtualSeconds").asInt() == 200);
+    assertThat(asTrainer(server, branch).has("divergence")).isFalse();
+    assertThat(asTrainer(server, branch).get("state").asText()).isEqualTo("paused");
+  }
+
+  @Test
+  void everyCommandOfASteppedDrillCostsVirtualTime() {
+    DrillClient drill = DrillClient.start(server, Map.of("drill", DRILL.name(), "step", "2s"));
+
+    assertThat(drill.shell("alerts; alerts | head -1").get("virtualSeconds").asInt()).isEqualTo(4);
+    assertThat(drill.shell("sleep 5").get("virtualSeconds").asInt()).isEqualTo(9);
+    assertThat(drill.send("POST", "/drill/claim", Map.of("claim", "nothing")).get("at").asInt())
+        .isEqualTo(11);
+    assertThat(drill.get("").get("state").asText()).isEqualTo("paused");
+  }
+
+  @Test
+  void surpriseDrillHidesItsSeedAndNameFromTheOnCallRole() {
+    DrillClient drill = DrillClient.start(server, Map.of("surprise", true));
+    JsonNode trainerView = asTrainer(server, "/api/sandboxes/" + drill.id());
+    String name = trainerView.get("scenario").asText().replace("course/", "");
+    List<String> secrets =
+        List.of(
+            trainerView.get("seed").asText(),
+            name,
+            Course.standard().find(name).orElseThrow().title());
+
+    for (JsonNode each :
+        List.of(drill.started(), drill.get(""), drill.get("/drill"), drill.shell("briefing"))) {
+      assertThat(each.toString()).doesNotContain(secrets);
+    }
+    for (String path :
+        List.of("/drill/score", "/drill/report", "/drill/reference", "/recording", "/faults")) {
+      assertThat(drill.get(path).get("status").asInt()).as(path).isEqualTo(403);
+    }
+    assertThat(trainerView.get("state").asText()).isEqualTo("running");
+    assertThat(trainerView.get("speed").asDouble()).isEqualTo(1);
+    assertThat(
+            asTrainer(
+                    server,
+                    "/api/sandboxes/" + DrillClient.start(server, Map.of("step", "1s")).id())
+                .get("seed"))
+        .isNotEqualTo(trainerView.get("seed"));
+    server.send("DELETE", "/api/sandboxes/" + drill.id(), "", SERVER_TOKEN);
+  }
+
+  @Test
+  void aTerminalGetsPartialOutputAndCanInterruptIt() {
+    DrillClient drill = DrillClient.start(server, Map.of("drill", DRILL.name()));
+    Map<String, ?> loop = Map.of("line", "echo a; sleep 600", "session", "t", "interactive", true);
+
+    JsonNode partial = drill.send("POST", "/shell", loop);
+    JsonNode ended =
+        drill.send("POST", "/shell/continue", Map.of("session", "t", "interrupt", true));
+    JsonNode open =
+        drill.send(
+            "POST", "/shell", Map.of("line", "echo 'a", "session", "t", "interactive", true));
+    JsonNode words = drill.send("POST", "/shell/completions", Map.of("line", "brief"));
+
+    assertThat(partial.get("running").asBoolean()).isTrue();
+    assertThat(partial.get("out").asText()).isEqualTo("a\n");
+    assertThat(ended.get("out").asText()).isEmpty();
+    assertThat(ended.get("exitCode").asInt()).isEqualTo(130);
+    assertThat(open.get("incomplete").asBoolean()).isTrue();
+    assertThat(words.get("candidates")).hasToString("[\"briefing\"]");
+    assertDescribed("Printed", partial);
+
+    double paged = drill.shell("wait").at("/notices/0/at").asDouble();
+    assertThat(drill.get("/notices").at("/notices/0/at").asDouble()).isEqualTo(paged).isPositive();
+    double resumed = drill.get("").get("virtualSeconds").asDouble();
+    Poll.until(() -> drill.get("").get("virtualSeconds").asDouble() > resumed);
+    server.send("DELETE", "/api/sandboxes/" + drill.id(), "", SERVER_TOKEN);
+  }
+
+  @Test
+  void invalidRequestsAreExplained() {
+    Map<Map<String, ?>, String> errors =
+        Map.of(
+            Map.of("drill", "member-dwn"), "member-down",
+            Map.of("drill", "member-down", "surprise", true), "cannot be used together",
+            Map.of("trainee", "<b>"), "trainee must be",
+            Map.of("step", "0s"), "between 1s and 5m");
+
+    errors.forEach(
+        (request, text) ->
+            assertThat(DrillClient.start(server, request).started().get("detail").asText())
+                .contains(text));
+  }
+
+  @Test
+  void theDocumentedClientResolvesItsDrill() throws IOException, InterruptedException {
+    Matcher client =
+        Pattern.compile("```python\\n(.*?)```", Pattern.DOTALL)
+            .matcher(Files.readString(Path.of("../docs/guides/score-automation.md")));
+    assertThat(client.find()).isTrue();
+    ProcessBuilder builder = new ProcessBuilder("python3", "-c", client.group(1), "1");
+    builder.environment().put("SKEW_SERVER", server.uri("").toString());
+    builder.environment().put("SKEW_TOKEN", SERVER_TOKEN);
+    builder.environment().put("no_proxy", "*");
+
+    Process python = startOrSkip(builder.redirectErrorStream(true));
+    String output = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(python.waitFor()).as(output).isZero();
+    assertThat(output).contains("page: ", "medal: gold");
+  }
+
+  private static Process startOrSkip(ProcessBuilder builder) throws IOException {
+    try {
+      return builder.start();
+    } catch (IOException e) {
+      assumeTrue(false, "python3 was not found");
+      throw e;
+    }
+  }
+}
