@@ -8,7 +8,7 @@ function reading(value: number | null, severity: Reading["severity"]): Reading {
 function panel(title: string, ...readings: Reading[]): DashboardPanel {
   const rows = readings.map((each, i) => ({ label: `row ${i}`, note: "", figures: [each] }));
   const severity = readings.at(-1)?.severity ?? "none";
-  return { title, form: "figures", target: "", severity, columns: [], rows };
+  return { id: "", title, form: "figures", target: "", severity, columns: [], rows };
 }
 
 it("picks the most severe value", () => {

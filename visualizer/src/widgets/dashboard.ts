@@ -25,6 +25,13 @@ export interface PanelHelp {
   readonly noData: string;
 }
 
+/** The help texts of a dashboard, by panel id. */
+export type HelpById = Readonly<Record<string, PanelHelp>>;
+
+export function findPanel(dashboard: Dashboard, id: string): DashboardPanel | undefined {
+  return dashboard.panels.find((panel) => panel.id === id);
+}
+
 /** The most severe reading, or else the first with a value. */
 export function worst(
   panel: Pick<DashboardPanel, "rows">,

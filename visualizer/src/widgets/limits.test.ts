@@ -25,6 +25,7 @@ it("computes how far a value exceeds its threshold", () => {
 
 it("lists the distinct thresholds of a panel", () => {
   const panel: DashboardPanel = {
+    id: "",
     title: "",
     form: "table",
     target: "",

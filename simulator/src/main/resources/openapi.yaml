@@ -4188,8 +4188,9 @@ components:
           type: array
           items:
             type: object
-            required: [title, form, target, severity, columns, rows]
+            required: [id, title, form, target, severity, columns, rows]
             properties:
+              id: { type: string, description: Unique in the dashboard and stable across releases. }
               title: { type: string }
               form: { type: string }
               target: { type: string }

@@ -1,4 +1,4 @@
-import type { Dashboard } from "../../widgets/dashboard";
+import { type Dashboard, findPanel } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { MeasuredPanel } from "../../widgets/measured-panel";
 import { HELP } from "./help";
@@ -9,7 +9,8 @@ const yesOrNo = (value: number) => (value === 1 ? "yes" : "no");
 
 /** Clock offsets and drift. */
 export function ClockPanels(props: { dashboard: Dashboard }) {
-  const [offsets, machines] = props.dashboard.panels;
+  const offsets = findPanel(props.dashboard, "skew-heatmap");
+  const machines = findPanel(props.dashboard, "clock-offsets");
   return (
     <>
       {offsets && <SkewMap panel={offsets} className={styles.seven} />}

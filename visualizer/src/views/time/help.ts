@@ -1,27 +1,27 @@
-import type { PanelHelp } from "../../widgets/dashboard";
+import type { HelpById, PanelHelp } from "../../widgets/dashboard";
 
 const NO_CLOCK = "No data: no clock metrics yet.";
 const NO_CALLS = "No data: no requests yet.";
 
-/** Help for the panels of the `pillars` dashboard, in the server's order. */
-export const PILLARS: readonly PanelHelp[] = [
-  {
+/** Help for the panels of the `pillars` dashboard. */
+export const PILLARS: HelpById = {
+  clocks: {
     why: "Synchronized clocks on one network agree within a few milliseconds. At 100 ms, the later of two writes may carry the earlier timestamp.",
     noData: NO_CLOCK,
   },
-  {
+  messages: {
     why: "A healthy network loses almost no messages. Users notice 0.1 % loss when a request fans out to a few dozen calls.",
     noData: "No data: no requests in the last five minutes.",
   },
-  {
+  ordering: {
     why: "With two leaders, one is stale and may still accept writes. Having no leader is normal for a short time during an election.",
     noData: "No data: no node elects a leader or uses a hybrid logical clock.",
   },
-  {
+  timeouts: {
     why: "A request that times out has often completed, so its retry duplicates work. When fewer than 70 % finish in time, timeouts cause more problems than they prevent.",
     noData: NO_CALLS,
   },
-];
+};
 
 /** Help for the detail panels. */
 export const HELP = {

@@ -1,4 +1,4 @@
-import type { Dashboard } from "../../widgets/dashboard";
+import { type Dashboard, findPanel } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { MeasuredPanel } from "../../widgets/measured-panel";
 import { perMillion } from "./flow";
@@ -8,7 +8,8 @@ import styles from "./time.module.css";
 
 /** Message latency and loss. */
 export function MessagePanels(props: { dashboard: Dashboard }) {
-  const [calls, distribution] = props.dashboard.panels;
+  const calls = findPanel(props.dashboard, "latency-percentiles");
+  const distribution = findPanel(props.dashboard, "latency-distribution");
   return (
     <>
       {distribution && <Latency panel={distribution} className={styles.seven} />}

@@ -1,7 +1,7 @@
 import { UnstyledButton } from "@mantine/core";
 import { useState } from "react";
 import { useSeries } from "../../state/queries";
-import type { Dashboard, DashboardPanel } from "../../widgets/dashboard";
+import { type Dashboard, type DashboardPanel, findPanel } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { MeasuredPanel } from "../../widgets/measured-panel";
 import { HELP } from "./help";
@@ -10,7 +10,8 @@ import { withCounters, VECTOR_CLOCKS } from "./vector-clocks";
 
 /** Vector clock gaps and logical clocks. */
 export function OrderPanels(props: { dashboard: Dashboard }) {
-  const [gaps, nodes] = props.dashboard.panels;
+  const gaps = findPanel(props.dashboard, "vector-clock-gaps");
+  const nodes = findPanel(props.dashboard, "logical-clocks");
   const [hasCounters, setCounters] = useState(false);
   return (
     <>

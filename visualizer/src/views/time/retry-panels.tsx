@@ -1,4 +1,4 @@
-import type { Dashboard } from "../../widgets/dashboard";
+import { type Dashboard, findPanel } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { FiguresPanel } from "../../widgets/figures-panel";
 import { MeasuredPanel } from "../../widgets/measured-panel";
@@ -7,7 +7,9 @@ import styles from "./time.module.css";
 
 /** Retry amplification and circuit breakers. */
 export function RetryPanels(props: { dashboard: Dashboard }) {
-  const [storm, layers, breakers] = props.dashboard.panels;
+  const storm = findPanel(props.dashboard, "retry-rate");
+  const layers = findPanel(props.dashboard, "storm-components");
+  const breakers = findPanel(props.dashboard, "circuit-breakers");
   return (
     <>
       {storm && (

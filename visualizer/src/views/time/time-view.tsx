@@ -40,8 +40,8 @@ export default function TimeView() {
       <MonitoringNotes of={{ notes: queries.flatMap(({ data }) => data?.warning ?? []) }} />
       <Findings topics={topics} healthyText="All timing metrics are within their thresholds." />
       <div className={styles.pillars}>
-        {pillars.panels.map((panel, i) => (
-          <FiguresPanel key={panel.title} panel={panel} help={PILLARS[i]} />
+        {pillars.panels.map((panel) => (
+          <FiguresPanel key={panel.id} panel={panel} help={PILLARS[panel.id]} />
         ))}
       </div>
       <div className={styles.details}>

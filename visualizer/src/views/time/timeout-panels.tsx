@@ -1,4 +1,4 @@
-import type { Dashboard } from "../../widgets/dashboard";
+import { type Dashboard, findPanel } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { MeasuredPanel } from "../../widgets/measured-panel";
 import { HELP } from "./help";
@@ -7,7 +7,8 @@ import { timeoutBar, withTimeouts } from "./timeouts";
 
 /** Request outcomes, and configured versus recommended timeouts. */
 export function TimeoutPanels(props: { dashboard: Dashboard }) {
-  const [outcomes, ladder] = props.dashboard.panels;
+  const outcomes = findPanel(props.dashboard, "timeout-outcomes");
+  const ladder = findPanel(props.dashboard, "timeout-ladder");
   return (
     <>
       {outcomes && (

@@ -12,6 +12,7 @@ function row(...values: (number | null)[]): Row {
 
 it("counts timed-out calls", () => {
   const panel: DashboardPanel = {
+    id: "",
     title: "",
     form: "table",
     target: "",

@@ -4,6 +4,7 @@ import { withCounters } from "./vector-clocks";
 
 it("shows each node's latest counter for each member", () => {
   const panel: DashboardPanel = {
+    id: "",
     title: "",
     form: "table",
     target: "",

@@ -8,8 +8,8 @@ export function Audit(props: { panels: readonly DashboardPanel[] }) {
   return (
     <Panel title="Daily Truth Audit" flush>
       <ul>
-        {props.panels.map((panel, i) => (
-          <Question key={panel.title} panel={panel} help={AUDIT[i]} />
+        {props.panels.map((panel) => (
+          <Question key={panel.id} panel={panel} help={AUDIT[panel.id]} />
         ))}
       </ul>
     </Panel>

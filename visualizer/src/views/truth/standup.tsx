@@ -14,11 +14,11 @@ export function Standup(props: { panels: readonly DashboardPanel[] }) {
   return (
     <Panel title="Daily Standup Dashboard" flush className={styles.standup}>
       <ul>
-        {props.panels.map((panel, i) => {
+        {props.panels.map((panel) => {
           const now = panel.rows[0]?.figures[0];
-          const before = trend && earlierRuns(trend, panel.title, id);
+          const before = trend && earlierRuns(trend, panel.id, id);
           return (
-            <Question key={panel.title} panel={panel} help={STANDUP[i]}>
+            <Question key={panel.id} panel={panel} help={STANDUP[panel.id]}>
               <div>
                 {now && hasData(panel) && (
                   <History reading={now} label={panel.rows[0]?.label ?? panel.title} />

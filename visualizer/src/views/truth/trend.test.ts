@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { earlierRuns } from "./trend";
 
-const skew = "What is our largest clock skew?";
+const skew = "clock-skew";
 
 function trend(...values: number[]): Parameters<typeof earlierRuns>[0] {
   const figures = values.map((value) => ({
@@ -18,7 +18,9 @@ function trend(...values: number[]): Parameters<typeof earlierRuns>[0] {
       title: "",
       atMillis: 0,
       severity: "ok",
-      panels: [{ title: skew, form: "table", target: "", severity: "ok", columns: [], rows }],
+      panels: [
+        { id: skew, title: "", form: "table", target: "", severity: "ok", columns: [], rows },
+      ],
     },
   };
 }

@@ -35,10 +35,10 @@ export function useTrend(name: "standup" | "truth-audit"): Trend | undefined {
  */
 export function earlierRuns(
   trend: Trend,
-  title: string,
+  panelId: string,
   sandbox: string,
 ): { summary: string; values: string } | undefined {
-  const row = trend.dashboard?.panels.find((panel) => panel.title === title)?.rows[0];
+  const row = trend.dashboard?.panels.find((panel) => panel.id === panelId)?.rows[0];
   const values = (row?.figures ?? [])
     .filter((_, i) => trend.runs[i]?.sandbox !== sandbox)
     .map((reading) => quantity(reading.value, reading.unit));

@@ -1,4 +1,5 @@
 import { useDashboard } from "../../state/queries";
+import { findPanel } from "../../widgets/dashboard";
 import { FiguresPanel } from "../../widgets/figures-panel";
 import { Findings } from "../../widgets/findings";
 import { MonitoringNotes } from "../../widgets/monitoring-notes";
@@ -19,7 +20,7 @@ export default function TruthView() {
     const failed = [health, audit, standup].find((each) => each.error);
     return failed?.error && <ErrorMessage problem={failed.error} retry={failed.refetch} />;
   }
-  const confidence = health.data.panels.at(-1);
+  const confidence = findPanel(health.data, "confidence");
   const panels = health.data.panels.filter((panel) => panel !== confidence);
   return (
     <div className={styles.truth}>
@@ -36,11 +37,11 @@ export default function TruthView() {
       />
       <div className={styles.health}>
         {confidence && <Confidence panel={confidence} />}
-        {panels.map((panel, i) =>
-          panel.form === "bars" ? (
-            <Versions key={panel.title} panel={panel} />
+        {panels.map((panel) =>
+          panel.id === "versions" ? (
+            <Versions key={panel.id} panel={panel} />
           ) : (
-            <FiguresPanel key={panel.title} panel={panel} help={HEALTH[i]} />
+            <FiguresPanel key={panel.id} panel={panel} help={HEALTH[panel.id]} />
           ),
         )}
       </div>

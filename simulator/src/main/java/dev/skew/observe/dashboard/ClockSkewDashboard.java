@@ -62,6 +62,7 @@ final class ClockSkewDashboard implements Dashboard {
       }
     }
     return new Panel(
+        "skew-heatmap",
         "Clock Skew Heatmap",
         Panel.Form.HEATMAP,
         "offset from median: warn 100 ms, alert 200 ms, page 500 ms",
@@ -71,6 +72,7 @@ final class ClockSkewDashboard implements Dashboard {
 
   private static Panel machines(DashboardQuerier querier) {
     return Panel.table(
+        "clock-offsets",
         "Node Clock Offsets",
         List.of("offset", "24h max", "drift", "NTP synchronized"),
         DashboardQuerier.join(

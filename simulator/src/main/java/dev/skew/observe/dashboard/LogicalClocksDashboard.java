@@ -44,6 +44,7 @@ final class LogicalClocksDashboard implements Dashboard {
     return List.of(
         gaps(querier),
         Panel.table(
+            "logical-clocks",
             "Logical Clock Health",
             List.of("max counter jump (1h)", "HLC ahead of wall clock"),
             DashboardQuerier.join(
@@ -66,6 +67,7 @@ final class LogicalClocksDashboard implements Dashboard {
             });
     Set<String> members = new TreeSet<>(byMember.keySet());
     return Panel.table(
+        "vector-clock-gaps",
         "Vector Clock Gaps",
         List.copyOf(members),
         DashboardQuerier.join(new ArrayList<>(byMember.values())));

@@ -57,6 +57,7 @@ final class MessageFlowDashboard implements Dashboard {
   public List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.table(
+            "latency-percentiles",
             "Latency Percentiles",
             List.of("p50", "p99", "p99.9", "lost"),
             DashboardQuerier.join(
@@ -65,7 +66,8 @@ final class MessageFlowDashboard implements Dashboard {
                     quantile(querier, "0.99"),
                     quantile(querier, "0.999"),
                     querier.figures(MessageFlowDashboard::path, Unit.SHARE, LOSS_LIMITS, LOST)))),
-        Panel.bars("Message Latency Distribution", "", distribution(querier)));
+        Panel.bars(
+            "latency-distribution", "Message Latency Distribution", "", distribution(querier)));
   }
 
   private static Map<String, Figure> quantile(DashboardQuerier querier, String rank) {

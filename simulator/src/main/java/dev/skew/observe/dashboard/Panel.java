@@ -5,10 +5,12 @@ import java.util.List;
 /**
  * A titled table of figures, with a rendering hint.
  *
+ * @param id unique in its dashboard, and stable across releases
  * @param target describes the desired values; may be empty
  * @param columns the column names; empty if each row has one unnamed figure
  */
-public record Panel(String title, Form form, String target, List<String> columns, List<Row> rows) {
+public record Panel(
+    String id, String title, Form form, String target, List<String> columns, List<Row> rows) {
 
   /** The visualization of a panel. */
   public enum Form {
@@ -27,16 +29,21 @@ public record Panel(String title, Form form, String target, List<String> columns
     rows = List.copyOf(rows);
   }
 
-  static Panel figures(String title, String target, Row... rows) {
-    return new Panel(title, Form.FIGURES, target, List.of(), List.of(rows));
+  /** A panel with an empty id. */
+  public Panel(String title, Form form, String target, List<String> columns, List<Row> rows) {
+    this("", title, form, target, columns, rows);
   }
 
-  static Panel bars(String title, String target, List<Row> rows) {
-    return new Panel(title, Form.BARS, target, List.of(), rows);
+  static Panel figures(String id, String title, String target, Row... rows) {
+    return new Panel(id, title, Form.FIGURES, target, List.of(), List.of(rows));
   }
 
-  static Panel table(String title, List<String> columns, List<Row> rows) {
-    return new Panel(title, Form.TABLE, "", columns, rows);
+  static Panel bars(String id, String title, String target, List<Row> rows) {
+    return new Panel(id, title, Form.BARS, target, List.of(), rows);
+  }
+
+  static Panel table(String id, String title, List<String> columns, List<Row> rows) {
+    return new Panel(id, title, Form.TABLE, "", columns, rows);
   }
 
   public Severity severity() {

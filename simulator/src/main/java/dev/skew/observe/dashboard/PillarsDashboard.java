@@ -24,6 +24,7 @@ final class PillarsDashboard implements Dashboard {
   public List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
+            "clocks",
             "Clock Health",
             "within 100 ms",
             new Row(
@@ -34,6 +35,7 @@ final class PillarsDashboard implements Dashboard {
                 "unsynchronized clocks",
                 querier.figure(Unit.COUNT, MUST_BE_ZERO, NOT_SYNCHRONIZED))),
         Panel.figures(
+            "messages",
             "Message Reality",
             "loss below 0.1 %",
             new Row(
@@ -46,6 +48,7 @@ final class PillarsDashboard implements Dashboard {
                     MessageFlowDashboard.LOSS_LIMITS,
                     MessageFlowDashboard.OVERALL_LOST))),
         Panel.figures(
+            "ordering",
             "Ordering Verification",
             "at most one leader",
             new Row("leaders", querier.figure(Unit.COUNT, Limits.above(1, 1), LEADERS)),
@@ -53,6 +56,7 @@ final class PillarsDashboard implements Dashboard {
                 "HLC ahead of wall clock",
                 querier.figure(Unit.SECONDS, LogicalClocksDashboard.HLC_LIMITS, AHEAD))),
         Panel.figures(
+            "timeouts",
             "Timeout Effectiveness",
             "at least 70 % within timeout",
             new Row(

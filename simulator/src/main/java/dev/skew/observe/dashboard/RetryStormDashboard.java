@@ -47,10 +47,12 @@ final class RetryStormDashboard implements Dashboard {
   public List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
+            "retry-rate",
             "Retry Rate Multiplier",
             "below 2x the 1h baseline",
             new Row("all layers", querier.figure(Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER))),
         Panel.table(
+            "storm-components",
             "Storm Components",
             List.of("retries", "amplification"),
             DashboardQuerier.join(
@@ -62,7 +64,11 @@ final class RetryStormDashboard implements Dashboard {
                         Unit.FACTOR,
                         AMPLIFICATION_LIMITS,
                         AMPLIFICATION)))),
-        Panel.table("Circuit Breaker Status", List.of("failure rate"), breakers(querier)));
+        Panel.table(
+            "circuit-breakers",
+            "Circuit Breaker Status",
+            List.of("failure rate"),
+            breakers(querier)));
   }
 
   private static String layer(Labels labels) {

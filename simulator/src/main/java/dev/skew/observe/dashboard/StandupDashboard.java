@@ -37,6 +37,7 @@ final class StandupDashboard implements Dashboard {
   public List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
+            "clock-skew",
             "What's our maximum clock skew?",
             "below 100 ms",
             new Row(
@@ -53,6 +54,7 @@ final class StandupDashboard implements Dashboard {
                 "increase over 1h min",
                 querier.figure(Unit.SECONDS, SKEW_TREND_LIMITS, SKEW_TREND))),
         Panel.figures(
+            "retry-loops",
             "How many timeout-retry loops yesterday?",
             "no retry storms",
             new Row("retries (24h)", querier.figure(Unit.COUNT, Limits.NONE, RETRIES)),
@@ -61,6 +63,7 @@ final class StandupDashboard implements Dashboard {
                 querier.figure(Unit.SHARE, Limits.warnBelow(0.9), RETRY_SUCCESS_RATIO)),
             new Row("storms", querier.figure(Unit.COUNT, Limits.above(0, 2), STORMS))),
         Panel.figures(
+            "concurrent-writes",
             "Any concurrent writes to same entity?",
             "no manual merges",
             new Row(

@@ -58,6 +58,7 @@ final class TimeoutsDashboard implements Dashboard {
   public List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.table(
+            "timeout-outcomes",
             "Timeout Outcome Matrix",
             List.of("sent (1h)", "within timeout"),
             DashboardQuerier.join(
@@ -65,7 +66,11 @@ final class TimeoutsDashboard implements Dashboard {
                     querier.figures(TimeoutsDashboard::path, Unit.COUNT, Limits.NONE, SENT),
                     querier.figures(
                         TimeoutsDashboard::path, Unit.SHARE, IN_TIME_LIMITS, IN_TIME)))),
-        Panel.table("Timeout Ladder", List.of("configured", "recommended"), ladder(querier)));
+        Panel.table(
+            "timeout-ladder",
+            "Timeout Ladder",
+            List.of("configured", "recommended"),
+            ladder(querier)));
   }
 
   private static String inTime(String sum) {

@@ -76,7 +76,7 @@ public final class Trend {
       int index = i;
       rows.add(row(panels.stream().map(panel -> panel.rows().get(index)).toList()));
     }
-    return new Panel(last.title(), Panel.Form.TABLE, last.target(), names, rows);
+    return new Panel(last.id(), last.title(), Panel.Form.TABLE, last.target(), names, rows);
   }
 
   private static Row row(List<Row> rows) {

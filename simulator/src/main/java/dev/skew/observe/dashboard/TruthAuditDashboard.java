@@ -32,6 +32,7 @@ final class TruthAuditDashboard implements Dashboard {
   public List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
+            "partitioned-nodes",
             "Any partitioned nodes?",
             "0",
             new Row(
@@ -41,18 +42,21 @@ final class TruthAuditDashboard implements Dashboard {
                 "store nodes marked down by a peer",
                 querier.figure(Unit.COUNT, MUST_BE_ZERO, MARKED_DOWN))),
         Panel.figures(
+            "version-mismatch",
             "Any version mismatch?",
             "0",
             new Row(
                 "extra versions running",
                 querier.figure(Unit.COUNT, Limits.above(0, 1), EXTRA_VERSIONS))),
         Panel.figures(
+            "replica-staleness",
             "Max replica staleness?",
             "below 3 s",
             new Row(
                 "most stale replica",
                 querier.figure(Unit.SECONDS, Limits.above(3, 5), TruthHealthDashboard.STALENESS))),
         Panel.figures(
+            "conflict-backlog",
             "Conflict backlog size?",
             "0",
             new Row(

@@ -82,11 +82,13 @@ final class TruthHealthDashboard implements Dashboard {
   public List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
+            "quorum-failures",
             "Write Quorum Failures",
             "below 1 % over 5m",
             new Row("quorum store", querier.figure(Unit.SHARE, FAILURE_LIMITS, STORE_FAILURES)),
             new Row("etcd", querier.figure(Unit.SHARE, FAILURE_LIMITS, CONSENSUS_FAILURES))),
         Panel.figures(
+            "consistency-lag",
             "P99 Consistency Lag",
             "below 5 s",
             new Row("replica lag", querier.figure(Unit.SECONDS, Limits.above(3, 5), LAG_P99)),
@@ -94,27 +96,32 @@ final class TruthHealthDashboard implements Dashboard {
                 "stopped MySQL replicas",
                 querier.figure(Unit.COUNT, Limits.above(0, 0), STOPPED_REPLICAS))),
         Panel.figures(
+            "fork-length",
             "Fork Length",
             "at most 1 entry",
             new Row(
                 "uncommitted entries without a leader",
                 querier.figure(Unit.COUNT, Limits.above(1, 2), FORK_LENGTH))),
         Panel.figures(
+            "byzantine-alerts",
             "Byzantine Alerts",
             "0",
             new Row(
                 "quarantined nodes", querier.figure(Unit.COUNT, Limits.above(0, 1), QUARANTINED))),
         Panel.figures(
+            "conflict-resolution",
             "Conflict Resolution",
             "at most 10 manual per day",
             new Row("conflicts (24h)", querier.figure(Unit.COUNT, Limits.NONE, CONFLICTS)),
             new Row("auto-resolved", querier.figure(Unit.COUNT, Limits.NONE, RESOLVED)),
             new Row("manual", querier.figure(Unit.COUNT, Limits.above(10, 50), MANUAL))),
         Panel.bars(
+            "versions",
             "Version Distribution",
             "at most 2 versions",
             querier.rows("app_version", Unit.SHARE, Limits.NONE, VERSION_FRACTIONS)),
         Panel.figures(
+            "confidence",
             "Truth Confidence Score",
             "above 99 %",
             new Row("overall score", querier.figure(Unit.SHARE, SCORE_LIMITS, CONFIDENCE)),

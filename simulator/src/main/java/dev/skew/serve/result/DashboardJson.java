@@ -25,6 +25,7 @@ public final class DashboardJson {
   }
 
   private static void panel(JsonGenerator json, Panel panel) throws IOException {
+    json.writeStringField("id", panel.id());
     json.writeStringField("title", panel.title());
     json.writeStringField("form", label(panel.form()));
     json.writeStringField("target", panel.target());

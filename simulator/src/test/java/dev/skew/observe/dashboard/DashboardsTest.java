@@ -9,6 +9,8 @@ import dev.skew.observe.telemetry.TimeSeriesStore;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DashboardsTest {
 
@@ -29,6 +31,25 @@ class DashboardsTest {
       assertThat(view.panels()).isNotEmpty();
       assertThat(view.severity()).as(name).isLessThanOrEqualTo(Severity.OK);
     }
+  }
+
+  /** Clients, including the web UI, find panels by id. */
+  @ParameterizedTest
+  @CsvSource({
+    "truth-health, quorum-failures consistency-lag fork-length byzantine-alerts conflict-resolution versions confidence",
+    "truth-audit, partitioned-nodes version-mismatch replica-staleness conflict-backlog",
+    "standup, clock-skew retry-loops concurrent-writes",
+    "pillars, clocks messages ordering timeouts",
+    "clock-skew, skew-heatmap clock-offsets",
+    "message-flow, latency-percentiles latency-distribution",
+    "timeouts, timeout-outcomes timeout-ladder",
+    "logical-clocks, vector-clock-gaps logical-clocks",
+    "retry-storm, retry-rate storm-components circuit-breakers"
+  })
+  void panelIdsAreStable(String name, String ids) {
+    assertThat(dashboards.view(name, store, NOW).panels())
+        .extracting(Panel::id)
+        .containsExactly(ids.split(" "));
   }
 
   @Test

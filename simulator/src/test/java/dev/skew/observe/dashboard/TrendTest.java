@@ -34,6 +34,7 @@ class TrendTest {
         Trend.of("standup", List.of(run("monday", 0.6, 0.5, 1), run("tuesday", 0.187, 0.95, 1)), 7);
 
     Panel skew = trend.panels().get(0);
+    assertThat(skew.id()).isEqualTo("clock-skew");
     assertThat(skew.columns()).containsExactly("monday", "tuesday");
     assertThat(skew.rows().get(0).figures())
         .extracting(Figure::value, Figure::severity)
