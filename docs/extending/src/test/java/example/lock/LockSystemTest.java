@@ -7,10 +7,13 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.runbook.RunbookPack;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -112,6 +115,18 @@ class LockSystemTest {
     SelectorCoverage coverage = ReferenceSeries.coverage(groups, MonitoringProfile.DEFAULT);
 
     assertThat(coverage.of((Rule.Alerting) groups.get(0).rules().get(0)).isTestable()).isTrue();
+  }
+
+  @Test
+  void itsAlertFiresAndLeadsToItsRunbook() throws Exception {
+    RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
+    try (SingleUserShell desk =
+        new SingleUserShell(
+            request, 115 * SimTime.SECOND, RunbookPack.standard(), RunListener.NONE)) {
+      assertThat(desk.type("promql ALERTS").out()).contains("LocksPilingUp");
+      assertThat(desk.type("runbook stuck-locks").out()).contains("List the held locks");
+    }
+    assertThat(Model.V2.ruleFiles()).extracting(RuleSource::name).doesNotContain("lock.yml");
   }
 
   @Test

@@ -73,6 +73,7 @@ class ArchitectureTest {
           "observe.ruletest",
           "observe.sql",
           "observe.dashboard",
+          "rehearse.catalog",
           "rehearse.scenario",
           "rehearse.meter",
           "rehearse.cluster",

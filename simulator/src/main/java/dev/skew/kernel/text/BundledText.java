@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Text files that are part of the program. */
 public final class BundledText {
@@ -20,5 +21,14 @@ public final class BundledText {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Reads the lines of a resource that are neither blank nor comments. */
+  public static List<String> lines(Class<?> owner, String name) {
+    return read(owner, name)
+        .lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        .toList();
   }
 }

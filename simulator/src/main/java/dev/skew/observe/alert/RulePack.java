@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The built-in rule files. */
+/**
+ * The rule files that the Java API names. A new file needs no constant: its system lists it, and
+ * {@code Model.ruleFiles()} returns it.
+ */
 public enum RulePack {
   TRUTH_HEALTH("truth-health.yml"),
   ASYNC_HEALTH("async-health.yml"),

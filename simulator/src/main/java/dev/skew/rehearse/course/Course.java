@@ -1,7 +1,8 @@
 package dev.skew.rehearse.course;
 
 import dev.skew.kernel.Seed;
-import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.scenario.DrillPart;
@@ -76,15 +77,18 @@ public record Course(List<CourseDrill> drills) {
 
   private static Course read(Model model) {
     return new Course(
-        file(model, "index.txt")
-            .lines()
-            .filter(line -> !line.isBlank() && !line.startsWith("#"))
-            .map(name -> read(model, name))
+        Catalog.onClassPath(model.trainingDirectory()).list(EntryKind.RESPONDER).stream()
+            .map(responder -> read(model, responder))
             .toList());
   }
 
-  private static CourseDrill read(Model model, String name) {
-    String text = file(model, name + ".yaml");
+  private static CourseDrill read(Model model, Catalog.Entry responder) {
+    String name = responder.name();
+    String text =
+        Catalog.onClassPath(model.trainingDirectory())
+            .find(EntryKind.SCENARIO, "course/" + name)
+            .orElseThrow()
+            .text();
     try {
       Scenario scenario = ScenarioReader.read(name + ".yaml", text, model);
       String runbookName = scenario.drill().map(DrillPart::runbook).orElse("");
@@ -95,13 +99,9 @@ public record Course(List<CourseDrill> drills) {
               .orElseThrow(
                   () ->
                       new IllegalStateException("the built-in drill " + name + " has no runbook"));
-      return new CourseDrill(scenario, text, runbook, file(model, name + ".sh"));
+      return new CourseDrill(scenario, text, runbook, responder.text());
     } catch (ScenarioException e) {
       throw new IllegalStateException("invalid built-in drill: " + e.getMessage(), e);
     }
-  }
-
-  private static String file(Model model, String name) {
-    return BundledText.read(Course.class, model.trainingDirectory() + "course/" + name);
   }
 }

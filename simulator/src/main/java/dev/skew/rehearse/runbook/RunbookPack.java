@@ -1,7 +1,8 @@
 package dev.skew.rehearse.runbook;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -15,39 +16,6 @@ import java.util.function.UnaryOperator;
 
 /** The built-in runbooks. */
 public final class RunbookPack {
-
-  private static final List<String> NAMES =
-      List.of(
-          "split-brain",
-          "multiple-leaders",
-          "impossible-timestamps",
-          "duplicate-operations",
-          "cascading-timeouts",
-          "replication-lag",
-          "conflicts",
-          "byzantine-node",
-          "member-down",
-          "no-leader",
-          "quorum-loss",
-          "two-clusters",
-          "etcd-quota",
-          "certificates",
-          "disk-full",
-          "slow-disk",
-          "low-memory",
-          "unanswered-requests",
-          "time-source",
-          "several-faults",
-          "mysql-failover",
-          "replication-stopped",
-          "replica-lag",
-          "mysql-unreachable",
-          "lock-waits",
-          "mysql-disk",
-          "compaction",
-          "store-rebuild",
-          "duplicate-writes",
-          "timeout-chain");
 
   /** By directory; loaded on first use because parsing is slow. */
   private static final Map<String, List<Runbook>> BUILT_IN = new ConcurrentHashMap<>();
@@ -63,10 +31,9 @@ public final class RunbookPack {
   public static List<Runbook> of(Model model) {
     return BUILT_IN.computeIfAbsent(
         model.trainingDirectory(),
-        directory ->
-            NAMES.stream()
-                .filter(name -> RunbookPack.class.getResource(directory + file(name)) != null)
-                .map(name -> read(model, name, text -> text))
+        root ->
+            Catalog.onClassPath(root).list(EntryKind.RUNBOOK).stream()
+                .map(entry -> read(entry, text -> text))
                 .toList());
   }
 
@@ -91,25 +58,26 @@ public final class RunbookPack {
         adapted.add(given);
         continue;
       }
-      of(model).stream()
-          .filter(each -> each.name().equals(given.name()))
-          .map(
-              each ->
-                  isAdapted ? read(model, each.name(), monitoring.builtInQueries()::adapt) : each)
-          .forEach(adapted::add);
+      if (isAdapted) {
+        Catalog.onClassPath(model.trainingDirectory())
+            .find(EntryKind.RUNBOOK, given.name())
+            .ifPresent(entry -> adapted.add(read(entry, monitoring.builtInQueries()::adapt)));
+      } else {
+        of(model).stream().filter(each -> each.name().equals(given.name())).forEach(adapted::add);
+      }
     }
     return List.copyOf(adapted);
   }
 
-  private static String file(String name) {
-    return "runbooks/" + name + ".yml";
-  }
-
-  private static Runbook read(Model model, String name, UnaryOperator<String> adapt) {
-    String file = file(name);
+  private static Runbook read(Catalog.Entry entry, UnaryOperator<String> adapt) {
+    String file = entry.kind().directory() + entry.fileName();
     try {
-      String text = BundledText.read(RunbookPack.class, model.trainingDirectory() + file);
-      return Runbook.read(file, adapt.apply(text), line -> Optional.empty());
+      Runbook runbook = Runbook.read(file, adapt.apply(entry.text()), line -> Optional.empty());
+      if (!runbook.name().equals(entry.name())) {
+        throw new IllegalStateException(
+            file + " must have the name of its runbook, " + runbook.name());
+      }
+      return runbook;
     } catch (BadFileException e) {
       throw new IllegalStateException("invalid built-in runbook: " + e.getMessage(), e);
     }

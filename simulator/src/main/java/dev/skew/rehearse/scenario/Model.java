@@ -3,11 +3,19 @@ package dev.skew.rehearse.scenario;
 import static dev.skew.rehearse.scenario.RetentionSettings.UNLIMITED;
 
 import dev.skew.kernel.TraceHashing;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Scenario.Machinery;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The versions of the simulation model, and the only table of their differences.
@@ -17,9 +25,9 @@ import java.util.List;
  * the rows of the frozen models. Other code reads settings and never compares versions.
  */
 public enum Model {
-  V1(1, TraceHashing.RELEASED_TEXT, "/models/1/rules/", machineryOfModel1()),
-  V2(2, TraceHashing.CODES, "/models/2/rules/", machineryOfModel2()),
-  V3(3, TraceHashing.CODES, RulePack.DIRECTORY, currentMachinery());
+  V1(1, TraceHashing.RELEASED_TEXT, "/models/1/", machineryOfModel1()),
+  V2(2, TraceHashing.CODES, "/models/2/", machineryOfModel2()),
+  V3(3, TraceHashing.CODES, "/", currentMachinery());
 
   /** The model of new runs, and the only one that may still change. */
   public static final Model DEFAULT = V3;
@@ -29,15 +37,15 @@ public enum Model {
 
   private final int number;
   private final TraceHashing hashing;
-  private final String ruleDirectory;
+  private final String ruleRoot;
 
   @SuppressWarnings("ImmutableEnumChecker") // records of unmodifiable lists
   private final Machinery machinery;
 
-  Model(int number, TraceHashing hashing, String ruleDirectory, Machinery machinery) {
+  Model(int number, TraceHashing hashing, String ruleRoot, Machinery machinery) {
     this.number = number;
     this.hashing = hashing;
-    this.ruleDirectory = ruleDirectory;
+    this.ruleRoot = ruleRoot;
     this.machinery = machinery;
   }
 
@@ -176,30 +184,38 @@ public enum Model {
     static final List<RuleGroup> GROUPS = V3.parseRules();
   }
 
-  /** The files of its built-in rules. */
+  /** The files of its built-in rules, including those of systems from other jars. */
+  public List<RuleSource> ruleFiles() {
+    return Catalog.onClassPath(ruleRoot).list(EntryKind.RULES).stream()
+        .filter(entry -> !entry.fileName().equals(RulePack.AS_PRINTED.fileName()))
+        .map(entry -> new RuleSource(entry.fileName(), entry.text()))
+        .toList();
+  }
+
+  /** Those of its {@linkplain #ruleFiles rule files} that {@link RulePack} names. */
   public List<RulePack> rulePacks() {
-    return switch (this) {
-      case V1 -> List.of(RulePack.TRUTH_HEALTH, RulePack.ASYNC_HEALTH);
-      case V2 ->
-          List.of(
-              RulePack.TRUTH_HEALTH,
-              RulePack.ASYNC_HEALTH,
-              RulePack.HOSTS,
-              RulePack.ETCD,
-              RulePack.STORE,
-              RulePack.MYSQL,
-              RulePack.KUBERNETES,
-              RulePack.TIME);
-      case V3 -> RulePack.standardPacks();
-    };
+    List<String> names = ruleFiles().stream().map(RuleSource::name).toList();
+    return Stream.of(RulePack.values()).filter(pack -> names.contains(pack.fileName())).toList();
   }
 
   private List<RuleGroup> parseRules() {
-    return rulePacks().stream().flatMap(pack -> pack.groups(ruleDirectory).stream()).toList();
+    return parseRules(text -> text, RuleFile.Dialect.DEFAULT);
+  }
+
+  List<RuleGroup> parseRules(UnaryOperator<String> adapt, RuleFile.Dialect dialect) {
+    List<RuleGroup> groups = new ArrayList<>();
+    for (RuleSource file : ruleFiles()) {
+      try {
+        groups.addAll(RuleFile.read(file.name(), adapt.apply(file.text()), dialect).groups());
+      } catch (BadFileException e) {
+        throw new IllegalStateException("invalid built-in rule file: " + e.getMessage(), e);
+      }
+    }
+    return List.copyOf(groups);
   }
 
   /** The text of one of the {@linkplain #rulePacks built-in} rule files. */
   public String ruleText(RulePack pack) {
-    return pack.text(ruleDirectory);
+    return pack.text(ruleRoot + EntryKind.RULES.directory());
   }
 }

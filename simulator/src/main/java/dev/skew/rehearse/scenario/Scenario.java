@@ -1,16 +1,12 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.Seed;
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Routing;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -162,19 +158,7 @@ public record Scenario(
     if (monitoring.equals(MonitoringProfile.DEFAULT)) {
       return model.rules();
     }
-    BuiltInQueries queries = new BuiltInQueries(this);
-    List<RuleGroup> groups = new ArrayList<>();
-    for (RulePack pack : model.rulePacks()) {
-      try {
-        groups.addAll(
-            RuleFile.read(
-                    pack.fileName(), queries.adapt(model.ruleText(pack)), monitoring.dialect())
-                .groups());
-      } catch (BadFileException e) {
-        throw new IllegalStateException("invalid built-in rule file: " + e.getMessage(), e);
-      }
-    }
-    return List.copyOf(groups);
+    return model.parseRules(new BuiltInQueries(this)::adapt, monitoring.dialect());
   }
 
   /** The target of a workload; null for the null name, which means all workloads. */

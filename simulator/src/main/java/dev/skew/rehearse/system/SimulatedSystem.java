@@ -3,6 +3,7 @@ package dev.skew.rehearse.system;
 import dev.skew.observe.lint.MetricFacts;
 import dev.skew.observe.log.LogSource;
 import dev.skew.observe.table.TableSource;
+import dev.skew.rehearse.catalog.CatalogSource;
 import dev.skew.rehearse.incident.draft.VocabularySource;
 import dev.skew.rehearse.scene.SceneSource;
 import dev.skew.rehearse.shell.ToolProvider;
@@ -23,6 +24,7 @@ public interface SimulatedSystem
         LogSource,
         MetricFacts,
         TableSource,
+        CatalogSource,
         SceneSource,
         ToolProvider,
         VocabularySource,

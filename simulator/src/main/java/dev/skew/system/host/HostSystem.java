@@ -12,6 +12,7 @@ import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.table.TableSource;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.catalog.CatalogSource;
 import dev.skew.rehearse.monitor.MachineExporter;
 import dev.skew.rehearse.scenario.ClockSettings;
 import dev.skew.rehearse.scenario.Scenario;
@@ -42,7 +43,13 @@ import java.util.stream.Stream;
  * interfaces.
  */
 public final class HostSystem
-    implements FaultProvider, MachineExporter, LogSource, TableSource, ToolProvider, TuningSupport {
+    implements FaultProvider,
+        CatalogSource,
+        MachineExporter,
+        LogSource,
+        TableSource,
+        ToolProvider,
+        TuningSupport {
 
   @Override
   public String name() {

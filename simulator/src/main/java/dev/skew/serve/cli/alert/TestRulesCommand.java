@@ -5,11 +5,11 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.observe.ruletest.RuleTestReport;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.RuleDirectory;
@@ -76,7 +76,7 @@ public final class TestRulesCommand implements Callable<Integer> {
   private List<Path> testFiles() throws BadInputException {
     List<Path> found = new ArrayList<>();
     for (Path argument : files) {
-      Path path = InputFiles.locate(argument, BuiltIns.Kind.RULE_TESTS);
+      Path path = InputFiles.locate(argument, EntryKind.RULE_TESTS);
       found.addAll(Files.isDirectory(path) ? testFilesIn(path) : List.of(path));
     }
     return found;

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.assess;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.ledger.ConflictCounter;
 import dev.skew.rehearse.ledger.ConflictCounts;
 import dev.skew.rehearse.ledger.Decision;
@@ -81,8 +82,7 @@ public final class DebtCommand implements Callable<Integer> {
   private Ledger ledger() throws BadInputException, BadFileException {
     try {
       Decision decision =
-          Decision.read(
-              file.toString(), InputFiles.text(file, BuiltIns.Kind.DECISION, "a decision"));
+          Decision.read(file.toString(), InputFiles.text(file, EntryKind.DECISION, "a decision"));
       Path workload = workload(decision);
       String text = InputFiles.scenarioText(workload);
       Scenario without = services.parser().parse(workload.toString(), text, model.value());
@@ -106,12 +106,12 @@ public final class DebtCommand implements Callable<Integer> {
   /** A copy of a built-in decision still finds its scenario, as it does on a server. */
   private Path workload(Decision decision) throws BadInputException {
     String name = decision.scenario();
-    Path sibling = InputFiles.locate(file, BuiltIns.Kind.DECISION).resolveSibling(name);
+    Path sibling = InputFiles.locate(file, EntryKind.DECISION).resolveSibling(name);
     if (Files.exists(sibling)) {
       return sibling;
     }
     String builtIn = name.replaceFirst("^(.+)\\.yaml$", "debt/$1");
-    return BuiltIns.find(builtIn, List.of(BuiltIns.Kind.SCENARIO)).orElse(sibling);
+    return BuiltIns.find(builtIn, List.of(EntryKind.SCENARIO)).orElse(sibling);
   }
 
   private List<ConflictCounts> measureCosts(String side, Scenario scenario)

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.YamlTree;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.serve.cli.console.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,14 +29,14 @@ public final class InputFiles {
    * Resolves an argument to the user's file, or else to the built-in file of that name. Names have
    * no extension, so a built-in never replaces a missing file such as {@code rules.yml}.
    */
-  public static Path locate(Path argument, BuiltIns.Kind... accepted) throws BadInputException {
+  public static Path locate(Path argument, EntryKind... accepted) throws BadInputException {
     if (!Files.notExists(argument) && !Files.isDirectory(argument)) {
       return argument;
     }
-    List<BuiltIns.Kind> kinds = List.of(accepted);
+    List<EntryKind> kinds = List.of(accepted);
     String name = argument.toString();
     Path local = Path.of("scenarios").resolve(name + ".yaml");
-    if (kinds.contains(BuiltIns.Kind.SCENARIO) && Files.exists(local)) {
+    if (kinds.contains(EntryKind.SCENARIO) && Files.exists(local)) {
       return local;
     }
     Optional<Path> builtIn = BuiltIns.find(name, kinds);
@@ -51,15 +52,15 @@ public final class InputFiles {
   }
 
   public static String scenarioText(Path file) throws BadInputException {
-    return text(file, BuiltIns.Kind.SCENARIO, "a scenario");
+    return text(file, EntryKind.SCENARIO, "a scenario");
   }
 
   public static String scriptText(Path file) throws BadInputException {
-    return text(file, BuiltIns.Kind.SCRIPT, "a script");
+    return text(file, EntryKind.SCRIPT, "a script");
   }
 
   public static String ruleText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.RULES), "a rule file", YamlTree.MAX_STREAM_CHARACTERS);
+    return text(locate(file, EntryKind.RULES), "a rule file", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
   static String routingText(Path file) throws BadInputException {
@@ -67,7 +68,7 @@ public final class InputFiles {
   }
 
   /** Reads a file, or the built-in of that name. */
-  public static String text(Path file, BuiltIns.Kind kind, String description)
+  public static String text(Path file, EntryKind kind, String description)
       throws BadInputException {
     return text(locate(file, kind), description);
   }
@@ -79,7 +80,9 @@ public final class InputFiles {
   /** A file of any kind. Its reader may have a lower limit. */
   public static String anyText(Path file) throws BadInputException {
     return text(
-        locate(file, BuiltIns.Kind.values()), "an input file", YamlTree.MAX_STREAM_CHARACTERS);
+        locate(file, BuiltIns.KINDS.toArray(EntryKind[]::new)),
+        "an input file",
+        YamlTree.MAX_STREAM_CHARACTERS);
   }
 
   private static String text(Path file, String description, int maxBytes) throws BadInputException {

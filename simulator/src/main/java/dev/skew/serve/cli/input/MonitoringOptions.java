@@ -5,6 +5,8 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.Model;
@@ -158,8 +160,8 @@ public final class MonitoringOptions {
 
   private static boolean isBuiltInName(RuleFiles.Entry file, List<Path> arguments) {
     return !arguments.contains(file.path())
-        && BuiltIns.all(BuiltIns.Kind.RULES).stream()
-            .anyMatch(each -> each.file().equals(file.path()));
+        && Catalog.installed().list(EntryKind.RULES).stream()
+            .anyMatch(each -> Path.of(each.location()).equals(file.path()));
   }
 
   /** The server adapts a built-in file to the profile if it has its original name. */

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.scenario.Scenario;
@@ -38,7 +39,7 @@ public final class ProfileOption {
   public static MonitoringProfile read(Path file) throws BadInputException {
     try {
       return MonitoringProfile.read(
-          file.toString(), InputFiles.text(file, BuiltIns.Kind.PROFILE, "a monitoring profile"));
+          file.toString(), InputFiles.text(file, EntryKind.PROFILE, "a monitoring profile"));
     } catch (BadFileException e) {
       throw new BadInputException(e);
     }

@@ -4,7 +4,6 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.ruletest.RuleTestWriter;
@@ -96,8 +95,8 @@ public record RuleFiles(
     List<String> names = new ArrayList<>();
     List<RuleGroup> tested = groups;
     if (paths.isEmpty()) {
-      for (RulePack pack : model.rulePacks()) {
-        names.add(writeSibling(target, pack.fileName(), adaptBuiltIn.apply(model.ruleText(pack))));
+      for (RuleSource file : model.ruleFiles()) {
+        names.add(writeSibling(target, file.name(), adaptBuiltIn.apply(file.text())));
       }
     } else if (files.stream().allMatch(file -> PlainRules.isPlain(file.rules(), file.text()))) {
       for (Path each : files.isEmpty() ? paths : files.stream().map(Entry::path).toList()) {

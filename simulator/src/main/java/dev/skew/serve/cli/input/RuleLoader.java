@@ -2,6 +2,7 @@ package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.serve.cli.console.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,9 +34,7 @@ final class RuleLoader {
     for (Path argument : arguments) {
       try {
         Path path =
-            Files.isDirectory(argument)
-                ? argument
-                : InputFiles.locate(argument, BuiltIns.Kind.RULES);
+            Files.isDirectory(argument) ? argument : InputFiles.locate(argument, EntryKind.RULES);
         if (Files.isDirectory(path)) {
           addDirectory(path);
         } else {

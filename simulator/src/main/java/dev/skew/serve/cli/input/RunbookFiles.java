@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.shell.interpreter.Shell;
@@ -20,7 +21,7 @@ public final class RunbookFiles {
     List<String> problems = new ArrayList<>();
     for (Path file : userFiles) {
       try {
-        String text = InputFiles.text(file, BuiltIns.Kind.RUNBOOK, "a runbook");
+        String text = InputFiles.text(file, EntryKind.RUNBOOK, "a runbook");
         runbooks.add(Runbook.read(file.toString(), text, Shell::validate));
       } catch (BadFileException e) {
         e.problems().forEach(each -> problems.add(each.toString()));

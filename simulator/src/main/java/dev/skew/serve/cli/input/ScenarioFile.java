@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.cli.console.BadInputException;
@@ -18,7 +19,7 @@ public record ScenarioFile(Path file, String text, Scenario scenario) {
   public static ScenarioFile read(
       Path argument, Services.ScenarioParser parser, @Nullable Model model)
       throws BadInputException {
-    Path file = InputFiles.locate(argument, BuiltIns.Kind.SCENARIO);
+    Path file = InputFiles.locate(argument, EntryKind.SCENARIO);
     String text = InputFiles.scenarioText(file);
     return new ScenarioFile(file, text, parser.parse(file.toString(), text, model));
   }

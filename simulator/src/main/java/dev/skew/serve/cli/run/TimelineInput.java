@@ -3,13 +3,13 @@ package dev.skew.serve.cli.run;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.incident.read.TimelineFile;
 import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.InputFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,7 +107,7 @@ final class TimelineInput {
     List<TimelineFile> files = new ArrayList<>();
     int remaining = TimelineReader.MAX_BYTES;
     for (Path argument : arguments) {
-      Path located = InputFiles.locate(argument, BuiltIns.Kind.TIMELINE);
+      Path located = InputFiles.locate(argument, EntryKind.TIMELINE);
       boolean isDirectory = Files.isDirectory(located);
       for (Path file : isDirectory ? filesIn(located) : List.of(located)) {
         byte[] bytes = bytes(file, remaining);

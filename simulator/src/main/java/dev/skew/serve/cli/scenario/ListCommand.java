@@ -1,6 +1,8 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.cli.console.BadInputException;
@@ -10,6 +12,7 @@ import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.InputFiles;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -59,11 +62,11 @@ public final class ListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    Map<String, List<BuiltIns.Entry>> sections = new LinkedHashMap<>();
+    Map<String, List<Catalog.Entry>> sections = new LinkedHashMap<>();
     for (String kind : kinds.contains("all") ? allKinds() : kinds) {
       sections.put(kind, entries(kind));
     }
-    for (Map.Entry<String, List<BuiltIns.Entry>> section : sections.entrySet()) {
+    for (Map.Entry<String, List<Catalog.Entry>> section : sections.entrySet()) {
       if (format.isJson()) {
         writeJson(section.getKey(), section.getValue());
       } else {
@@ -74,33 +77,36 @@ public final class ListCommand implements Callable<Integer> {
   }
 
   private static List<String> allKinds() {
-    List<String> all = new ArrayList<>(BuiltIns.Kind.labels());
+    List<String> all = new ArrayList<>(BuiltIns.labels());
     all.addAll(1, List.of(DRILLS, INCIDENTS));
     return all;
   }
 
-  private static List<BuiltIns.Entry> entries(String kind) throws BadInputException {
+  private static List<Catalog.Entry> entries(String kind) throws BadInputException {
     if (kind.equals(DRILLS)) {
       return drills();
     }
     if (kind.equals(INCIDENTS)) {
-      return BuiltIns.all(BuiltIns.Kind.SCENARIO).stream()
+      return Catalog.installed().list(EntryKind.SCENARIO).stream()
           .filter(entry -> entry.name().startsWith(INCIDENTS + "/"))
           .toList();
     }
-    return BuiltIns.all(
-        BuiltIns.Kind.parse(kind)
-            .orElseThrow(
-                () ->
-                    new BadInputException(
-                        "unknown kind " + kind + Suggestions.hint(kind, allKinds()))));
+    return Catalog.installed()
+        .list(
+            BuiltIns.parseKind(kind)
+                .orElseThrow(
+                    () ->
+                        new BadInputException(
+                            "unknown kind " + kind + Suggestions.hint(kind, allKinds()))));
   }
 
   /** The scenarios that have a reference script. A variant in {@code drills/} takes precedence. */
-  private static List<BuiltIns.Entry> drills() {
-    Map<String, BuiltIns.Entry> scenarios = new HashMap<>();
-    BuiltIns.all(BuiltIns.Kind.SCENARIO).forEach(entry -> scenarios.put(entry.name(), entry));
-    return BuiltIns.all(BuiltIns.Kind.SCRIPT).stream()
+  private static List<Catalog.Entry> drills() {
+    Map<String, Catalog.Entry> scenarios = new HashMap<>();
+    Catalog.installed()
+        .list(EntryKind.SCENARIO)
+        .forEach(entry -> scenarios.put(entry.name(), entry));
+    return Catalog.installed().list(EntryKind.SCRIPT).stream()
         .flatMap(
             script ->
                 Stream.of(DRILLS + "/" + script.name(), script.name())
@@ -110,10 +116,10 @@ public final class ListCommand implements Callable<Integer> {
         .toList();
   }
 
-  private void writeText(String kind, List<BuiltIns.Entry> entries) throws BadInputException {
+  private void writeText(String kind, List<Catalog.Entry> entries) throws BadInputException {
     console.out().println(console.paint(Console.Paint.STRONG, kind + " (" + entries.size() + ")"));
     int width = entries.stream().mapToInt(entry -> entry.name().length()).max().orElse(1);
-    for (BuiltIns.Entry entry : entries) {
+    for (Catalog.Entry entry : entries) {
       console
           .out()
           .println(
@@ -133,26 +139,26 @@ public final class ListCommand implements Callable<Integer> {
     console.out().println();
   }
 
-  private void writeJson(String kind, List<BuiltIns.Entry> entries) throws BadInputException {
-    for (BuiltIns.Entry entry : entries) {
+  private void writeJson(String kind, List<Catalog.Entry> entries) throws BadInputException {
+    for (Catalog.Entry entry : entries) {
       String summary = summary(entry, kind.equals(DRILLS));
       console.printJson(
           json -> {
             json.writeStringField("kind", kind);
             json.writeStringField("name", entry.name());
             json.writeStringField("summary", summary);
-            json.writeStringField("file", entry.file().toString());
+            json.writeStringField("file", entry.location());
           });
     }
   }
 
   /** The first sentence of the description, title or leading comment. */
-  private String summary(BuiltIns.Entry entry, boolean isDrill) throws BadInputException {
-    String text = InputFiles.text(entry.file(), "a built-in file");
+  private String summary(Catalog.Entry entry, boolean isDrill) throws BadInputException {
+    String text = InputFiles.text(Path.of(entry.location()), "a built-in file");
     Matcher title = TITLE.matcher(text);
     String description;
-    if (entry.kind() == BuiltIns.Kind.SCENARIO) {
-      Scenario scenario = services.parser().parse(entry.file().toString(), text, null);
+    if (entry.kind() == EntryKind.SCENARIO) {
+      Scenario scenario = services.parser().parse(entry.location(), text, null);
       boolean isDetection = scenario.drill().filter(DrillPart::detection).isPresent();
       description =
           (isDrill && isDetection ? "[detection exercise] " : "") + scenario.description().strip();

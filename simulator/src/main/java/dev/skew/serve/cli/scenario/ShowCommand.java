@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
@@ -44,7 +45,7 @@ public final class ShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException, IOException {
-    List<BuiltIns.Kind> kinds = kinds();
+    List<EntryKind> kinds = kinds();
     Optional<Path> file = BuiltIns.find(name, kinds);
     if (file.isEmpty()) {
       String hint =
@@ -57,18 +58,18 @@ public final class ShowCommand implements Callable<Integer> {
     return ExitCode.MET;
   }
 
-  private List<BuiltIns.Kind> kinds() throws BadInputException {
+  private List<EntryKind> kinds() throws BadInputException {
     String word = kind;
     if (word == null) {
-      return List.of(BuiltIns.Kind.values());
+      return BuiltIns.KINDS;
     }
     return List.of(
-        BuiltIns.Kind.parse(word)
+        BuiltIns.parseKind(word)
             .orElseThrow(
                 () ->
                     new BadInputException(
                         "--kind: unknown kind "
                             + word
-                            + Suggestions.hint(word, BuiltIns.Kind.labels()))));
+                            + Suggestions.hint(word, BuiltIns.labels()))));
   }
 }

@@ -2,6 +2,8 @@ package dev.skew.serve.cli.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
@@ -11,7 +13,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 class BuiltInsTest {
   private final Terminal terminal = new Terminal(new Simulation());
@@ -19,11 +21,12 @@ class BuiltInsTest {
   @TempDir private Path directory = Path.of("");
 
   @ParameterizedTest
-  @EnumSource(BuiltIns.Kind.class)
-  void everyListedNameResolvesToItsFile(BuiltIns.Kind kind) throws Exception {
-    assertThat(BuiltIns.all(kind)).isNotEmpty();
-    for (BuiltIns.Entry entry : BuiltIns.all(kind)) {
-      assertThat(InputFiles.locate(Path.of(entry.name()), kind)).isEqualTo(entry.file());
+  @FieldSource("dev.skew.serve.cli.input.BuiltIns#KINDS")
+  void everyListedNameResolvesToItsFile(EntryKind kind) throws Exception {
+    assertThat(Catalog.installed().list(kind)).isNotEmpty();
+    for (Catalog.Entry entry : Catalog.installed().list(kind)) {
+      assertThat(InputFiles.locate(Path.of(entry.name()), kind))
+          .isEqualTo(Path.of(entry.location()));
     }
   }
 
