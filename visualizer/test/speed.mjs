@@ -1,5 +1,5 @@
 // Measures load time, frame rate and memory growth against the server at SKEW_SERVER: `node
-// test/speed.mjs MINUTES`. Prints the metric, result and target, separated by tabs.
+// test/speed.mjs MINUTES`. Prints each metric and its result, separated by a tab.
 /* global document, fetch, performance, requestAnimationFrame */
 import process from "node:process";
 import { chromium } from "playwright-core";
@@ -34,9 +34,9 @@ await measureLoad(
   "a running cluster",
 );
 const page = await open(created);
-report("5 nodes at 10x", await measureFrames(page), "at least 50 frames/s");
+report("5 nodes at 10x", await measureFrames(page));
 const largePage = await open(await createSandbox(scenarioWith(994), 1));
-report("1,000 nodes at 1x", await measureFrames(largePage), "at least 30 frames/s");
+report("1,000 nodes at 1x", await measureFrames(largePage));
 await largePage.close();
 await measureMemory(page);
 await browser.close();
@@ -73,12 +73,8 @@ async function measureLoad(path, name) {
     await context.close();
   }
   millis.sort((a, b) => a - b);
-  report(
-    `first load of ${name}, cold cache`,
-    `median ${rounded(millis[5])} ms`,
-    "at most 1,500 ms",
-  );
-  report(`script for ${name}, compressed`, kilobytes(bytes), "at most 600 kB");
+  report(`first load of ${name}, cold cache`, `median ${rounded(millis[5])} ms`);
+  report(`script for ${name}, compressed`, kilobytes(bytes));
 }
 
 async function open({ id, tokens }) {
@@ -129,7 +125,7 @@ async function measureMemory(page) {
     heapSizes.push(metrics.find((each) => each.name === "JSHeapUsedSize").value);
   }
   const some = heapSizes.filter((_, i) => i % Math.ceil(MINUTES / 6) === 0 || i === MINUTES);
-  report(`memory over ${MINUTES} minutes`, some.map(kilobytes).join(", "), "no growth");
+  report(`memory over ${MINUTES} minutes`, some.map(kilobytes).join(", "));
 }
 
 function kilobytes(bytes) {

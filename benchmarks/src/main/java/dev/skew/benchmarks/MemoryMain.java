@@ -61,7 +61,6 @@ public final class MemoryMain {
     table.putText("busy-day", "at 30 min", "%.1f MB", samples.get(0).liveBytes() / MEGABYTE);
     table.putText("busy-day", "at 5 h", "%.1f MB", samples.get(1).liveBytes() / MEGABYTE);
     table.putText("busy-day", "growth", "%.2fx", growth);
-    table.putText("busy-day", "target", "at most %.1fx", MAX_GROWTH);
     table.putText(
         "busy-day", "estimate at 5 h", "%.1f MB", samples.get(1).estimatedBytes() / MEGABYTE);
     table.publish("retention");

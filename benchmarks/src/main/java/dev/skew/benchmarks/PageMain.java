@@ -34,7 +34,7 @@ public final class PageMain {
     }
   }
 
-  /** Parses one row per line: the name, result and optional target, separated by tabs. */
+  /** Parses one row per line: the name and the result, separated by a tab. */
   private static Table read(Process process) {
     List<String> lines =
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))
@@ -47,7 +47,6 @@ public final class PageMain {
     for (String line : lines) {
       String[] fields = line.split("\t", -1);
       table.putText(fields[0], "measured", "%s", fields[1]);
-      table.putText(fields[0], "target", "%s", fields[2]);
     }
     return table;
   }

@@ -3,17 +3,12 @@ package dev.skew.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Inserts the saved result tables and their plots into the README. */
 public final class ReportMain {
@@ -96,31 +91,23 @@ public final class ReportMain {
     Path plot = directory.resolve("plots").resolve(name + ".svg");
     Files.deleteIfExists(plot);
     if (!Files.exists(file)) {
-      return "Not measured in the last run.\n";
+      return "";
     }
     Table table = Table.read(file);
+    String text = Files.readString(results.resolve(name + ".origin")) + "\n\n" + table.markdown();
     Function<Table, String> drawing = PLOTS.get(name);
     if (drawing == null || table.cells().stream().allMatch(cell -> cell.value() == null)) {
-      return table.markdown();
+      return text;
     }
     Files.createDirectories(plot.getParent());
     Files.writeString(plot, drawing.apply(table));
-    return "%s\n![Plot of the table above](plots/%s.svg)\n".formatted(table.markdown(), name);
+    return "%s\n![Plot of the table above](plots/%s.svg)\n".formatted(text, name);
   }
 
-  /** The date or date range of the results, and the hardware. */
-  private String machine() throws IOException {
-    TreeSet<LocalDate> days = new TreeSet<>();
-    try (Stream<Path> files = Files.list(results)) {
-      for (Path file : files.toList()) {
-        Instant written = Files.getLastModifiedTime(file).toInstant();
-        days.add(written.atZone(ZoneOffset.UTC).toLocalDate());
-      }
-    }
+  private static String machine() throws IOException {
     return String.format(
         Locale.ROOT,
-        "Measured on %s with %d cores (%s), %s, %s %s.%n",
-        days.first().equals(days.last()) ? days.first() : days.first() + " to " + days.last(),
+        "The machine has %d cores (%s) and runs %s and %s %s.%n",
         Runtime.getRuntime().availableProcessors(),
         cpuModel(),
         System.getProperty("os.name"),

@@ -121,7 +121,6 @@ public final class RoundsMain {
       table.put(nodes, "per trace event", median(cost) / NANOS_PER_MICRO, "%.2f µs");
       table.putText(nodes, "vs. 10 nodes", "%.2fx", ratio(cost, few));
     }
-    table.putText("1,000 nodes", "target", "at most 2x");
     table.publish("nodes");
   }
 

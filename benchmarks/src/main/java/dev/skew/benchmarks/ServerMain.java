@@ -116,7 +116,6 @@ public final class ServerMain {
     String row =
         "command latency with %d streams and %d queries/s".formatted(STREAMS, QUERIES_PER_SECOND);
     report(row, Statistics.formatLatencies(commands(server, watched)));
-    table.putText(row, "target", "p99 at most 20 ms");
     report(
         "trace hash on replay without observers",
         replaysIdentically(server, watched) ? "identical" : "DIVERGED");

@@ -2,7 +2,9 @@ package dev.skew.benchmarks;
 
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.rehearse.scenario.Model;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +51,7 @@ final class Table {
     cells.add(new Cell(row, column, value, String.format(Locale.ROOT, format, value)));
   }
 
-  /** Adds text that is not plotted, such as a ratio or a target. */
+  /** Adds text that is not plotted, such as a ratio. */
   void putText(String row, String column, String format, Object... values) {
     cells.add(new Cell(row, column, null, String.format(Locale.ROOT, format, values)));
   }
@@ -61,16 +63,30 @@ final class Table {
   /** Prints the table and saves it for the report; paths are relative to the checkout. */
   void publish(String name) throws IOException {
     System.out.println("\n" + markdown());
-    write(RESULTS.resolve(name + ".jsonl"));
+    save(RESULTS, name);
   }
 
-  void write(Path file) throws IOException {
+  /** Saves the cells in {@code NAME.jsonl}, and the commit and model in {@code NAME.origin}. */
+  void save(Path directory, String name) throws IOException {
     List<String> lines = new ArrayList<>();
     for (Cell cell : cells) {
       lines.add(JSON.writeValueAsString(cell));
     }
-    Files.createDirectories(file.toAbsolutePath().getParent());
-    Files.write(file, lines);
+    Files.createDirectories(directory);
+    Files.write(directory.resolve(name + ".jsonl"), lines);
+    Files.writeString(
+        directory.resolve(name + ".origin"),
+        "Measured at commit " + commit() + " with model " + Model.DEFAULT.number() + ".");
+  }
+
+  private static String commit() {
+    try {
+      Process git = new ProcessBuilder("git", "rev-parse", "--short=8", "HEAD").start();
+      String hash = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return hash.isBlank() ? "unknown" : hash.strip();
+    } catch (IOException gitIsMissing) {
+      return "unknown";
+    }
   }
 
   /** Formats the table with padded columns, so that it is readable as plain text. */

@@ -47,8 +47,6 @@ public final class TelemetryMain {
     add(table, "3 min", scrape(3 * SimTime.MINUTE));
     add(table, "1 h", scrape(HOUR_NANOS));
     add(table, "24 h", scrape(24 * HOUR_NANOS));
-    table.putText("1 h", "target", "at most 2 B");
-    table.putText("24 h", "target", "at most 2 B");
     table.publish("samples");
     compare().publish("queries");
   }

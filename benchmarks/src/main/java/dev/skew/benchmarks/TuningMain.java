@@ -74,21 +74,14 @@ public final class TuningMain {
       processes[round] = one / secondsPerSeed(1, 2);
       loops[round] = twoLoops();
     }
-    double bound = Statistics.median(loops);
     Table table = new Table();
     String row = "1,000 seeds, " + rules + " rules, two jobs";
     table.putText(row, "measured", "%.1f min", Statistics.median(seconds) * 1_000 / 60);
-    table.putText(row, "target", "at most 10 min");
-    reportSpeedup(table, "two jobs vs. one", Statistics.median(jobs), bound);
-    reportSpeedup(table, "two processes vs. one", Statistics.median(processes), bound);
-    table.putText("two loops vs. one", "measured", "%.2fx as fast", bound);
+    table.putText("two jobs vs. one", "measured", "%.2fx as fast", Statistics.median(jobs));
+    table.putText(
+        "two processes vs. one", "measured", "%.2fx as fast", Statistics.median(processes));
+    table.putText("two loops vs. one", "measured", "%.2fx as fast", Statistics.median(loops));
     table.publish("tune");
-  }
-
-  /** The target is relative to two plain loops, because two CPUs may share one core. */
-  private static void reportSpeedup(Table table, String row, double speedup, double bound) {
-    table.putText(row, "measured", "%.2fx as fast", speedup);
-    table.putText(row, "target", "at least %.2fx", 0.9 * bound);
   }
 
   /** The seconds per additional seed, excluding startup and JIT compilation. */

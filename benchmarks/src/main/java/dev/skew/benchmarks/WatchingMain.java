@@ -40,7 +40,6 @@ public final class WatchingMain {
     addSize(sizes, "truth-crisis, 8 min", crisis);
     addSize(sizes, "retry-storm, 110 s", builtIn("retry-storm", OptionalLong.empty()));
     addSize(sizes, "quiet-week, first day", builtIn("quiet-week", OptionalLong.of(DAY_NANOS)));
-    sizes.putText("quiet-week, first day", "target", "at most 2 B");
     sizes.publish("watched");
     Table costs = new Table();
     addCost(costs, "truth-crisis, 8 min", crisis);
@@ -86,7 +85,6 @@ public final class WatchingMain {
     }
     table.putText(label, "unmonitored", "%,.0f ms", Statistics.median(unmonitored));
     table.putText(label, "scraped", "%+.1f %%", 100 * Statistics.median(scraped));
-    table.putText(label, "target", "at most +10 %%");
     table.putText(label, "with rules", "%+.1f %%", 100 * Statistics.median(withRules));
   }
 

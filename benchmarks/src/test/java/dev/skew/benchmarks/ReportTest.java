@@ -2,6 +2,7 @@ package dev.skew.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.scenario.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,11 +26,15 @@ class ReportTest {
     queries.putText("`a < b`", "speed", "%.1fx", 8.8);
     save("queries", queries);
 
-    assertThat(report("Before.\n<!-- queries -->\nof old\n<!-- end -->\nAfter.\n"))
+    String page = report("Before.\n<!-- queries -->\nold table\n<!-- end -->\nAfter.\n");
+
+    assertThat(page.replaceFirst("commit \\w+ with model " + Model.DEFAULT.number(), "ORIGIN"))
         .isEqualTo(
             """
             Before.
             <!-- queries -->
+            Measured at ORIGIN.
+
             |         | Skew  | Prometheus | speed |
             | ---     | --:   | --:        | --:   |
             | `a < b` | 46 ms | 404 ms     | 8.8x  |
@@ -51,7 +56,7 @@ class ReportTest {
   }
 
   @Test
-  void missingResultIsReportedAndHasNoPlot() throws IOException {
+  void skippedBenchmarkGivesItsReasonAndMissingOneIsLeftOut() throws IOException {
     Files.createDirectories(directory.resolve("plots"));
     Files.writeString(directory.resolve("plots/queries.svg"), "of an earlier run");
     save("queries", Table.notMeasured("there is no Prometheus"));
@@ -61,9 +66,9 @@ class ReportTest {
             .map("<!-- %s -->\n<!-- end -->\n"::formatted)
             .collect(Collectors.joining());
     assertThat(report(markers))
-        .containsPattern("Measured on \\d{4}-\\d\\d-\\d\\d with \\d+ cores")
+        .containsPattern("The machine has \\d+ cores")
         .contains("| not measured | there is no Prometheus |")
-        .contains("<!-- page -->\nNot measured in the last run.\n<!-- end -->");
+        .contains("<!-- page -->\n<!-- end -->");
     assertThat(directory.resolve("plots/queries.svg")).doesNotExist();
   }
 
@@ -76,7 +81,7 @@ class ReportTest {
   }
 
   private void save(String name, Table table) throws IOException {
-    table.write(directory.resolve("target/results/" + name + ".jsonl"));
+    table.save(directory.resolve("target/results"), name);
   }
 
   private String report(String readme) throws IOException {
