@@ -13,8 +13,6 @@ import dev.skew.rehearse.cluster.WriteGate;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.meter.LieWatch;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.WorkloadTarget;
-import dev.skew.world.check.StoreView;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.nemesis.Injection;
 import dev.skew.world.host.OperatingSystem;
@@ -34,14 +32,11 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.ClientActor;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.History;
-import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +48,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** All components of one simulated cluster, wired together. */
+/** Wires the components of one run together, and gives systems access to them. */
 public final class Cluster {
 
   /** A machine's actor, handle and software. */
@@ -72,19 +67,16 @@ public final class Cluster {
   private final TreeMap<NodeId, Host> hosts = new TreeMap<>();
   private final NodeHandle[] handles;
   private final TreeMap<NodeId, OperatingSystem> operatingSystems = new TreeMap<>();
-  private final Map<String, List<ActorRef<ClientActor.Command>>> clients = new LinkedHashMap<>();
-  private final List<ClientProcess> clientProcesses = new ArrayList<>();
-  private final Map<String, History> histories = new LinkedHashMap<>();
+  private final Deployments deployments = new Deployments();
+  private final ClientRegistry clients = new ClientRegistry();
+  private final Membership membership = new Membership();
+  private final StepObservers observers;
   private final WriteGate writeGate = new WriteGate();
   private final LieWatch lies = new LieWatch();
   private final Tickets tickets = new Tickets();
   private final OperatorConsole console;
-  private final List<Deployment> deployments = new ArrayList<>();
   private final Set<NodeId> writtenNodes = new TreeSet<>();
-  private Set<NodeId> cordoned = Set.of(); // never iterated
   private Supplier<List<Injection>> injections = List::of;
-  private final Set<NodeId> nonMembers = new TreeSet<>();
-  private final @Nullable StepObserver[] observers; // by node index
 
   public Cluster(
       Scenario scenario, Seed seed, VirtualActorSystem actors, EventQueue queue, Trace trace) {
@@ -98,7 +90,7 @@ public final class Cluster {
     this.machines = new MachineProfiles(scenario.machinery().nodes(), seed);
     this.members = scenario.topology().members();
     this.handles = new NodeHandle[members.size()];
-    this.observers = new @Nullable StepObserver[members.size()];
+    this.observers = new StepObservers(members.size());
     this.console = new OperatorConsole(queue, network, members.size());
     for (FaultTargets.Member member : members) {
       clocks.add(member.id(), scenario.machinery().clocks().of(member.id().name()), seed);
@@ -163,31 +155,21 @@ public final class Cluster {
 
   /** In the order of their systems. */
   public List<Deployment> deployments() {
-    return Collections.unmodifiableList(deployments);
+    return deployments.all();
   }
 
   /** The deployment of a role, which must have nodes. */
   public Deployment deployment(String role) {
-    return deployments.stream()
-        .filter(each -> each.system().name().equals(role))
-        .findFirst()
-        .orElseThrow();
+    return deployments.ofRole(role);
   }
 
   /** The cluster itself, or the deployment, health check or settings of a deployed system. */
   public <T> Optional<T> find(Class<T> type) {
-    List<Object> parts = new ArrayList<>(List.of(this));
-    for (Deployment each : deployments) {
-      parts.addAll(List.of(each, each.health()));
-      each.system()
-          .section()
-          .ifPresent(own -> parts.add(scenario.machinery().section(own.defaults().getClass())));
-    }
-    return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
+    return type.isInstance(this) ? Optional.of(type.cast(this)) : deployments.find(type, scenario);
   }
 
   public boolean allSystems(Predicate<HealthCheck> condition) {
-    return deployments.stream().map(Deployment::health).allMatch(condition);
+    return deployments().stream().map(Deployment::health).allMatch(condition);
   }
 
   /** The active faults and operator actions, in injection order. For checkers only. */
@@ -297,10 +279,7 @@ public final class Cluster {
 
   /** The clients of a workload, or all of them for the empty name. */
   public List<ActorRef<ClientActor.Command>> clients(String workload) {
-    if (!workload.isEmpty()) {
-      return clients.getOrDefault(workload, List.of());
-    }
-    return clients.values().stream().flatMap(List::stream).toList();
+    return clients.of(workload);
   }
 
   /** The gate through which client writes pass. */
@@ -310,97 +289,65 @@ public final class Cluster {
 
   /** The names of the workloads that have clients. */
   public Set<String> workloads() {
-    return Collections.unmodifiableSet(clients.keySet());
+    return clients.workloads();
   }
 
   /** Replaces the set of nodes that load balancers skip. */
   public void cordon(Set<NodeId> nodes) {
-    cordoned = Set.copyOf(nodes);
+    membership.cordon(nodes);
   }
 
   public boolean isCordoned(NodeId node) {
-    return cordoned.contains(node);
+    return cordoned().contains(node);
   }
 
   /** Marks a node as a standby, which has no group and no process. */
   public void standsBy(NodeId node) {
-    nonMembers.add(node);
+    membership.remove(node);
   }
 
   public boolean isOutside(NodeId node) {
-    return nonMembers.contains(node);
+    return membership.isOutside(node);
   }
 
   /** Marks a node as a member of its group and starts its process. */
   public void joined(NodeId node) {
-    nonMembers.remove(node);
+    membership.add(node);
     tell(node, new NodeActor.Start());
   }
 
   /** Marks a node as removed from its group. */
   public void left(NodeId node) {
-    nonMembers.add(node);
+    membership.remove(node);
   }
 
   public Set<NodeId> cordoned() {
-    return cordoned;
+    return membership.cordoned();
   }
 
   /** Those of the nodes that a load balancer may choose, or all of them if none qualifies. */
   public List<NodeId> balanced(List<NodeId> nodes) {
-    if (cordoned.isEmpty() && nonMembers.isEmpty()) {
-      return nodes;
-    }
-    List<NodeId> eligible =
-        nodes.stream()
-            .filter(node -> !cordoned.contains(node) && !nonMembers.contains(node))
-            .toList();
-    return eligible.isEmpty() ? nodes : eligible;
+    return membership.balanced(nodes);
   }
 
   /** The client operation history of a workload target. */
   public History history(String target) {
-    return histories.computeIfAbsent(target, t -> new History());
+    return clients.history(target);
   }
 
   /** Reports every completed operation of every workload. */
   public void observeCompletions(BiConsumer<Invocation, Completion> observer) {
-    for (WorkloadTarget target : WorkloadTarget.all()) {
-      history(target.name())
-          .observe(
-              new HistoryObserver() {
-                @Override
-                public void onCompleted(Invocation invocation, Completion completion) {
-                  observer.accept(invocation, completion);
-                }
-              });
-    }
+    clients.observeCompletions(observer);
   }
 
   /** Registers an observer that is called after each step of the given nodes. */
   public void observe(List<NodeId> nodes, StepObserver observer) {
-    for (NodeId node : nodes) {
-      StepObserver earlier = observers[node.index()];
-      observers[node.index()] =
-          earlier == null
-              ? observer
-              : id -> {
-                earlier.onStepped(id);
-                observer.onStepped(id);
-              };
-    }
+    observers.add(nodes, observer);
   }
 
   /** Whether some live node holds a value under a key. */
   public boolean holds(String key, String value) {
-    for (Deployment each : deployments) {
-      StoreView data = each.checks().map(Deployment.Checks::data).orElse(null);
-      if (data != null
-          && each.members().stream().anyMatch(node -> data.values(node, key).contains(value))) {
-        return true;
-      }
-    }
-    return false;
+    return deployments.holds(key, value);
   }
 
   /** The nodes that have received a client write. */
@@ -418,23 +365,20 @@ public final class Cluster {
   }
 
   public void addClient(String workload, ActorRef<ClientActor.Command> client) {
-    clients.computeIfAbsent(workload, name -> new ArrayList<>()).add(client);
+    clients.add(workload, client);
   }
 
   /** The client processes, in creation order. */
   public List<ClientProcess> clientProcesses() {
-    return Collections.unmodifiableList(clientProcesses);
+    return clients.processes();
   }
 
   public void addClientProcess(ClientProcess process) {
-    clientProcesses.add(process);
+    clients.addProcess(process);
   }
 
   public void stepped(NodeId node) {
-    StepObserver observer = observers[node.index()];
-    if (observer != null) {
-      observer.onStepped(node);
-    }
+    observers.stepped(node);
   }
 
   /** The machine at an address; null for a client. */
@@ -462,12 +406,6 @@ public final class Cluster {
     for (OperatingSystem host : operatingSystems.values()) {
       bytes += host.estimatedBytes();
     }
-    for (ClientProcess client : clientProcesses) {
-      bytes += client.counters().estimatedBytes();
-    }
-    for (History history : histories.values()) {
-      bytes += history.inFlightCount() * 700;
-    }
-    return bytes + deployments.stream().mapToLong(each -> each.health().estimatedBytes()).sum();
+    return bytes + clients.estimatedBytes() + deployments.estimatedBytes();
   }
 }
