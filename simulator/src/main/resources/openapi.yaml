@@ -141,6 +141,19 @@ paths:
           description: A schema for completion and field documentation in editors.
           content: { application/schema+json: { schema: { type: object } } }
 
+  /api/example-commands:
+    get:
+      tags: [Incidents]
+      operationId: listExampleCommands
+      summary: List example commands of each system
+      security: []
+      responses:
+        "200":
+          description: Commands by node role, in which `NODE` stands for the name of a node.
+          content:
+            application/json:
+              schema: { type: object, additionalProperties: { type: array, items: { type: string } } }
+
   /api/sandboxes:
     post:
       tags: [Sandboxes]
@@ -1258,10 +1271,11 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [name, aliases]
+                      required: [name, aliases, description]
                       properties:
                         name: { $ref: "#/components/schemas/FaultClass" }
                         aliases: { type: array, items: { type: string } }
+                        description: { type: string, description: May be empty., examples: [a node is down] }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
 
@@ -4094,10 +4108,14 @@ components:
         comment: { type: string }
     Machine:
       type: object
-      required: [name, role, region, status, version, clockOffsetSeconds, queueSeconds, cordoned, quarantined, misses]
+      required: [name, role, roleLabel, shape, region, status, version, clockOffsetSeconds, queueSeconds, cordoned, quarantined, misses]
       properties:
         name: { type: string, examples: [etcd-0] }
         role: { type: string, examples: [etcd] }
+        roleLabel: { type: string, description: Display name of the role. }
+        shape:
+          enum: [circle, triangle, square, diamond, hexagon, cylinder]
+          description: Outline that the node's system chooses for the cluster view.
         region: { type: string }
         status: { enum: [running, paused, booting, down, off] }
         version: { type: string }

@@ -1,6 +1,7 @@
 import type { Machine } from "./cluster-map";
 import { duration } from "../../base/time";
 import type { Box, Layout } from "./layout";
+import { SHAPES } from "./shapes";
 
 export const COLOR_NAMES = [
   "ground",
@@ -73,7 +74,7 @@ export function drawIcon(
 ) {
   const color = stateColor(node, colors);
   canvas.beginPath();
-  outline(canvas, node.role, x, y, r);
+  SHAPES[node.shape].trace(canvas, x, y, r);
   canvas.lineWidth = Math.max(1, r / 5);
   canvas.strokeStyle = color;
   if (node.status === "running" && !node.quarantined) {
@@ -92,24 +93,6 @@ export function drawIcon(
     canvas.fillStyle = color;
     canvas.fillRect(x - r * 0.4, y - r * 0.4, r * 0.25, r * 0.8);
     canvas.fillRect(x + r * 0.15, y - r * 0.4, r * 0.25, r * 0.8);
-  }
-}
-
-/** Voters are hexagons, stores squares, databases barrels, services circles, clients triangles. */
-function outline(canvas: Canvas, role: string, x: number, y: number, r: number): void {
-  const corners = { etcd: 6, client: 3 }[role];
-  if (corners !== undefined) {
-    for (let i = 0; i < corners; i++) {
-      const angle = (i / corners) * 2 * Math.PI - Math.PI / 2;
-      canvas.lineTo(x + r * Math.cos(angle), y + r * Math.sin(angle));
-    }
-    canvas.closePath();
-  } else if (role === "store") {
-    canvas.rect(x - r * 0.8, y - r * 0.8, r * 1.6, r * 1.6);
-  } else if (role === "mysql") {
-    canvas.roundRect(x - r * 0.75, y - r, r * 1.5, r * 2, r * 0.6);
-  } else {
-    canvas.arc(x, y, r * 0.9, 0, 2 * Math.PI);
   }
 }
 

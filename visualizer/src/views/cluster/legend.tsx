@@ -4,15 +4,7 @@ import { seriesColor } from "../../base/palette";
 import styles from "./cluster.module.css";
 import type { Network } from "./network";
 import { findPartitioned, visibleLines } from "./partitions";
-
-/** The shapes of draw-nodes.ts in a 12 by 12 box. */
-const SHAPES: Readonly<Record<string, string>> = {
-  etcd: "M6 1 10.3 3.5v5L6 11 1.7 8.5v-5z",
-  store: "M2 2h8v8H2z",
-  mysql: "M2 4a4 3 0 0 1 8 0v4a4 3 0 0 1-8 0z",
-  client: "M6 1 10.5 9h-9z",
-};
-const CIRCLE = "M6 1.5a4.5 4.5 0 1 0 .01 0z";
+import { roleEntries } from "./shapes";
 
 /** Explains the shapes and lines that are currently on the map. */
 export function Legend(props: {
@@ -21,7 +13,6 @@ export function Legend(props: {
   selected: string | undefined;
 }) {
   const { nodes, network, selected } = props;
-  const roles = [...new Set(nodes.map((node) => node.role))];
   const partitioned = findPartitioned(nodes);
   const misses = nodes.flatMap(({ name, misses }) => misses.map((to) => ({ from: name, to })));
   const names = new Set(nodes.map((node) => node.name));
@@ -33,12 +24,12 @@ export function Legend(props: {
   );
   return (
     <ul className={styles.legend} aria-label="Legend">
-      {roles.map((role) => (
+      {roleEntries(nodes).map(({ role, label, icon }) => (
         <li key={role}>
           <svg viewBox="0 0 12 12" width={12} height={12} fill="currentColor" aria-hidden>
-            <path d={SHAPES[role] ?? CIRCLE} />
+            <path d={icon} />
           </svg>
-          {role}
+          {label}
         </li>
       ))}
       {partitioned.size > 0 && (

@@ -48,7 +48,7 @@ function NodeFacts(props: { node: Machine }) {
     <Facts>
       <Fact name="State">{node.consensus ? node.status : stateText(node)}</Fact>
       <Fact name="Role and region">
-        {node.role} in {node.region}
+        {node.roleLabel} in {node.region}
       </Fact>
       <Fact name="Version">{node.version}</Fact>
       {consensus && (

@@ -5,6 +5,8 @@ import { summary } from "./summary";
 const node = (name: string, more: Partial<Machine> = {}): Machine => ({
   name,
   role: "etcd",
+  roleLabel: "etcd",
+  shape: "hexagon",
   region: "eu-west",
   status: "running",
   version: "3.4.23",

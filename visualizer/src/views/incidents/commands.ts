@@ -1,7 +1,11 @@
 import type { Incident } from "./incidents";
 
 /** Common faults and repairs for the nodes of a scenario. Any other command can be typed. */
-export function commandExamples({ nodes, events }: Incident, row: number): string[] {
+export function commandExamples(
+  { nodes, events }: Pick<Incident, "nodes" | "events">,
+  row: number,
+  byRole: Readonly<Record<string, readonly string[]>>,
+): string[] {
   const servers = nodes.filter((node) => !node.startsWith("client-"));
   const isDetected = events.some((each) => each.row === row && each.detected);
   const faults = events.filter(
@@ -22,14 +26,9 @@ export function commandExamples({ nodes, events }: Incident, row: number): strin
       `chaos network delay --nodes ${node} --latency 200ms`,
       `chaos network loss --nodes ${node} --probability 10%`,
       `chaos time jump --nodes ${node} --by +30s`,
-      ...(node.startsWith("etcd-") ? [`chaos raft move-leader --to ${node}`] : []),
-      ...(node.startsWith("mysql-")
-        ? [
-            `chaos replication stop --nodes ${node}`,
-            `chaos replication start --nodes ${node}`,
-            `chaos replication promote --node ${node} --force`,
-          ]
-        : []),
+      ...Object.entries(byRole)
+        .filter(([role]) => node.startsWith(`${role}-`))
+        .flatMap(([, commands]) => commands.map((each) => each.replaceAll("NODE", node))),
     ]),
   ];
 }

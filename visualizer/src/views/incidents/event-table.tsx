@@ -3,7 +3,7 @@ import { useState } from "react";
 import { plural } from "../../base/plural";
 import { Panel } from "../../widgets/panel";
 import { commandExamples } from "./commands";
-import { type Incident, type IncidentEvent, useDecide } from "./incidents";
+import { type Incident, type IncidentEvent, useDecide, useExampleCommands } from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure } from "./messages";
 import { eventTime, runTime } from "./times";
@@ -98,6 +98,7 @@ function Command(props: { incident: Incident; event: IncidentEvent }) {
   const number = row + 1;
   const [typed, setTyped] = useState<string | null>(null);
   const decide = useDecide(incident.id);
+  const { data: examples = {} } = useExampleCommands();
   const close = () => {
     setTyped(null);
     decide.reset();
@@ -135,7 +136,7 @@ function Command(props: { incident: Incident; event: IncidentEvent }) {
           classNames={{ input: styles.code ?? "" }}
           aria-label={`Command of row ${number}`}
           placeholder="Type a command, or search: partition, disk, restart"
-          data={commandExamples(incident, row)}
+          data={commandExamples(incident, row, examples)}
           value={typed}
           onChange={setTyped}
         />

@@ -39,6 +39,14 @@ export function useIncident(id: string) {
   });
 }
 
+/** The example commands of each system, by role. */
+export function useExampleCommands() {
+  return useQuery({
+    queryKey: ["example commands"],
+    queryFn: ({ signal }) => callApi("/api/example-commands", { signal }),
+  });
+}
+
 export function useImport() {
   const queries = useQueryClient();
   return useMutation<Incident, Problem, ApiRequest<"/api/incidents">>({

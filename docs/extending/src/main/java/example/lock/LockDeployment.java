@@ -13,6 +13,8 @@ import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.node.ServerSoftware;
@@ -86,13 +88,22 @@ final class LockDeployment extends Deployment {
     };
   }
 
+  @Override
+  public RecoveryCheck recoveryCheck() {
+    return atNanos ->
+        members().stream()
+            .filter(node -> overdueOn(node) > 0)
+            .map(node -> RecoveryProblem.server(node, "holds locks past their lease"))
+            .toList();
+  }
+
   private int overdue() {
-    int count = 0;
-    for (NodeId node : members()) {
-      if (cluster.process(node) instanceof LockServer server) {
-        count += server.expiredFor(2 * SimTime.SECOND).size();
-      }
-    }
-    return count;
+    return members().stream().mapToInt(this::overdueOn).sum();
+  }
+
+  private int overdueOn(NodeId node) {
+    return cluster.process(node) instanceof LockServer server
+        ? server.expiredFor(2 * SimTime.SECOND).size()
+        : 0;
   }
 }

@@ -7,6 +7,7 @@ import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.Shape;
 import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.ToolSpec;
@@ -80,6 +81,16 @@ public final class LockSystem implements SimulatedSystem {
   @Override
   public Map<String, List<String>> events() {
     return Map.of("lease-expired", List.of("key"));
+  }
+
+  @Override
+  public NodeShape nodeShape() {
+    return NodeShape.DIAMOND;
+  }
+
+  @Override
+  public String roleLabel() {
+    return "lock server";
   }
 
   @Override

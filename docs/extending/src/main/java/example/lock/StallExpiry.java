@@ -12,7 +12,8 @@ import java.util.List;
 record StallExpiry() implements Fault {
 
   private static final FaultClass STUCK_LOCKS =
-      new FaultClass(200, "stuck-locks", "list the held locks twice (lockctl)", List.of());
+      new FaultClass(200, "stuck-locks", "list the held locks twice (lockctl)", List.of())
+          .describedAs("leases do not expire");
 
   static final FaultType<StallExpiry> TYPE =
       FaultType.of("lock", "stall-expiry", StallExpiry.class)

@@ -14,11 +14,18 @@ import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScenarioSchema;
+import dev.skew.rehearse.scene.NodeShape;
+import dev.skew.rehearse.scene.Scene;
 import dev.skew.rehearse.shell.session.SingleUserShell;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -26,7 +33,10 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -96,6 +106,49 @@ class LockSystemTest {
     assertThat(watch.faults())
         .extracting(fault -> fault.what().label(), HiddenFault::nodes)
         .containsExactly(Tuple.tuple("stuck-locks", List.of("lock-0")));
+  }
+
+  @Test
+  void theRecoveryCheckNamesTheServerWhileLeasesAreOverdue() throws Exception {
+    List<RecoveryCheck> checks = new ArrayList<>();
+    Map<Long, List<String>> problems = new HashMap<>();
+    RunListener listener =
+        new RunListener() {
+          @Override
+          public List<Onlooker> onlookers(Cluster cluster) {
+            cluster.deployments().stream()
+                .filter(LockDeployment.class::isInstance)
+                .forEach(each -> checks.add(each.recoveryCheck()));
+            return List.of();
+          }
+
+          @Override
+          public boolean endsRun(long atNanos) {
+            problems.put(
+                atNanos / SimTime.SECOND,
+                checks.get(0).problems(atNanos).stream().map(RecoveryProblem::text).toList());
+            return false;
+          }
+        };
+
+    new Simulation().run(RunRequest.of(ScenarioReader.read(SCENARIO), 1), listener);
+
+    assertThat(problems)
+        .containsEntry(50L, List.of())
+        .containsEntry(100L, List.of("lock-0 holds locks past their lease"))
+        .containsEntry(130L, List.of());
+  }
+
+  @Test
+  void theSceneDrawsItsNodesAsDiamonds() throws Exception {
+    RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
+    SiteRecorder site = new SiteRecorder(request.scenario());
+
+    new Simulation().run(request, site);
+
+    assertThat(Scene.of(site.premises()).nodes())
+        .extracting(node -> node.source().nodeShape(), node -> node.source().roleLabel())
+        .containsExactly(Tuple.tuple(NodeShape.DIAMOND, "lock server"));
   }
 
   @Test

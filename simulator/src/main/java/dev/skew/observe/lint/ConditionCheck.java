@@ -19,8 +19,7 @@ final class ConditionCheck implements RuleLint.Check {
   private static final List<String> ABSENCE = List.of("absent", "absent_over_time");
 
   /** Series that exist only while there is a problem. */
-  private static final List<String> PROBLEM_METRICS =
-      List.of("ALERTS", "ALERTS_FOR_STATE", "quarantined_node", "store_accusations_total");
+  private static final List<String> PROBLEM_METRICS = List.of("ALERTS", "ALERTS_FOR_STATE");
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
@@ -51,7 +50,9 @@ final class ConditionCheck implements RuleLint.Check {
   /** Whether an expression can filter out some of the series that it selects. */
   static boolean filtersSeries(Expr expression, Predicate<String> isFiltered) {
     if (expression instanceof VectorSelector selector) {
-      return PROBLEM_METRICS.contains(selector.metric()) || isFiltered.test(selector.metric());
+      return PROBLEM_METRICS.contains(selector.metric())
+          || MetricFacts.lists(MetricFacts::problemMetrics, selector.metric())
+          || isFiltered.test(selector.metric());
     }
     if (ExprTrees.isCall(expression, ABSENCE)) {
       return true;

@@ -27,9 +27,7 @@ final class CounterCheck implements RuleLint.Check {
 
   /** Gauges that are named like counters. */
   private static final Pattern MISNAMED =
-      Pattern.compile(
-          "etcd_server_proposals_(committed|applied)_total|etcd_debugging_mvcc_(keys|watcher|slow_watcher)_total"
-              + "|.*_(membership|members|nodes|replicas|shards|capacity|memory|mem)_total");
+      Pattern.compile(".*_(membership|members|nodes|replicas|shards|capacity|memory|mem)_total");
 
   private static final Pattern EVENTS =
       Pattern.compile(".*_((errors?|failures?|failed|requests|timeouts|seconds)_total|bucket)");
@@ -118,7 +116,9 @@ final class CounterCheck implements RuleLint.Check {
 
   /** Many gauges end in _total too, so the suffix needs a second indication. */
   private static boolean isCounter(String metric, boolean hasUpperLimit, LintContext context) {
-    if (!COUNTER.matcher(metric).matches() || MISNAMED.matcher(metric).matches()) {
+    if (!COUNTER.matcher(metric).matches()
+        || MISNAMED.matcher(metric).matches()
+        || MetricFacts.lists(MetricFacts::misnamedGauges, metric)) {
       return false;
     }
     return context.isUsedAsCounter(metric)

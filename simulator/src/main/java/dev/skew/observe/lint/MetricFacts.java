@@ -1,13 +1,36 @@
 package dev.skew.observe.lint;
 
 import dev.skew.world.plugin.Plugin;
+import dev.skew.world.plugin.Plugins;
 import java.util.List;
+import java.util.function.Function;
 
-/** Information about a system's metrics, for rule linting. */
+/** Information about a system's metrics, for linting rules and adapting built-in queries. */
 public interface MetricFacts extends Plugin {
 
   /** The metrics whose only values are 0 and 1. */
   default List<String> flagMetrics() {
     return List.of();
+  }
+
+  /** The gauges whose names end in {@code _total}. */
+  default List<String> misnamedGauges() {
+    return List.of();
+  }
+
+  /** The metrics that have series only while there is a problem. */
+  default List<String> problemMetrics() {
+    return List.of();
+  }
+
+  /** The exporter's labels that built-in queries group by, and a target label may displace. */
+  default List<String> groupingLabels() {
+    return List.of();
+  }
+
+  /** Whether any system lists the metric under a fact. */
+  static boolean lists(Function<MetricFacts, List<String>> fact, String metric) {
+    return Plugins.of(MetricFacts.class).stream()
+        .anyMatch(each -> fact.apply(each).contains(metric));
   }
 }

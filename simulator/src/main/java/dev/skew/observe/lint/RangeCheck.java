@@ -10,7 +10,6 @@ import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.NumberLiteral;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.FloatText;
-import dev.skew.world.plugin.Plugins;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,9 +56,7 @@ final class RangeCheck implements RuleLint.Check {
   private static void inspect(
       Binary binary, Expr operand, Expr threshold, int sign, FindingCollector findings) {
     String metric = metricOf(operand);
-    boolean isFlag =
-        Plugins.of(MetricFacts.class).stream()
-            .anyMatch(each -> each.flagMetrics().contains(metric));
+    boolean isFlag = MetricFacts.lists(MetricFacts::flagMetrics, metric);
     Range range = isFlag ? FLAG : RANGES.get(metric);
     if (range == null || !(ExprTrees.stripParens(threshold) instanceof NumberLiteral number)) {
       return;

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Handles MySQL's {@code SHOW TABLES} and {@code DESCRIBE}, with the column names of MySQL 8.0. */
+/** Handles {@code SHOW TABLES} and {@code DESCRIBE} for the operational tables. */
 record CatalogStatements(List<Table> tables) {
 
   private static final Pattern SHOW_TABLES = statement("show\\s+(full\\s+)?tables");

@@ -23,7 +23,7 @@ public record ScrapeAnswer(Kind kind, long afterNanos) {
   /** A page from an exporter that waits for its server until just before the scrape times out. */
   public static final ScrapeAnswer BEFORE_TIMEOUT = new ScrapeAnswer(Kind.PAGE, Long.MAX_VALUE);
 
-  /** The default {@code --timeout-offset} of mysqld_exporter. */
+  /** The default {@code --timeout-offset} of such an exporter. */
   private static final long TIMEOUT_OFFSET_NANOS = 250_000_000;
 
   public ScrapeAnswer {

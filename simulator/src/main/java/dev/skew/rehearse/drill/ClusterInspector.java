@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,12 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists a cluster's problems other than failing requests, without side effects. */
 final class ClusterInspector {
-
-  private static final List<RecoveryCheck.Provider> PROVIDERS =
-      ServiceLoader.load(RecoveryCheck.Provider.class, RecoveryCheck.class.getClassLoader())
-          .stream()
-          .map(ServiceLoader.Provider::get)
-          .toList();
 
   private final Cluster cluster;
   private final DrillIncidents incidents;
@@ -48,12 +41,7 @@ final class ClusterInspector {
     this.incidents = incidents;
     this.clocks = new ClockCheck(cluster);
     for (Deployment each : cluster.deployments()) {
-      checksByRole.put(
-          each.system().name(),
-          PROVIDERS.stream()
-              .flatMap(provider -> provider.of(each, cluster).stream())
-              .findFirst()
-              .orElseGet(() -> new HealthRecoveryCheck(each)));
+      checksByRole.put(each.system().name(), each.recoveryCheck());
     }
   }
 

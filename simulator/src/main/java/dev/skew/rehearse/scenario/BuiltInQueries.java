@@ -1,9 +1,11 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.lint.MetricFacts;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeSettings;
+import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,19 +30,7 @@ public final class BuiltInQueries {
   private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on|without) \\([\\w, ]+\\)");
 
   /** Exporter labels that built-in queries group by, with the jobs that export them. */
-  private static final Map<String, List<String>> EXPORTER_LABELS =
-      new TreeMap<>(
-          Map.of(
-              "service",
-              List.of("service", "client"),
-              "destination",
-              List.of("service", "client"),
-              "layer",
-              List.of("service", "client"),
-              "node",
-              List.of("store"),
-              "member",
-              List.of("store")));
+  private static final Map<String, List<String>> EXPORTER_LABELS = exporterLabels();
 
   /** Final target labels, by default job name. */
   private final Map<String, List<Labels>> targets = new TreeMap<>();
@@ -54,6 +44,16 @@ public final class BuiltInQueries {
     for (DiscoveredTarget target : DiscoveredTarget.of(scenario.topology())) {
       target.resolveIfValid(scenario.monitoring()).ifPresent(each -> add(target.job(), each));
     }
+  }
+
+  private static Map<String, List<String>> exporterLabels() {
+    Map<String, List<String>> jobs = new TreeMap<>();
+    for (MetricFacts system : Plugins.of(MetricFacts.class)) {
+      for (String label : system.groupingLabels()) {
+        jobs.computeIfAbsent(label, key -> new ArrayList<>()).add(system.name());
+      }
+    }
+    return jobs;
   }
 
   private void add(ScrapeJob job, DiscoveredTarget.Resolved target) {

@@ -47,7 +47,7 @@ public record NodeSettings(
 
     /**
      * Whether the nodes of a role first start in their order, as a provisioned cluster does. A
-     * MySQL replica that started before its source would otherwise wait a minute to connect again.
+     * replica that started before its source would otherwise wait a minute to connect again.
      */
     public boolean startsInOrder() {
       return this != CONSTANT;

@@ -6,6 +6,7 @@ import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.node.PeerStatus;
 import dev.skew.world.node.PeerStatus.Consensus;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,11 @@ public record SceneNode(
   public SceneNode {
     missingPeers = List.copyOf(missingPeers);
     quarantined = List.copyOf(quarantined);
+  }
+
+  /** The system that decides how the node is drawn. */
+  public SceneSource source() {
+    return Plugins.named(SceneSource.class, role).orElse(() -> role);
   }
 
   /**

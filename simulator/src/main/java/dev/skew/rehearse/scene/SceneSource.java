@@ -3,9 +3,25 @@ package dev.skew.rehearse.scene;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.plugin.Plugin;
+import java.util.List;
 
 /** What a system adds to the cluster view of the web UI. */
 public interface SceneSource extends Plugin {
+
+  /** How its nodes are drawn. */
+  default NodeShape nodeShape() {
+    return NodeShape.CIRCLE;
+  }
+
+  /** What the legend and the node details call its nodes. */
+  default String roleLabel() {
+    return name();
+  }
+
+  /** The commands that the incident editor suggests for a node, besides the shared faults. */
+  default List<String> exampleCommands(String node) {
+    return List.of();
+  }
 
   /** Reports elections and leadership from its trace events. */
   default void chronicle(Chronicle chronicle, long atNanos, TraceEvent event) {}

@@ -273,7 +273,7 @@ public final class Queries {
     return Turn.done(ShellAnswer.of(text(answer)).withHints(hints.toString()));
   }
 
-  /** Formats a result as the MySQL client does. */
+  /** Formats a result as a table with borders. */
   public static String text(SqlAnswer answer) {
     if (answer.rows().isEmpty()) {
       return "Empty set\n";
@@ -296,7 +296,7 @@ public final class Queries {
     return answer.columns().stream().mapToInt(each -> each.name().length()).max().orElse(0);
   }
 
-  /** The lines of a result in MySQL's vertical format. */
+  /** The lines of a result in the vertical format of {@code \G}. */
   public static List<String> vertical(SqlAnswer answer) {
     int width = nameWidth(answer);
     String stars = "*".repeat(27);
@@ -312,7 +312,7 @@ public final class Queries {
     return lines;
   }
 
-  /** As in the MySQL client, numbers are right-aligned and other values left-aligned. */
+  /** Numbers are right-aligned and other values left-aligned. */
   private static String table(SqlAnswer answer) {
     List<Integer> widths = new ArrayList<>();
     StringBuilder rule = new StringBuilder("+");

@@ -15,6 +15,31 @@ public interface ToolProvider extends UnitNamed, Toolbox {
     return List.of();
   }
 
+  /** The ports of its server, the client port first. The metrics port is added if it is missing. */
+  default List<Integer> listenPorts() {
+    return List.of();
+  }
+
+  /** The ports of the real server that {@code curl} reports as not simulated. */
+  default List<Integer> unsupportedPorts() {
+    return List.of();
+  }
+
+  /** Other names of its unit. The first also names the directory of its executable. */
+  default List<String> unitAliases() {
+    return List.of();
+  }
+
+  /** The logs that its server writes besides the journal. */
+  default List<LogFile> logFiles() {
+    return List.of();
+  }
+
+  /** The tool to suggest for a program of the real system that is not simulated. */
+  default Optional<String> alternativeTo(String program) {
+    return Optional.empty();
+  }
+
   /** The fault command for {@code kill -TERM 1} in a pod. */
   default String terminateCommand(Machine pod) {
     return "chaos unit restart --nodes " + pod.id();
@@ -30,8 +55,8 @@ public interface ToolProvider extends UnitNamed, Toolbox {
     return Optional.empty();
   }
 
-  /** The system of a server. */
+  /** The system of a server, or the defaults if it provides no tools. */
   static ToolProvider of(Machine server) {
-    return Plugins.named(ToolProvider.class, server.role()).orElseThrow();
+    return Plugins.named(ToolProvider.class, server.role()).orElse(server::role);
   }
 }

@@ -115,7 +115,8 @@ public record ToolSpec(
     return completing((session, before) -> options.names());
   }
 
-  static List<Toolbox> toolboxes() {
+  /** The systems, followed by the toolboxes that belong to none. */
+  public static List<Toolbox> toolboxes() {
     List<Toolbox> all = new ArrayList<>(Plugins.of(ToolProvider.class));
     ServiceLoader.load(Toolbox.class, Toolbox.class.getClassLoader()).stream()
         .sorted(Comparator.comparing(provider -> provider.type().getName()))

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.shell;
 
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -272,9 +273,14 @@ public final class VirtualFiles {
 
   /** A real host has many system files that are absent here, which must not look like a finding. */
   public static FileException notFound(Call call, String path) {
-    return resolve(call, path)
-            .matches(
-                "/(proc|sys|etc|run|lib|var/log)/.+|/var/lib/(cassandra|chrony|kubelet|containerd|docker)(/.*)?")
+    String resolved = resolve(call, path);
+    boolean isServerDirectory =
+        Plugins.of(ToolProvider.class).stream()
+            .flatMap(each -> each.unitAliases().stream())
+            .anyMatch(alias -> (resolved + "/").startsWith("/var/lib/" + alias + "/"));
+    return isServerDirectory
+            || resolved.matches(
+                "/(proc|sys|etc|run|lib|var/log)/.+|/var/lib/(chrony|kubelet|containerd|docker)(/.*)?")
         ? new FileException("No such file or directory (Skew simulates only some system files)")
         : FileException.notFound();
   }

@@ -99,6 +99,14 @@ public abstract class Deployment {
     return new HealthCheck() {};
   }
 
+  /**
+   * A new check of what a drill must repair, by default from {@link #health}. Called before the run
+   * starts.
+   */
+  public RecoveryCheck recoveryCheck() {
+    return new HealthRecoveryCheck(this);
+  }
+
   /** A new meter, or null if the measure is not one of this system. */
   public @Nullable Meter meter(MeasureType type, MeterContext context) {
     return null;

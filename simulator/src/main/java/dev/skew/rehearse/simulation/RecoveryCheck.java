@@ -3,12 +3,10 @@ package dev.skew.rehearse.simulation;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Reports why a system in a drill has not recovered. Shared code already checks client requests,
- * stopped servers, clocks and active faults. A system without a check is evaluated by its {@code
- * HealthCheck}. A check must not change the run.
+ * stopped servers, clocks and active faults. A check must not change the run.
  */
 public interface RecoveryCheck {
 
@@ -38,12 +36,5 @@ public interface RecoveryCheck {
   /** How many writes may have existed only on failed servers, so that no repair could keep them. */
   default long unrecoverableWrites() {
     return 0;
-  }
-
-  /** Creates the checks of a system. Found by {@link java.util.ServiceLoader}. */
-  interface Provider {
-
-    /** A new check, or empty for another system's deployment. Called before the run starts. */
-    Optional<RecoveryCheck> of(Deployment deployment, Cluster cluster);
   }
 }

@@ -1,17 +1,29 @@
 package dev.skew.serve.prometheus;
 
+import dev.skew.rehearse.shell.HttpService;
 import dev.skew.rehearse.shell.ToolSpec;
-import dev.skew.rehearse.shell.monitoring.HttpService;
+import dev.skew.rehearse.shell.Toolbox;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /** The Prometheus API for curl and promtool in the shell, in virtual time. */
-public final class ShellPrometheusService implements HttpService {
+public final class ShellPrometheusService implements HttpService, Toolbox {
 
   private static final String PREFIX = "/api/v1/";
 
   /** A live run waits for the response, and the shell keeps it in memory. */
   private static final long MAX_SAMPLES = 500_000;
+
+  @Override
+  public List<ToolSpec> tools() {
+    return List.of();
+  }
+
+  @Override
+  public List<HttpService> httpServices() {
+    return List.of(this);
+  }
 
   @Override
   public String name() {

@@ -3,6 +3,7 @@ package dev.skew.system.client;
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
 
 import dev.skew.kernel.text.BundledText;
+import dev.skew.observe.lint.MetricFacts;
 import dev.skew.rehearse.incident.draft.VocabularySource;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Clients and their load balancers. */
 public final class ClientSystem
-    implements FaultProvider, TuningSupport, VocabularySource, WorkloadProvider {
+    implements FaultProvider, MetricFacts, TuningSupport, VocabularySource, WorkloadProvider {
 
   @Override
   public String name() {
@@ -33,6 +34,11 @@ public final class ClientSystem
   @Override
   public String vocabulary() {
     return BundledText.read(ClientSystem.class, "vocabulary.txt");
+  }
+
+  @Override
+  public List<String> groupingLabels() {
+    return List.of("service", "destination", "layer");
   }
 
   @Override

@@ -18,6 +18,7 @@ import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.etcd.etcdctl.DataOwner;
 import dev.skew.system.etcd.etcdctl.EtcdSite;
@@ -339,6 +340,11 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
             suite.onNodeChanged(cluster.queue().nowNanos(), member);
           }
         });
+  }
+
+  @Override
+  public RecoveryCheck recoveryCheck() {
+    return new EtcdRecoveryCheck(this, cluster);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.skew.system.etcd;
 
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.system.etcd.server.EtcdServer;
@@ -16,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** etcd has recovered when as many voters as at the start follow one leader, without alarms. */
-public final class EtcdRecoveryCheck implements RecoveryCheck {
+final class EtcdRecoveryCheck implements RecoveryCheck {
 
   /** A member must have applied what the leader had committed this long ago. */
   private static final int LAG_SECONDS = 5;
@@ -39,17 +38,7 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
   private boolean hadAlarm;
   private long unrecoverable;
 
-  /** Registers the check. */
-  public static final class Provider implements RecoveryCheck.Provider {
-    @Override
-    public Optional<RecoveryCheck> of(Deployment deployment, Cluster cluster) {
-      return deployment instanceof EtcdDeployment etcd
-          ? Optional.of(new EtcdRecoveryCheck(etcd, cluster))
-          : Optional.empty();
-    }
-  }
-
-  private EtcdRecoveryCheck(EtcdDeployment etcd, Cluster cluster) {
+  EtcdRecoveryCheck(EtcdDeployment etcd, Cluster cluster) {
     this.etcd = etcd;
     this.group = etcd.group();
     this.cluster = cluster;

@@ -2,18 +2,32 @@ package dev.skew.system.etcd;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.scene.Chronicle;
+import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.scene.SceneSource;
 import dev.skew.rehearse.scene.WriteReader;
 import dev.skew.system.etcd.server.EtcdEntries;
 import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.world.fault.RaftAct;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.raft.RaftMessage;
 import dev.skew.world.raft.RaftNotice;
 import dev.skew.world.raft.Role;
+import java.util.List;
 
 /** Elections and log replication in the cluster view. */
 interface EtcdScene extends SceneSource {
+
+  @Override
+  default NodeShape nodeShape() {
+    return NodeShape.HEXAGON;
+  }
+
+  @Override
+  default List<String> exampleCommands(String node) {
+    return List.of(ChaosLine.chaos(RaftAct.MoveLeader.class).on(node).toString());
+  }
 
   @Override
   default void chronicle(Chronicle chronicle, long atNanos, TraceEvent event) {

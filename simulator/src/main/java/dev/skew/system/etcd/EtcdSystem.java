@@ -15,11 +15,13 @@ import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
 import dev.skew.rehearse.shell.FileSource;
+import dev.skew.rehearse.shell.HttpService;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.system.etcd.etcdctl.EtcdPages;
 import dev.skew.system.etcd.etcdctl.EtcdTools;
 import dev.skew.system.etcd.server.EtcdLogged;
 import dev.skew.system.etcd.server.EtcdServer;
@@ -63,6 +65,16 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   @Override
   public int metricsPort() {
     return 2379;
+  }
+
+  @Override
+  public List<Integer> listenPorts() {
+    return List.of(2379, 2380);
+  }
+
+  @Override
+  public List<Integer> unsupportedPorts() {
+    return List.of(2380);
   }
 
   @Override
@@ -217,6 +229,16 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   }
 
   @Override
+  public List<String> misnamedGauges() {
+    return List.of(
+        "etcd_server_proposals_committed_total",
+        "etcd_server_proposals_applied_total",
+        "etcd_debugging_mvcc_keys_total",
+        "etcd_debugging_mvcc_watcher_total",
+        "etcd_debugging_mvcc_slow_watcher_total");
+  }
+
+  @Override
   public TableAgent tableAgent(SiteTables site) {
     return new RaftLogAgent();
   }
@@ -229,6 +251,11 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   @Override
   public List<FileSource> files(ToolSpec.Session session) {
     return EtcdTools.files(session);
+  }
+
+  @Override
+  public List<HttpService> httpServices() {
+    return List.of(new EtcdPages());
   }
 
   /** A leader transfers leadership before it exits. */

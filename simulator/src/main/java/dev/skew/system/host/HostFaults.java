@@ -27,27 +27,30 @@ final class HostFaults {
 
   private static final FaultClass MEMORY =
       new FaultClass(
-          132,
-          "memory",
-          "compare available memory and OOM kills across nodes (ssh NODE free -h)",
-          List.of("HostMemoryLow", "HostOomKill"),
-          "memory-leak",
-          "oom");
+              132,
+              "memory",
+              "compare available memory and OOM kills across nodes (ssh NODE free -h)",
+              List.of("HostMemoryLow", "HostOomKill"),
+              "memory-leak",
+              "oom")
+          .describedAs("a host is short of memory");
   private static final FaultClass DESCRIPTORS =
       new FaultClass(
-          134,
-          "file-descriptors",
-          "compare open files with their limits (promql process_open_fds)",
-          List.of("HostFileDescriptorsHigh", "ProcessFileDescriptorsHigh"),
-          "fd-leak",
-          "fds");
+              134,
+              "file-descriptors",
+              "compare open files with their limits (promql process_open_fds)",
+              List.of("HostFileDescriptorsHigh", "ProcessFileDescriptorsHigh"),
+              "fd-leak",
+              "fds")
+          .describedAs("a process or host has run out of file descriptors");
   private static final FaultClass CONNTRACK =
       new FaultClass(
-          136,
-          "conntrack",
-          "compare tracked connections with their limit (promql node_nf_conntrack_entries)",
-          List.of("HostConntrackHigh"),
-          "connection-flood");
+              136,
+              "conntrack",
+              "compare tracked connections with their limit (promql node_nf_conntrack_entries)",
+              List.of("HostConntrackHigh"),
+              "connection-flood")
+          .describedAs("a host's connection tracking table is full");
 
   private static final String IN_SERVER = "; \"server\" puts the leak in the server";
 

@@ -13,6 +13,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.Cluster;
@@ -33,6 +34,8 @@ import dev.skew.system.mysql.server.ShutDown;
 import dev.skew.system.mysql.status.MysqlExporter;
 import dev.skew.system.mysql.status.ProcessListCollector;
 import dev.skew.system.mysql.status.ReplicaColumns;
+import dev.skew.world.fault.ReplicationFault;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.replica.ReplicaEvent;
 import java.util.ArrayList;
@@ -70,6 +73,16 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   @Override
   public int metricsPort() {
     return 9104;
+  }
+
+  @Override
+  public List<Integer> listenPorts() {
+    return List.of(3306);
+  }
+
+  @Override
+  public List<Integer> unsupportedPorts() {
+    return List.of(3306);
   }
 
   @Override
@@ -202,6 +215,21 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   }
 
   @Override
+  public NodeShape nodeShape() {
+    return NodeShape.CYLINDER;
+  }
+
+  @Override
+  public List<String> exampleCommands(String node) {
+    return Stream.of(
+            ChaosLine.chaos(ReplicationFault.Stop.class).on(node),
+            ChaosLine.chaos(ReplicationFault.Start.class).on(node),
+            ChaosLine.chaos(ReplicationFault.Promote.class).on(node).with("force", true))
+        .map(ChaosLine::toString)
+        .toList();
+  }
+
+  @Override
   public boolean isLandmark(TraceEvent event) {
     return event instanceof ReplicaEvent.Promoted;
   }
@@ -214,6 +242,14 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   @Override
   public List<FileSource> files(ToolSpec.Session session) {
     return List.of(new ServerFiles(session.hosts()));
+  }
+
+  @Override
+  public Optional<String> alternativeTo(String program) {
+    return program.matches(
+            "mysql(sh|binlog|dump|check)|xtrabackup|pt-(kill|heartbeat|table-checksum|query-digest)")
+        ? Optional.of("mysql")
+        : Optional.empty();
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.fault.Mitigation;
@@ -119,6 +120,11 @@ final class ServiceDeployment extends Deployment {
         graph,
         image -> cluster.newDisk(id, none, none, image),
         cluster.seed().fork("service", id.name()));
+  }
+
+  @Override
+  public RecoveryCheck recoveryCheck() {
+    return members().isEmpty() ? super.recoveryCheck() : new ServiceRecoveryCheck(this, cluster);
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.skew.system.service;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.service.CircuitBreaker;
@@ -16,14 +15,13 @@ import dev.skew.world.service.ServiceSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Services have recovered when no write is applied twice and no emergency measure remains. Changed
  * timeouts, retries, budgets and idempotency are repairs, and may stay.
  */
-public final class ServiceRecoveryCheck implements RecoveryCheck {
+final class ServiceRecoveryCheck implements RecoveryCheck {
 
   /** Duplicates are random, so a few seconds without one prove nothing. */
   private static final long DUPLICATE_MEMORY_NANOS = 10 * SimTime.SECOND;
@@ -33,17 +31,7 @@ public final class ServiceRecoveryCheck implements RecoveryCheck {
   private final Map<String, EffectLedger> applied = new TreeMap<>();
   private final Map<String, Long> duplicatedNanos = new TreeMap<>();
 
-  /** Registers the check. */
-  public static final class Provider implements RecoveryCheck.Provider {
-    @Override
-    public Optional<RecoveryCheck> of(Deployment deployment, Cluster cluster) {
-      return deployment instanceof ServiceDeployment services && !deployment.members().isEmpty()
-          ? Optional.of(new ServiceRecoveryCheck(services, cluster))
-          : Optional.empty();
-    }
-  }
-
-  private ServiceRecoveryCheck(ServiceDeployment services, Cluster cluster) {
+  ServiceRecoveryCheck(ServiceDeployment services, Cluster cluster) {
     this.services = services;
     this.configured = services.configured();
     cluster.trace().on(ServiceEvent.EffectApplied.class, this::onEffect);

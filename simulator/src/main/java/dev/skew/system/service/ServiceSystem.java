@@ -134,6 +134,11 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   }
 
   @Override
+  public List<String> groupingLabels() {
+    return List.of("service", "destination", "layer");
+  }
+
+  @Override
   public TableAgent tableAgent(SiteTables site) {
     return new TableAgent() {
       @Override

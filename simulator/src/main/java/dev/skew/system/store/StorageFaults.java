@@ -30,12 +30,13 @@ final class StorageFaults {
 
   private static final FaultClass BACKLOG =
       new FaultClass(
-          145,
-          "compaction-backlog",
-          "compare SSTable counts across nodes (promql cassandra_table_livesstablecount)",
-          List.of("StoreCompactionBacklog", "StoreReadAmplification", "LatencyHigh"),
-          "compaction",
-          "sstables");
+              145,
+              "compaction-backlog",
+              "compare SSTable counts across nodes (promql cassandra_table_livesstablecount)",
+              List.of("StoreCompactionBacklog", "StoreReadAmplification", "LatencyHigh"),
+              "compaction",
+              "sstables")
+          .describedAs("compaction cannot keep up with writes");
 
   private static final Flag<Long> THROUGHPUT =
       new Flag<>(

@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.check.CausalityInspector.Issue;
 import dev.skew.world.check.CheckOptions;
@@ -169,6 +170,11 @@ final class StoreDeployment extends Deployment implements DeployTargets {
   @Override
   public Optional<Checks> checks() {
     return Optional.of(new Checks(CheckOptions.forQuorumStore(), store));
+  }
+
+  @Override
+  public RecoveryCheck recoveryCheck() {
+    return new StoreRecoveryCheck(this, cluster);
   }
 
   @Override

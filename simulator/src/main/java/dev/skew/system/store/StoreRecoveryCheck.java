@@ -7,7 +7,6 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.spi.FaultClass;
@@ -16,13 +15,12 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
  * The quorum store has recovered when its replicas agree, hold no deleted row and run one version.
  */
-public final class StoreRecoveryCheck implements RecoveryCheck {
+final class StoreRecoveryCheck implements RecoveryCheck {
 
   private final StoreDeployment store;
   private final HealthCheck health;
@@ -30,17 +28,7 @@ public final class StoreRecoveryCheck implements RecoveryCheck {
   private final Meter resurrectedRows;
   private final long configuredVersions;
 
-  /** Registers the check. */
-  public static final class Provider implements RecoveryCheck.Provider {
-    @Override
-    public Optional<RecoveryCheck> of(Deployment deployment, Cluster cluster) {
-      return deployment instanceof StoreDeployment store
-          ? Optional.of(new StoreRecoveryCheck(store, cluster))
-          : Optional.empty();
-    }
-  }
-
-  private StoreRecoveryCheck(StoreDeployment store, Cluster cluster) {
+  StoreRecoveryCheck(StoreDeployment store, Cluster cluster) {
     MeterContext context = new MeterContext(new Verdicts(), 0, WorkloadScope.ALL);
     this.resurrectedRows =
         Objects.requireNonNull(store.meter(ResurrectionDetector.RESURRECTED_ROWS, context));

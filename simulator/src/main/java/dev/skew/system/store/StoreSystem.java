@@ -13,8 +13,11 @@ import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.scene.WriteReader;
+import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.LogFile;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.rehearse.simulation.Cluster;
@@ -63,6 +66,16 @@ public final class StoreSystem
   @Override
   public int metricsPort() {
     return 7070;
+  }
+
+  @Override
+  public List<Integer> listenPorts() {
+    return List.of(9042, 7000);
+  }
+
+  @Override
+  public List<Integer> unsupportedPorts() {
+    return List.of(9042, 7000, 7199);
   }
 
   @Override
@@ -155,7 +168,7 @@ public final class StoreSystem
     return scenario.topology().withRole(ROLE).stream()
         .flatMap(
             member ->
-                Stream.of("quarantined_node", "store_accusations_total")
+                problemMetrics().stream()
                     .map(name -> Labels.of(Labels.NAME, name, "node", member.id().name())))
         .toList();
   }
@@ -200,8 +213,23 @@ public final class StoreSystem
   }
 
   @Override
+  public List<String> problemMetrics() {
+    return List.of("quarantined_node", "store_accusations_total");
+  }
+
+  @Override
+  public List<String> groupingLabels() {
+    return List.of("node", "member");
+  }
+
+  @Override
   public TableAgent tableAgent(SiteTables site) {
     return new ConflictTable(site.clocks(), site.writes());
+  }
+
+  @Override
+  public NodeShape nodeShape() {
+    return NodeShape.SQUARE;
   }
 
   @Override
@@ -236,6 +264,27 @@ public final class StoreSystem
   @Override
   public List<ToolSpec> tools() {
     return List.of(Nodetool.SPEC);
+  }
+
+  @Override
+  public Optional<String> alternativeTo(String program) {
+    return program.matches("cqlsh|sstablemetadata|jstat|jstack|jmap|jcmd")
+        ? Optional.of("nodetool")
+        : Optional.empty();
+  }
+
+  @Override
+  public List<String> unitAliases() {
+    return List.of("cassandra");
+  }
+
+  @Override
+  public List<LogFile> logFiles() {
+    return List.of(
+        new LogFile(
+            "/var/log/cassandra/system.log",
+            (level, dateNanos, message) ->
+                "%-5s %s %s".formatted(level.name(), Dates.format(dateNanos, "%F %T"), message)));
   }
 
   @Override

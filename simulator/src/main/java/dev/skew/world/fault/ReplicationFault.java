@@ -3,7 +3,7 @@ package dev.skew.world.fault;
 import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 
-/** A fault of, or operator action on, asynchronous replication, in MySQL's terms. */
+/** A fault of, or operator action on, asynchronous replication from a source to its replicas. */
 public sealed interface ReplicationFault extends Fault {
 
   @Override

@@ -58,6 +58,24 @@ class ContractTest {
     assertThat(described).isEqualTo(routes());
   }
 
+  @Test
+  void systemsDescribeTheirNodesToTheWebUi() {
+    JsonNode commands = server.get("/api/example-commands");
+
+    assertThat(commands.get("etcd"))
+        .extracting(JsonNode::asText)
+        .containsExactly("chaos raft move-leader --to NODE");
+    assertThat(commands.get("mysql"))
+        .extracting(JsonNode::asText)
+        .containsExactly(
+            "chaos replication stop --nodes NODE",
+            "chaos replication start --nodes NODE",
+            "chaos replication promote --node NODE --force");
+    assertThat(server.get(sandbox.path() + "/map").get("nodes"))
+        .extracting(node -> node.get("roleLabel").asText() + " " + node.get("shape").asText())
+        .contains("etcd hexagon");
+  }
+
   private static Access access(JsonNode security) {
     return switch (security.toString()) {
       case "[]" -> Access.PUBLIC;

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.shell.interpreter;
 
+import dev.skew.rehearse.shell.ToolProvider;
+import dev.skew.world.plugin.Plugins;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,8 +27,6 @@ final class MissingPrograms {
       ntpstat: timedatectl
       logrotate: truncate
       shutdown poweroff halt: reboot
-      mysqlsh mysqlbinlog mysqldump mysqlcheck xtrabackup pt-kill pt-heartbeat pt-table-checksum pt-query-digest: mysql
-      cqlsh sstablemetadata jstat jstack jmap jcmd: nodetool
       yq: jq, with -o json
       python python3 perl ruby: awk or jq
       wget http: curl
@@ -42,13 +42,18 @@ final class MissingPrograms {
 
   /** The error for such a program; empty for any other name. */
   static Optional<String> error(String name) {
+    String error = name + ": not supported in Skew";
     return TABLE
         .lines()
         .map(line -> line.split(": ", 2))
         .filter(parts -> List.of(parts[0].split(" ", -1)).contains(name))
         .findFirst()
-        .map(
-            parts ->
-                name + ": not supported in Skew" + (parts.length > 1 ? "; use " + parts[1] : ""));
+        .map(parts -> parts.length > 1 ? error + "; use " + parts[1] : error)
+        .or(
+            () ->
+                Plugins.of(ToolProvider.class).stream()
+                    .flatMap(each -> each.alternativeTo(name).stream())
+                    .findFirst()
+                    .map(tool -> error + "; use " + tool));
   }
 }

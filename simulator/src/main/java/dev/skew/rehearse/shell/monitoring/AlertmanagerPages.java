@@ -2,12 +2,13 @@ package dev.skew.rehearse.shell.monitoring;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.rehearse.shell.HttpService;
 import dev.skew.rehearse.shell.ToolSpec;
 import java.util.List;
 import java.util.Optional;
 
 /** The lists of alerts and silences in version 2 of the Alertmanager API. */
-public final class AlertmanagerPages implements HttpService {
+final class AlertmanagerPages implements HttpService {
 
   @Override
   public String name() {

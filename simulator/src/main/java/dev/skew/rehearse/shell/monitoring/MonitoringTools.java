@@ -1,5 +1,6 @@
 package dev.skew.rehearse.shell.monitoring;
 
+import dev.skew.rehearse.shell.HttpService;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Toolbox;
 import java.util.List;
@@ -86,5 +87,10 @@ promtool query labels http://prometheus:9090 LABEL
         """,
             ToolSpec.BASTION,
             session -> session.queries()::sql));
+  }
+
+  @Override
+  public List<HttpService> httpServices() {
+    return List.of(new AlertmanagerPages());
   }
 }

@@ -3,14 +3,16 @@ package dev.skew.rehearse.shell.monitoring;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.HttpService;
+import dev.skew.rehearse.shell.HttpService.Request;
+import dev.skew.rehearse.shell.HttpService.Response;
+import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.ToolSpec;
-import dev.skew.rehearse.shell.monitoring.HttpService.Request;
-import dev.skew.rehearse.shell.monitoring.HttpService.Response;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +25,11 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
 
   private static final Map<String, Integer> PORTS = Map.of(PROMETHEUS, 9090, ALERTMANAGER, 9093);
 
-  private static final Set<Integer> OTHER_PORTS = Set.of(22, 2380, 3306, 7000, 7199, 9042, 10250);
+  /** The ports of sshd and the kubelet. */
+  private static final Set<Integer> HOST_PORTS = Set.of(22, 10250);
 
   private static final List<HttpService> SERVICES =
-      ServiceLoader.load(HttpService.class, HttpService.class.getClassLoader()).stream()
-          .map(ServiceLoader.Provider::get)
-          .toList();
+      ToolSpec.toolboxes().stream().flatMap(each -> each.httpServices().stream()).toList();
 
   /** The result of opening a connection. */
   enum Connection {
@@ -74,7 +75,12 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
 
   /** Whether a real server would listen on the port with a protocol that is not simulated. */
   boolean isOtherProtocol(Url url) {
-    return machine(url).isPresent() && OTHER_PORTS.contains(url.port());
+    return machine(url)
+            .filter(each -> ScrapeJob.named(each.role()).port() != url.port())
+            .isPresent()
+        && (HOST_PORTS.contains(url.port())
+            || Plugins.of(ToolProvider.class).stream()
+                .anyMatch(each -> each.unsupportedPorts().contains(url.port())));
   }
 
   /** Only paths between two nodes have a simulated latency. */

@@ -99,6 +99,7 @@ public final class DrillEndpoints {
             json.writeStartObject();
             json.writeStringField("name", each.label());
             json.writeObjectField("aliases", each.aliases());
+            json.writeStringField("description", each.description());
             json.writeEndObject();
           }
           json.writeEndArray();

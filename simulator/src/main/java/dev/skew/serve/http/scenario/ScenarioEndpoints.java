@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScenarioSchema;
+import dev.skew.rehearse.scene.SceneSource;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
@@ -18,6 +19,7 @@ import dev.skew.serve.result.JsonNumbers;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.plugin.Plugins;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -45,7 +47,8 @@ public final class ScenarioEndpoints {
         new Endpoint(GET, "/api/scenarios", Access.SERVER, this::list),
         new Endpoint(POST, "/api/scenarios", Access.SERVER, this::check),
         new Endpoint(GET, "/api/scenarios/{name...}", Access.SERVER, this::text),
-        new Endpoint(GET, "/api/scenario-schema", Access.PUBLIC, this::schema));
+        new Endpoint(GET, "/api/scenario-schema", Access.PUBLIC, this::schema),
+        new Endpoint(GET, "/api/example-commands", Access.PUBLIC, this::exampleCommands));
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
@@ -58,6 +61,16 @@ public final class ScenarioEndpoints {
 
   private CompletionStage<HttpResponse> schema(Call call) {
     return Responses.text("application/schema+json; charset=UTF-8", ScenarioSchema.json());
+  }
+
+  private CompletionStage<HttpResponse> exampleCommands(Call call) {
+    return Responses.completed(
+        Bodies.json(
+            json -> {
+              for (SceneSource each : Plugins.of(SceneSource.class)) {
+                json.writeObjectField(each.name(), each.exampleCommands("NODE"));
+              }
+            }));
   }
 
   record CheckRequest(String text) {}

@@ -71,6 +71,8 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
       json.writeStartObject();
       json.writeStringField("name", node.id().name());
       json.writeStringField("role", node.role());
+      json.writeStringField("roleLabel", node.source().roleLabel());
+      json.writeStringField("shape", node.source().nodeShape().label());
       json.writeStringField("region", node.region());
       json.writeStringField("status", node.status());
       json.writeStringField("version", node.version());

@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.etcdctl;
 
+import dev.skew.rehearse.shell.HttpService;
 import dev.skew.rehearse.shell.ToolSpec;
-import dev.skew.rehearse.shell.monitoring.HttpService;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;

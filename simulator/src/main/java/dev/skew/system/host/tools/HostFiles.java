@@ -4,6 +4,8 @@ import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.LogFile;
+import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.world.host.Filesystem;
@@ -39,9 +41,15 @@ record HostFiles(Hosts hosts) implements FileSource {
             "/var/log/kern.log",
             entry -> entry.identifier().equals(JournalEntry.KERNEL),
             JournalEntry::line));
-    for (String path : KnownServer.ofUnit(os.unit()).logFiles()) {
+    for (LogFile each : ToolProvider.of(hosts.machine(host)).logFiles()) {
       files.add(
-          log(host, path, entry -> entry.identifier().equals(os.unit()), JournalEntry::serverLine));
+          log(
+              host,
+              each.path(),
+              entry -> entry.identifier().equals(os.unit()),
+              entry ->
+                  each.format()
+                      .line(entry.source().level(), entry.writtenNanos(), entry.message())));
     }
     for (DiskUsage each : os.storage().files()) {
       // An entry can represent many files, and is then a directory without a listing.

@@ -113,12 +113,6 @@ record JournalEntry(Origin source, String unit, String identifier, int pid, Stri
     return source.writtenNanos();
   }
 
-  /** As in the server's own log file, where responders search for the level. */
-  String serverLine() {
-    return Text.format(
-        "%-5s %s %s", source.level().name(), Dates.format(writtenNanos(), "%F %T"), message);
-  }
-
   /** In the format {@code short}. */
   String line() {
     return line(Dates.format(writtenNanos(), "%b %d %T"));

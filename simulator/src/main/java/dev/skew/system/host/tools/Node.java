@@ -7,6 +7,7 @@ import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.FaultScript;
@@ -53,6 +54,11 @@ record Node(Hosts hosts, NodeId id, Call call) {
                               : command.run(new Node(session.hosts(), host, call), args);
                         }))
         .completing(options);
+  }
+
+  /** The system of its server. */
+  ToolProvider system() {
+    return ToolProvider.of(hosts.machine(id));
   }
 
   OperatingSystem os() {

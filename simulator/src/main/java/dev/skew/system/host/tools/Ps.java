@@ -141,7 +141,7 @@ final class Ps {
           new Column("ELAPSED", 7, task -> Long.toString(task.ageNanos() / SimTime.SECOND));
       case "comm", "ucmd" -> new Column(key.equals("comm") ? "COMMAND" : "CMD", -15, Task::name);
       case "args", "command", "cmd" ->
-          new Column(key.equals("cmd") ? title : "COMMAND", -27, Task::command);
+          new Column(key.equals("cmd") ? title : "COMMAND", -27, task -> task.command(node));
       default ->
           throw args.error(
               "the column "

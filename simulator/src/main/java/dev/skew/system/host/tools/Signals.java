@@ -143,7 +143,7 @@ final class Signals {
                     task ->
                         task.pid()
                             + (args.has("-a")
-                                ? " " + task.command()
+                                ? " " + task.command(node)
                                 : args.has("-l") ? " " + task.name() : ""))));
   }
 
@@ -158,7 +158,7 @@ final class Signals {
     Predicate<String> matches =
         Text.pattern(args, args.has("-x") ? "^(" + args.operand(0) + ")$" : args.operand(0));
     return Task.list(node).stream()
-        .filter(task -> matches.test(args.has("-f") ? task.command() : task.name()))
+        .filter(task -> matches.test(args.has("-f") ? task.command(node) : task.name()))
         .toList();
   }
 

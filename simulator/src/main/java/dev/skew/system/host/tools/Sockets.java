@@ -46,7 +46,7 @@ final class Sockets {
     for (Task each : Task.list(node)) {
       if (each.kind() == Task.Kind.SERVER) {
         int metrics = ScrapeJob.named(node.hosts().machine(node.id()).role()).port();
-        Stream.concat(KnownServer.ofUnit(each.name()).ports().stream(), Stream.of(metrics))
+        Stream.concat(node.system().listenPorts().stream(), Stream.of(metrics))
             .distinct()
             .forEach(port -> listeners.add(new Listener(port, each)));
       } else if (each.name().equals(Task.SSHD) || each.name().equals(Task.EXPORTER)) {

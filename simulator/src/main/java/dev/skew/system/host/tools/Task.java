@@ -102,12 +102,12 @@ record Task(
   }
 
   /** A server that has another well-known name shows it in its command line, for grep. */
-  String command() {
+  String command(Node node) {
     if (kind != Kind.SERVER) {
       return (kind == Kind.NEIGHBOR ? "/usr/bin/" : "/usr/sbin/") + name;
     }
     return "/usr/"
-        + KnownServer.ofUnit(name).aliases().stream()
+        + node.system().unitAliases().stream()
             .findFirst()
             .map(alias -> "lib/" + alias)
             .orElse("bin")

@@ -74,7 +74,7 @@ record Unit(
                     || unit.main.filter(task -> task.name().equals(name)).isPresent()
                     || (unit.kind == Task.Kind.SERVER
                         && (name.equals(node.hosts().machine(node.id()).role())
-                            || KnownServer.ofUnit(unit.name).aliases().contains(name)))
+                            || node.system().unitAliases().contains(name)))
                     || (unit.kind == Task.Kind.TIME_DAEMON && TIME_DAEMONS.contains(name)))
         .findFirst();
   }

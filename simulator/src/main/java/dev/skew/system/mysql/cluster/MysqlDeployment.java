@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.mysql.server.HeartbeatWriter;
 import dev.skew.system.mysql.server.MysqlSoftware;
@@ -151,6 +152,11 @@ public final class MysqlDeployment extends Deployment {
   @Override
   public Optional<Checks> checks() {
     return Optional.of(new Checks(CheckOptions.forReplicas(), servers));
+  }
+
+  @Override
+  public RecoveryCheck recoveryCheck() {
+    return new MysqlRecoveryCheck(servers, cluster);
   }
 
   @Override

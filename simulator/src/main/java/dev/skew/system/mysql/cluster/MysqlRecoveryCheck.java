@@ -3,7 +3,6 @@ package dev.skew.system.mysql.cluster;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.system.mysql.server.MysqlSoftware;
@@ -24,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** MySQL has recovered when one server takes writes and all others replicate its data. */
-public final class MysqlRecoveryCheck implements RecoveryCheck {
+final class MysqlRecoveryCheck implements RecoveryCheck {
 
   private static final long LAG_SECONDS = 5;
 
@@ -40,17 +39,7 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
   private final int size;
   private long unrecoverable;
 
-  /** Registers the check. */
-  public static final class Provider implements RecoveryCheck.Provider {
-    @Override
-    public Optional<RecoveryCheck> of(Deployment deployment, Cluster cluster) {
-      return deployment instanceof MysqlDeployment mysql
-          ? Optional.of(new MysqlRecoveryCheck(mysql.servers(), cluster))
-          : Optional.empty();
-    }
-  }
-
-  private MysqlRecoveryCheck(ReplicationObservation servers, Cluster cluster) {
+  MysqlRecoveryCheck(ReplicationObservation servers, Cluster cluster) {
     this.servers = servers;
     this.cluster = cluster;
     this.size = servers.initialMembers().size();

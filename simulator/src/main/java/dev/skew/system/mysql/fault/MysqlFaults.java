@@ -74,21 +74,23 @@ public final class MysqlFaults {
   private static final List<String> ALERTS = List.of("ConsistencyLagHigh", "ReplicationStopped");
   private static final FaultClass LAG =
       new FaultClass(
-          90,
-          "replica-lag",
-          "check replication lag on each replica (SHOW REPLICA STATUS)",
-          ALERTS,
-          "lag",
-          "replication-lag",
-          "replication-stopped");
+              90,
+              "replica-lag",
+              "check replication lag on each replica (SHOW REPLICA STATUS)",
+              ALERTS,
+              "lag",
+              "replication-lag",
+              "replication-stopped")
+          .describedAs("replicas are behind");
   private static final FaultClass FAILOVER =
       new FaultClass(
-          100,
-          "failover",
-          "check which MySQL server accepts writes, and the source of each replica",
-          ALERTS,
-          "promotion",
-          "switchover");
+              100,
+              "failover",
+              "check which MySQL server accepts writes, and the source of each replica",
+              ALERTS,
+              "promotion",
+              "switchover")
+          .describedAs("a replica was promoted");
 
   public static final List<FaultType<?>> ALL =
       List.of(

@@ -67,20 +67,22 @@ public final class ServerFaults {
 
   private static final FaultClass CONNECTIONS =
       new FaultClass(
-          102,
-          "connection-leak",
-          "count the connections of each MySQL user (SHOW PROCESSLIST)",
-          List.of("MysqlConnectionsNearLimit", "MysqlUnreachable"),
-          "too-many-connections",
-          "max-connections");
+              102,
+              "connection-leak",
+              "count the connections of each MySQL user (SHOW PROCESSLIST)",
+              List.of("MysqlConnectionsNearLimit", "MysqlUnreachable"),
+              "too-many-connections",
+              "max-connections")
+          .describedAs("a client uses up the database's connections");
   private static final FaultClass LOCKS =
       new FaultClass(
-          104,
-          "long-transaction",
-          "find the MySQL thread that blocks others (SELECT * FROM sys.innodb_lock_waits)",
-          List.of("MysqlRowLockWaits", "MysqlSlowQueries"),
-          "lock-wait",
-          "lock-contention");
+              104,
+              "long-transaction",
+              "find the MySQL thread that blocks others (SELECT * FROM sys.innodb_lock_waits)",
+              List.of("MysqlRowLockWaits", "MysqlSlowQueries"),
+              "lock-wait",
+              "lock-contention")
+          .describedAs("an open transaction blocks others");
 
   public static final List<FaultType<?>> ALL =
       List.of(

@@ -10,9 +10,15 @@ import java.util.List;
  * @param whereToLook the first hint of a drill
  * @param alerts the built-in alerts that such a fault triggers
  * @param aliases other words that a claim may use
+ * @param description shown in the claim form; empty to show the aliases instead
  */
 public record FaultClass(
-    int order, String label, String whereToLook, List<String> alerts, List<String> aliases) {
+    int order,
+    String label,
+    String whereToLook,
+    List<String> alerts,
+    List<String> aliases,
+    String description) {
 
   private static final List<String> LATENCY_ALERTS =
       List.of("LatencyHigh", "TimeoutEffectivenessLow", "WriteQuorumFailures");
@@ -21,141 +27,167 @@ public record FaultClass(
 
   public static final FaultClass PARTITION =
       new FaultClass(
-          10,
-          "partition",
-          "ask every member who leads (etcdctl endpoint status --cluster), and compare the answers",
-          List.of(
-              "MemberWithoutLeader",
-              "ForkDetected",
-              "SplitBrainActive",
-              "WriteQuorumFailures",
-              "MessageLossElevated"),
-          "split-brain",
-          "network-partition",
-          "isolation");
+              10,
+              "partition",
+              "ask every member who leads (etcdctl endpoint status --cluster), and compare the answers",
+              List.of(
+                  "MemberWithoutLeader",
+                  "ForkDetected",
+                  "SplitBrainActive",
+                  "WriteQuorumFailures",
+                  "MessageLossElevated"),
+              "split-brain",
+              "network-partition",
+              "isolation")
+          .describedAs("nodes cannot reach each other");
   public static final FaultClass DELAY =
       new FaultClass(
-          20,
-          "delay",
-          "check tail latency between nodes (dashboard message-flow)",
-          LATENCY_ALERTS,
-          "latency",
-          "slow-network",
-          "bandwidth");
+              20,
+              "delay",
+              "check tail latency between nodes (dashboard message-flow)",
+              LATENCY_ALERTS,
+              "latency",
+              "slow-network",
+              "bandwidth")
+          .describedAs("high network latency");
   public static final FaultClass LOSS =
       new FaultClass(
-          30,
-          "message-loss",
-          "compare messages sent with messages received (dashboard message-flow)",
-          List.of("MessageLossElevated"),
-          "loss",
-          "packet-loss",
-          "corruption");
+              30,
+              "message-loss",
+              "compare messages sent with messages received (dashboard message-flow)",
+              List.of("MessageLossElevated"),
+              "loss",
+              "packet-loss",
+              "corruption")
+          .describedAs("packet loss");
   public static final FaultClass DUPLICATES =
       new FaultClass(
-          40,
-          "duplicates",
-          "check for duplicate messages (dashboard message-flow)",
-          LATENCY_ALERTS,
-          "duplication");
+              40,
+              "duplicates",
+              "check for duplicate messages (dashboard message-flow)",
+              LATENCY_ALERTS,
+              "duplication")
+          .describedAs("messages are delivered twice");
   public static final FaultClass REORDERING =
       new FaultClass(
-          50,
-          "reordering",
-          "check retransmissions (dashboard message-flow)",
-          LATENCY_ALERTS,
-          "reorder");
+              50,
+              "reordering",
+              "check retransmissions (dashboard message-flow)",
+              LATENCY_ALERTS,
+              "reorder")
+          .describedAs("messages arrive out of order");
   public static final FaultClass CLOCK =
       new FaultClass(
-          60,
-          "clock-skew",
-          "compare the clocks of all nodes (dashboard clock-skew, ntpq -p)",
-          List.of("ClockSkewHigh", "ClockNotSynchronised", "ClockDriftTrending"),
-          "clock",
-          "skew",
-          "drift",
-          "ntp",
-          "time-jump",
-          "leap-second");
+              60,
+              "clock-skew",
+              "compare the clocks of all nodes (dashboard clock-skew, ntpq -p)",
+              List.of("ClockSkewHigh", "ClockNotSynchronised", "ClockDriftTrending"),
+              "clock",
+              "skew",
+              "drift",
+              "ntp",
+              "time-jump",
+              "leap-second")
+          .describedAs("clocks are out of sync");
   public static final FaultClass VERSIONS =
       new FaultClass(
-          70,
-          "mixed-versions",
-          "compare the deployed versions (dashboard truth-health, kubectl get pods)",
-          List.of("VersionSkew"),
-          "versions",
-          "version-skew",
-          "deploy");
+              70,
+              "mixed-versions",
+              "compare the deployed versions (dashboard truth-health, kubectl get pods)",
+              List.of("VersionSkew"),
+              "versions",
+              "version-skew",
+              "deploy")
+          .describedAs("nodes run different versions");
   public static final FaultClass LIAR =
       new FaultClass(
-          80,
-          "lying-node",
-          "check for conflicting responses between nodes (dashboard truth-health)",
-          List.of("ByzantineNode"),
-          "liar",
-          "byzantine",
-          "lie");
+              80,
+              "lying-node",
+              "check for conflicting responses between nodes (dashboard truth-health)",
+              List.of("ByzantineNode"),
+              "liar",
+              "byzantine",
+              "lie")
+          .describedAs("a Byzantine node sends false data");
   public static final FaultClass CRASH =
       new FaultClass(
-          110,
-          "crash",
-          "check for targets that are down or restarted recently (promql up)",
-          List.of("MemberWithoutLeader", "WriteQuorumFailures", "ReplicationStopped"),
-          "down",
-          "restart",
-          "power");
+              110,
+              "crash",
+              "check for targets that are down or restarted recently (promql up)",
+              List.of("MemberWithoutLeader", "WriteQuorumFailures", "ReplicationStopped"),
+              "down",
+              "restart",
+              "power")
+          .describedAs("a node is down");
   public static final FaultClass PAUSE =
       new FaultClass(
-          120,
-          "pause",
-          "check for a process that is running but unresponsive",
-          LATENCY_ALERTS,
-          "frozen",
-          "gc",
-          "hang");
+              120,
+              "pause",
+              "check for a process that is running but unresponsive",
+              LATENCY_ALERTS,
+              "frozen",
+              "gc",
+              "hang")
+          .describedAs("a process is up but stalled");
   public static final FaultClass SLOW_NODE =
-      new FaultClass(130, "slow-node", "compare CPU usage across nodes", LATENCY_ALERTS, "cpu");
+      new FaultClass(130, "slow-node", "compare CPU usage across nodes", LATENCY_ALERTS, "cpu")
+          .describedAs("a node is short of CPU");
   public static final FaultClass DISK =
       new FaultClass(
-          140,
-          "disk",
-          "compare fsync latency across nodes",
-          LATENCY_ALERTS,
-          "slow-disk",
-          "full-disk",
-          "disk-full");
+              140,
+              "disk",
+              "compare fsync latency across nodes",
+              LATENCY_ALERTS,
+              "slow-disk",
+              "full-disk",
+              "disk-full")
+          .describedAs("a disk is slow or full");
   public static final FaultClass OVERLOAD =
       new FaultClass(
-          150,
-          "overload",
-          "compare the request rate with its earlier level (dashboard retry-storm)",
-          STORM_ALERTS,
-          "load");
+              150,
+              "overload",
+              "compare the request rate with its earlier level (dashboard retry-storm)",
+              STORM_ALERTS,
+              "load")
+          .describedAs("traffic exceeds the normal load");
   public static final FaultClass SLOW_SERVICE =
       new FaultClass(
-          160,
-          "slow-service",
-          "check latency at each hop of the call chain (dashboard timeouts)",
-          STORM_ALERTS);
+              160,
+              "slow-service",
+              "check latency at each hop of the call chain (dashboard timeouts)",
+              STORM_ALERTS)
+          .describedAs("a service responds slowly");
   public static final FaultClass FAILING_SERVICE =
       new FaultClass(
-          170,
-          "failing-service",
-          "trace a failed request to the first service that returns an error",
-          STORM_ALERTS,
-          "errors");
+              170,
+              "failing-service",
+              "trace a failed request to the first service that returns an error",
+              STORM_ALERTS,
+              "errors")
+          .describedAs("a service returns errors");
   public static final FaultClass RETRY_STORM =
       new FaultClass(
-          180,
-          "retry-storm",
-          "compare attempts with requests (dashboard retry-storm)",
-          STORM_ALERTS,
-          "storm",
-          "retries");
+              180,
+              "retry-storm",
+              "compare attempts with requests (dashboard retry-storm)",
+              STORM_ALERTS,
+              "storm",
+              "retries")
+          .describedAs("retries amplify the load");
 
   public FaultClass(
       int order, String label, String whereToLook, List<String> alerts, String... aliases) {
     this(order, label, whereToLook, alerts, List.of(aliases));
+  }
+
+  public FaultClass(
+      int order, String label, String whereToLook, List<String> alerts, List<String> aliases) {
+    this(order, label, whereToLook, alerts, aliases, "");
+  }
+
+  /** The same class with a description, such as "a node is down". */
+  public FaultClass describedAs(String text) {
+    return new FaultClass(order, label, whereToLook, alerts, aliases, text);
   }
 
   boolean hasName(String word) {

@@ -70,6 +70,8 @@ class DrillEndpointsTest {
 
     assertThat(classes.findValuesAsText("name")).isEqualTo(registered);
     assertThat(classes.get(0).get("aliases")).extracting(JsonNode::asText).contains("split-brain");
+    assertThat(classes.findValuesAsText("description"))
+        .contains("nodes cannot reach each other", "replicas are behind");
     assertThat(server.get("/openapi.json").at("/components/schemas/FaultClass/enum"))
         .extracting(JsonNode::asText)
         .isEqualTo(registered);

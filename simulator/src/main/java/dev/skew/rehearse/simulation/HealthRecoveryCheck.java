@@ -1,9 +1,6 @@
-package dev.skew.rehearse.drill;
+package dev.skew.rehearse.simulation;
 
 import dev.skew.rehearse.meter.HealthCheck;
-import dev.skew.rehearse.simulation.Deployment;
-import dev.skew.rehearse.simulation.RecoveryCheck;
-import dev.skew.rehearse.simulation.RecoveryProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;

@@ -1,16 +1,12 @@
-package dev.skew.rehearse.shell.monitoring;
+package dev.skew.rehearse.shell;
 
-import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A simulated program that answers {@code curl}. Implementations are listed in {@code
- * META-INF/services}, since they live in later layers.
- */
+/** A simulated program that answers {@code curl}. A server answers on its metrics port. */
 public interface HttpService {
 
   /**
