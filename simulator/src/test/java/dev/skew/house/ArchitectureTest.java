@@ -140,7 +140,7 @@ class ArchitectureTest {
           "serve.sandbox",
           "serve.team",
           "serve.cluster",
-          "serve.sweep",
+          "serve.job",
           "serve.incident",
           "serve.http.routing",
           "serve.http.alertmanager",

@@ -1,9 +1,9 @@
 package dev.skew.serve.cluster;
 
+import dev.skew.serve.journal.Database;
+import dev.skew.serve.journal.Database.SqlFunction;
 import dev.skew.serve.journal.JournalSettings;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.Map;
@@ -55,18 +55,14 @@ final class MemberRegistry {
   }
 
   private Map<String, OffsetDateTime> others(Connection connection) throws SQLException {
-    try (PreparedStatement query =
-        connection.prepareStatement(
-            "SELECT address, signed_in FROM cluster_member WHERE address <> ?")) {
-      query.setString(1, self);
-      Map<String, OffsetDateTime> others = new TreeMap<>();
-      try (ResultSet rows = query.executeQuery()) {
-        while (rows.next()) {
-          others.put(rows.getString(1), rows.getObject(2, OffsetDateTime.class));
-        }
-      }
-      return others;
-    }
+    Map<String, OffsetDateTime> others = new TreeMap<>();
+    Database.query(
+            connection,
+            "SELECT address, signed_in FROM cluster_member WHERE address <> ?",
+            row -> Map.entry(row.getString(1), row.getObject(2, OffsetDateTime.class)),
+            self)
+        .forEach(member -> others.put(member.getKey(), member.getValue()));
+    return others;
   }
 
   private boolean heartbeat(Connection connection) throws SQLException {
@@ -77,23 +73,16 @@ final class MemberRegistry {
   }
 
   private boolean execute(Connection connection, String sql) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      statement.setString(1, self);
-      return statement.executeUpdate() > 0;
-    }
+    return Database.update(connection, sql, self) > 0;
   }
 
-  private interface Transaction<T> {
-    T run(Connection connection) throws SQLException;
-  }
-
-  private <T> T withLock(Transaction<T> work) throws SQLException {
+  private <T> T withLock(SqlFunction<Connection, T> work) throws SQLException {
     try (Connection connection = journal.connect()) {
       connection.setAutoCommit(false);
       try (var sql = connection.createStatement()) {
         journal.lock(sql);
       }
-      T result = work.run(connection);
+      T result = work.apply(connection);
       connection.commit();
       return result;
     }

@@ -38,15 +38,15 @@ import dev.skew.serve.http.telemetry.PrometheusEndpoints;
 import dev.skew.serve.http.telemetry.SceneEndpoints;
 import dev.skew.serve.http.telemetry.SqlQueue;
 import dev.skew.serve.http.telemetry.TimelineEndpoints;
+import dev.skew.serve.job.Jobs;
+import dev.skew.serve.job.Sweeps;
+import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalProbe;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sweep.DurableJobs;
-import dev.skew.serve.sweep.Searches;
-import dev.skew.serve.sweep.Sweeps;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -94,7 +94,8 @@ public final class HttpServer {
     ScenarioDirectory scenarios = new ScenarioDirectory(settings.scenarios());
     SandboxFactory factory = new SandboxFactory(sandboxes, settings.limits(), budget);
     BudgetedRunner runner = new BudgetedRunner(budget);
-    DurableJobs jobs = new DurableJobs(system, journal(system));
+    Database database = new Database(journal(system));
+    Jobs jobs = new Jobs(system, database);
     Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
     DrillEndpoints drill = new DrillEndpoints(archiver, runner, blocking);
     SqlQueue sql = new SqlQueue(blocking);
@@ -109,12 +110,12 @@ public final class HttpServer {
                 new SandboxEndpoints(archiver, scenarios, factory, rate).all(pacer),
                 new CourseEndpoints(archiver, factory).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
-                new SearchEndpoints(new Searches(system, jobs), scenarios, factory).all(),
+                new SearchEndpoints(jobs, scenarios, factory).all(),
                 new DebtEndpoints(
                         sweeps, new DecisionDirectory(settings.scenarios()), scenarios, factory)
                     .all(),
                 new RuleFileEndpoints(blocking).all(),
-                new TuningEndpoints(sweeps, scenarios, factory, blocking).all(),
+                new TuningEndpoints(jobs, scenarios, factory, blocking).all(),
                 events.all(),
                 new ObservationEndpoints(sandboxes, settings.limits().queryTime(), sql).all(),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
@@ -125,7 +126,7 @@ public final class HttpServer {
                 new RunbookEndpoints(sandboxes).all(),
                 new ShellEndpoints(pacer, drill, new FinalScores(archiver), sql).all(),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
-                new IncidentEndpoints(system, journal(system), factory, blocking).all(),
+                new IncidentEndpoints(system, jobs, database, factory, blocking).all(),
                 new TeamEndpoints(archiver.team(), scenarios).all(),
                 new ForkEndpoints(sandboxes, factory, runner, blocking).all(),
                 drill.all(pacer))

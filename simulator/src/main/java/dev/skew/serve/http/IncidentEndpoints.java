@@ -18,7 +18,9 @@ import dev.skew.serve.incident.AnalysisKind;
 import dev.skew.serve.incident.IncidentException;
 import dev.skew.serve.incident.IncidentSource;
 import dev.skew.serve.incident.Incidents;
-import dev.skew.serve.journal.JournalSettings;
+import dev.skew.serve.job.Jobs;
+import dev.skew.serve.journal.Database;
+import dev.skew.serve.journal.JournalUnavailableException;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.world.fault.Quantities;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +33,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.apache.pekko.Done;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -67,23 +67,22 @@ final class IncidentEndpoints {
       @Nullable Long seed) {}
 
   IncidentEndpoints(
-      ActorSystem<?> system, JournalSettings journal, SandboxFactory factory, Executor blocking) {
+      ActorSystem<?> system,
+      Jobs jobs,
+      Database database,
+      SandboxFactory factory,
+      Executor blocking) {
     Config limits = system.settings().config().getConfig("skew.limits");
     this.incidents =
         new Incidents(
-            journal,
+            jobs,
+            database,
             new BudgetedRunner(factory.budget()),
             new Incidents.Limits(limits.getInt("incidents"), limits.getDuration("incident-time")),
             text ->
                 factory.read(new ScenarioDirectory.ScenarioSource(ScenarioDirectory.INLINE, text)));
     this.factory = factory;
     this.blocking = blocking;
-    CoordinatedShutdown.get(system)
-        .addTask(
-            CoordinatedShutdown.PhaseServiceStop(),
-            "stop-incident-analyses",
-            () ->
-                CompletableFuture.runAsync(incidents::close, blocking).thenApply(x -> Done.done()));
   }
 
   List<Endpoint> all() {
@@ -203,6 +202,8 @@ final class IncidentEndpoints {
             return work.get();
           } catch (IncidentException e) {
             throw problem(e);
+          } catch (JournalUnavailableException e) {
+            throw new HttpProblem(StatusCodes.SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
           }
         },
         blocking);
@@ -215,7 +216,6 @@ final class IncidentEndpoints {
           case UNKNOWN -> StatusCodes.NOT_FOUND;
           case CONFLICT -> StatusCodes.CONFLICT;
           case BUSY -> StatusCodes.TOO_MANY_REQUESTS;
-          case UNAVAILABLE -> StatusCodes.SERVICE_UNAVAILABLE;
         };
     HttpProblem problem = new HttpProblem(status, String.valueOf(e.getMessage()));
     return e.problems().isEmpty() ? problem : problem.with("problems", e.problems());

@@ -7,42 +7,39 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.incident.IncidentException.Kind;
+import dev.skew.serve.incident.IncidentStore.Analysis;
+import dev.skew.serve.job.Jobs;
+import dev.skew.serve.job.Task;
+import dev.skew.serve.journal.JournalUnavailableException;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs analyses in the background, with limits on their number, time and memory. Progress and
  * results go through the database, so any server of a cluster can read or stop an analysis.
  */
-final class AnalysisQueue implements AutoCloseable {
+final class AnalysisQueue {
 
-  private static final Logger LOG = LoggerFactory.getLogger(AnalysisQueue.class);
-  private static final int THREADS = 2;
   private static final int MAX_JOBS = 16;
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
+  private static final String INTERRUPTED =
+      "the server stopped during the simulation; run it again";
 
+  private final Jobs jobs;
   private final IncidentStore store;
   private final BudgetedRunner runner;
   private final Duration timeLimit;
-  private final Set<Job> jobs = ConcurrentHashMap.newKeySet();
+  private final Set<Job> active = ConcurrentHashMap.newKeySet();
   private final Semaphore slots = new Semaphore(MAX_JOBS);
-  private final ExecutorService workers =
-      Executors.newFixedThreadPool(THREADS, AnalysisQueue::daemon);
-  private final ScheduledExecutorService heartbeat =
-      Executors.newSingleThreadScheduledExecutor(AnalysisQueue::daemon);
 
   /**
    * An analysis that is ready to run.
@@ -50,97 +47,113 @@ final class AnalysisQueue implements AutoCloseable {
    * @param runs how many simulations it takes
    * @param compute returns the result document
    */
-  record Task(int runs, Function<SimulationRunner, Object> compute) {}
+  record Work(int runs, Function<SimulationRunner, Object> compute) {}
 
-  AnalysisQueue(IncidentStore store, BudgetedRunner runner, Duration timeLimit) {
+  private record Result(String state, String body) {}
+
+  AnalysisQueue(Jobs jobs, IncidentStore store, BudgetedRunner runner, Duration timeLimit) {
+    this.jobs = jobs;
     this.store = store;
     this.runner = runner;
     this.timeLimit = timeLimit;
-    var unused = heartbeat.scheduleWithFixedDelay(this::sendHeartbeats, 1, 1, TimeUnit.SECONDS);
+    jobs.schedule(PROGRESS_INTERVAL, this::reportProgress);
+    jobs.onShutdown("stop-incident-analyses", () -> active.forEach(Job::interrupt));
   }
 
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "skew-incident");
-    thread.setDaemon(true);
-    return thread;
-  }
-
-  void submit(String incident, int revision, AnalysisKind kind, Task task) {
+  void submit(String incident, int revision, AnalysisKind kind, Work work) {
     if (!slots.tryAcquire()) {
       throw new IncidentException(
           Kind.BUSY, MAX_JOBS + " incident analyses are running or queued; try again later");
     }
-    Job job = new Job(task);
+    Job job = new Job(UUID.randomUUID() + "@" + jobs.owners().self(), work);
     try {
       store.start(incident, kind, job.id, revision);
-    } catch (IncidentException e) {
+    } catch (JournalUnavailableException e) {
       slots.release();
       throw e;
     }
-    jobs.add(job);
-    workers.execute(job::execute);
+    active.add(job);
+    jobs.start(job, result -> store.advance(job.id, result.state(), 100, result.body()));
   }
 
-  private void sendHeartbeats() {
+  /** The latest analysis of a kind. It has failed if its server stopped while it was running. */
+  Optional<Analysis> find(String incident, AnalysisKind kind) {
+    return store
+        .analysis(incident, kind)
+        .map(
+            found ->
+                isInterrupted(found)
+                    ? new Analysis(
+                        found.job(), found.revision(), IncidentStore.FAILED, 0, INTERRUPTED)
+                    : found);
+  }
+
+  /** An ID from an earlier release names no owner, and so matches no running server. */
+  private boolean isInterrupted(Analysis analysis) {
+    String owner = analysis.job().substring(analysis.job().indexOf('@') + 1);
+    return analysis.state().equals(IncidentStore.RUNNING) && jobs.owners().hasStopped(owner);
+  }
+
+  /** Stores the progress of each job, and stops those that were replaced or deleted. */
+  private void reportProgress() {
     try {
-      for (Job job : jobs) {
+      for (Job job : active) {
         if (!store.advance(job.id, IncidentStore.RUNNING, job.percent, "")) {
           job.isStopped = true;
         }
       }
-    } catch (IncidentException e) {
-      LOG.debug("heartbeat failed", e);
+    } catch (JournalUnavailableException e) {
+      // The jobs continue, and the next report catches up.
     }
+    jobs.schedule(PROGRESS_INTERVAL, this::reportProgress);
   }
 
-  /** Marks unfinished analyses as failed, so that clients need not wait for the timeout. */
-  @Override
-  public void close() {
-    heartbeat.shutdownNow();
-    workers.shutdown();
-    for (Job job : jobs) {
-      job.finish(IncidentStore.FAILED, "the server stopped during the simulation; run it again");
-      job.isStopped = true;
-    }
-  }
+  private final class Job extends Task<Result> implements SimulationRunner {
 
-  private final class Job implements SimulationRunner {
-
-    private final String id = UUID.randomUUID().toString();
-    private final Task task;
+    private final String id;
+    private final Work work;
     private volatile int percent;
     private volatile boolean isStopped;
     private long deadlineNanos;
     private int finishedRuns;
 
-    Job(Task task) {
-      this.task = task;
+    Job(String id, Work work) {
+      super("incident analysis " + id, "skew.incident-dispatcher");
+      this.id = id;
+      this.work = work;
     }
 
-    void execute() {
+    @Override
+    protected void step() {
       deadlineNanos = System.nanoTime() + timeLimit.toNanos();
       try {
-        if (!isStopped) {
-          finish(IncidentStore.DONE, Documents.write(task.compute().apply(this)));
-        }
-      } catch (IncidentException | SandboxException e) {
-        finish(IncidentStore.FAILED, String.valueOf(e.getMessage()));
-      } catch (RuntimeException | AssertionError e) {
-        LOG.error("incident analysis {} failed", id, e);
-        finish(IncidentStore.FAILED, "internal error; see the server log for analysis " + id);
+        finish(
+            isStopped
+                ? new Result(IncidentStore.FAILED, INTERRUPTED)
+                : new Result(IncidentStore.DONE, Documents.write(work.compute().apply(this))));
+      } catch (IncidentException | SandboxException | JournalUnavailableException e) {
+        finish(new Result(IncidentStore.FAILED, String.valueOf(e.getMessage())));
       } finally {
-        jobs.remove(this);
+        active.remove(this);
         slots.release();
       }
     }
 
-    /** If the journal is down, the missing heartbeat reports the failure. */
-    void finish(String state, String body) {
+    @Override
+    protected Result internalError() {
+      return new Result(
+          IncidentStore.FAILED, "internal error; see the server log for analysis " + id);
+    }
+
+    /** Stores the failure before the server stops. */
+    void interrupt() {
       try {
-        store.advance(id, state, 100, body);
-      } catch (IncidentException e) {
-        LOG.warn("the result of incident analysis {} is lost", id);
+        store.advance(id, IncidentStore.FAILED, 100, INTERRUPTED);
+      } catch (JournalUnavailableException e) {
+        // Readers will find that the owner has stopped.
       }
+      finish(new Result(IncidentStore.FAILED, INTERRUPTED));
+      isStopped = true;
     }
 
     @Override
@@ -151,7 +164,7 @@ final class AnalysisQueue implements AutoCloseable {
             @Override
             public void onCheckpoint(Checkpoint checkpoint) {
               double runs = finishedRuns + checkpoint.atNanos() / endNanos;
-              percent = (int) Math.min(99, 100 * runs / task.runs());
+              percent = (int) Math.min(99, 100 * runs / work.runs());
             }
           };
       Report report =

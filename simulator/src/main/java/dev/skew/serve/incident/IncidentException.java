@@ -11,8 +11,7 @@ public final class IncidentException extends RuntimeException {
     INVALID,
     UNKNOWN,
     CONFLICT,
-    BUSY,
-    UNAVAILABLE
+    BUSY
   }
 
   private final Kind kind;

@@ -1,31 +1,19 @@
 package dev.skew.serve.incident;
 
-import dev.skew.serve.incident.IncidentException.Kind;
-import dev.skew.serve.journal.JournalSettings;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import dev.skew.serve.journal.Database;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Incidents and their analyses in the journal database. Every method blocks. */
-record IncidentStore(JournalSettings journal, Clock clock) {
-
-  /** An analysis without a heartbeat for this long has lost its server. */
-  static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(30);
+record IncidentStore(Database database, Clock clock) {
 
   static final String RUNNING = "running";
   static final String DONE = "done";
   static final String FAILED = "failed";
-
-  private static final Logger LOG = LoggerFactory.getLogger(IncidentStore.class);
 
   record Summary(String id, String name, String created) {}
 
@@ -35,19 +23,15 @@ record IncidentStore(JournalSettings journal, Clock clock) {
   /**
    * An analysis.
    *
+   * @param job the ID of the job that computes it
    * @param revision of the incident that it analyzes
    * @param body the result if it is done, or the reason if it failed
    */
-  record Analysis(int revision, String state, int percent, String body) {}
-
-  @FunctionalInterface
-  private interface RowReader<T> {
-    T read(ResultSet row) throws SQLException;
-  }
+  record Analysis(String job, int revision, String state, int percent, String body) {}
 
   /** Returns false if the limit is reached. */
   boolean create(String id, String name, Input input, String document, int limit) {
-    return update(
+    return database.update(
             "INSERT INTO incident SELECT ?, ?, ?, ?, ?, ?, ?"
                 + " WHERE (SELECT count(*) FROM incident) < ?",
             id,
@@ -63,7 +47,7 @@ record IncidentStore(JournalSettings journal, Clock clock) {
 
   /** Returns false unless the stored revision is the one before. */
   boolean revise(String id, int revision, String decisions, String document) {
-    return update(
+    return database.update(
             "UPDATE incident SET revision = ?, decisions = ?, document = ?"
                 + " WHERE id = ? AND revision = ?",
             revision,
@@ -76,43 +60,42 @@ record IncidentStore(JournalSettings journal, Clock clock) {
 
   /** The newest first. */
   List<Summary> list() {
-    return query(
-        "SELECT id, name, created_millis FROM incident ORDER BY created_millis DESC, id",
-        row ->
-            new Summary(
-                row.getString(1),
-                row.getString(2),
-                Instant.ofEpochMilli(row.getLong(3)).toString()));
+    String statement =
+        "SELECT id, name, created_millis FROM incident ORDER BY created_millis DESC, id";
+    return database.withConnection(
+        connection -> Database.query(connection, statement, IncidentStore::summary));
+  }
+
+  private static Summary summary(ResultSet row) throws SQLException {
+    return new Summary(
+        row.getString(1), row.getString(2), Instant.ofEpochMilli(row.getLong(3)).toString());
   }
 
   Optional<String> document(String id) {
-    return query("SELECT document FROM incident WHERE id = ?", row -> row.getString(1), id).stream()
-        .findFirst();
+    return database.first(
+        "SELECT document FROM incident WHERE id = ?", row -> row.getString(1), id);
   }
 
   Optional<Input> input(String id) {
-    return query(
-            "SELECT revision, source, decisions FROM incident WHERE id = ?",
-            row -> new Input(row.getInt(1), row.getString(2), row.getString(3)),
-            id)
-        .stream()
-        .findFirst();
+    return database.first(
+        "SELECT revision, source, decisions FROM incident WHERE id = ?",
+        row -> new Input(row.getInt(1), row.getString(2), row.getString(3)),
+        id);
   }
 
   Optional<Integer> revision(String id) {
-    return query("SELECT revision FROM incident WHERE id = ?", row -> row.getInt(1), id).stream()
-        .findFirst();
+    return database.first("SELECT revision FROM incident WHERE id = ?", row -> row.getInt(1), id);
   }
 
   boolean delete(String id) {
-    boolean existed = update("DELETE FROM incident WHERE id = ?", id) > 0;
-    update("DELETE FROM incident_analysis WHERE incident = ?", id);
+    boolean existed = database.update("DELETE FROM incident WHERE id = ?", id) > 0;
+    database.update("DELETE FROM incident_analysis WHERE incident = ?", id);
     return existed;
   }
 
-  /** Replaces the previous analysis of this kind, whose job stops at its next heartbeat. */
+  /** Replaces the previous analysis of this kind, whose job stops at its next progress report. */
   void start(String id, AnalysisKind kind, String job, int revision) {
-    update(
+    database.update(
         "INSERT INTO incident_analysis VALUES (?, ?, ?, ?, ?, 0, ?, '')"
             + " ON CONFLICT (incident, kind) DO UPDATE SET job = excluded.job,"
             + " revision = excluded.revision, state = excluded.state, percent = 0,"
@@ -127,7 +110,7 @@ record IncidentStore(JournalSettings journal, Clock clock) {
 
   /** Returns false if the analysis has ended, or was replaced or deleted. */
   boolean advance(String job, String state, int percent, String body) {
-    return update(
+    return database.update(
             "UPDATE incident_analysis SET state = ?, percent = ?, updated_millis = ?, body = ?"
                 + " WHERE job = ? AND state = ?",
             state,
@@ -140,65 +123,18 @@ record IncidentStore(JournalSettings journal, Clock clock) {
   }
 
   void discard(String id, AnalysisKind kind) {
-    update("DELETE FROM incident_analysis WHERE incident = ? AND kind = ?", id, kind.key());
+    database.update(
+        "DELETE FROM incident_analysis WHERE incident = ? AND kind = ?", id, kind.key());
   }
 
   Optional<Analysis> analysis(String id, AnalysisKind kind) {
-    return query(
-            "SELECT revision, state, percent, body, updated_millis FROM incident_analysis"
-                + " WHERE incident = ? AND kind = ?",
-            this::readAnalysis,
-            id,
-            kind.key())
-        .stream()
-        .findFirst();
-  }
-
-  private Analysis readAnalysis(ResultSet row) throws SQLException {
-    boolean isAbandoned =
-        row.getString(2).equals(RUNNING)
-            && clock.millis() - row.getLong(5) > HEARTBEAT_TIMEOUT.toMillis();
-    return isAbandoned
-        ? new Analysis(
-            row.getInt(1), FAILED, 0, "the server stopped during the simulation; run it again")
-        : new Analysis(row.getInt(1), row.getString(2), row.getInt(3), row.getString(4));
-  }
-
-  private <T> List<T> query(String statement, RowReader<T> reader, Object... values) {
-    try (Connection connection = journal.connect();
-        PreparedStatement sql = connection.prepareStatement(statement)) {
-      bind(sql, values);
-      List<T> all = new ArrayList<>();
-      try (ResultSet rows = sql.executeQuery()) {
-        while (rows.next()) {
-          all.add(reader.read(rows));
-        }
-      }
-      return all;
-    } catch (SQLException e) {
-      throw unavailable(e);
-    }
-  }
-
-  private int update(String statement, Object... values) {
-    try (Connection connection = journal.connect();
-        PreparedStatement sql = connection.prepareStatement(statement)) {
-      bind(sql, values);
-      return sql.executeUpdate();
-    } catch (SQLException e) {
-      throw unavailable(e);
-    }
-  }
-
-  /** PostgreSQL rejects NUL, which would look like an outage. */
-  private static void bind(PreparedStatement sql, Object... values) throws SQLException {
-    for (int i = 0; i < values.length; i++) {
-      sql.setObject(i + 1, values[i] instanceof String text ? text.replace('\0', ' ') : values[i]);
-    }
-  }
-
-  private static IncidentException unavailable(SQLException cause) {
-    LOG.warn("cannot access incidents: {}", cause.getMessage());
-    return new IncidentException(Kind.UNAVAILABLE, "the journal is unavailable; try again later");
+    return database.first(
+        "SELECT job, revision, state, percent, body FROM incident_analysis"
+            + " WHERE incident = ? AND kind = ?",
+        row ->
+            new Analysis(
+                row.getString(1), row.getInt(2), row.getString(3), row.getInt(4), row.getString(5)),
+        id,
+        kind.key());
   }
 }

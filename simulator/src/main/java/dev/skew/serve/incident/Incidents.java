@@ -12,7 +12,9 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.incident.IncidentBuilder.Built;
 import dev.skew.serve.incident.IncidentException.Kind;
 import dev.skew.serve.incident.IncidentStore.Input;
-import dev.skew.serve.journal.JournalSettings;
+import dev.skew.serve.job.Jobs;
+import dev.skew.serve.journal.Database;
+import dev.skew.serve.journal.JournalUnavailableException;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import java.time.Clock;
@@ -29,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored and the built-in incidents of a server. Methods block, return JSON and throw {@link
- * IncidentException}.
+ * IncidentException} or {@link JournalUnavailableException}.
  */
-public final class Incidents implements AutoCloseable {
+public final class Incidents {
 
   private static final int MAX_COMMAND_LENGTH = 2_000;
 
@@ -58,12 +60,13 @@ public final class Incidents implements AutoCloseable {
 
   /** The parser reads the text of a scenario, and enforces the server's limits on it. */
   public Incidents(
-      JournalSettings journal,
+      Jobs jobs,
+      Database database,
       BudgetedRunner runner,
       Limits limits,
       Function<String, Scenario> parser) {
-    this.store = new IncidentStore(journal, Clock.systemUTC());
-    this.queue = new AnalysisQueue(store, runner, limits.time());
+    this.store = new IncidentStore(database, Clock.systemUTC());
+    this.queue = new AnalysisQueue(jobs, store, runner, limits.time());
     this.builder = new IncidentBuilder(parser);
     this.maxIncidents = limits.incidents();
   }
@@ -165,7 +168,7 @@ public final class Incidents implements AutoCloseable {
         id,
         input.revision(),
         AnalysisKind.FIT,
-        new AnalysisQueue.Task(Fitter.DEFAULT_RUNS, compute));
+        new AnalysisQueue.Work(Fitter.DEFAULT_RUNS, compute));
     return status(id, AnalysisKind.FIT);
   }
 
@@ -174,7 +177,7 @@ public final class Incidents implements AutoCloseable {
         id,
         AnalysisKind.REPLAY,
         incident ->
-            new AnalysisQueue.Task(1, runner -> IncidentReplay.run(incident, seed, runner)));
+            new AnalysisQueue.Work(1, runner -> IncidentReplay.run(incident, seed, runner)));
   }
 
   /** Moves the given changes, or if they are null, the response. */
@@ -203,17 +206,17 @@ public final class Incidents implements AutoCloseable {
         });
   }
 
-  private String start(String id, AnalysisKind kind, Function<Incident, AnalysisQueue.Task> task) {
+  private String start(String id, AnalysisKind kind, Function<Incident, AnalysisQueue.Work> work) {
     Built built = build(id);
-    queue.submit(id, built.document().revision(), kind, task.apply(built.incident()));
+    queue.submit(id, built.document().revision(), kind, work.apply(built.incident()));
     return status(id, kind);
   }
 
   public String status(String id, AnalysisKind kind) {
     int revision = revision(id);
     return Documents.write(
-        store
-            .analysis(id, kind)
+        queue
+            .find(id, kind)
             .map(
                 found ->
                     new Status(
@@ -293,10 +296,5 @@ public final class Incidents implements AutoCloseable {
 
   private static IncidentException unknown(String id) {
     return new IncidentException(Kind.UNKNOWN, "unknown incident '" + id + "'");
-  }
-
-  @Override
-  public void close() {
-    queue.close();
   }
 }

@@ -63,7 +63,7 @@ record RuleCheck(
    * @param scenario the incident's scenario, under the user's monitoring profile
    * @param pageRow the recorded first page; null to compare only with the built-in rules
    */
-  static AnalysisQueue.Task prepare(
+  static AnalysisQueue.Work prepare(
       Incident incident,
       Scenario scenario,
       MonitoringSetup setup,
@@ -86,7 +86,7 @@ record RuleCheck(
           "This scenario compresses time but rules run in real time, so a rule that is silent or"
               + " pending here may have fired in the real incident");
     }
-    return new AnalysisQueue.Task(
+    return new AnalysisQueue.Work(
         2,
         runner ->
             new Evaluation(request, setup.alerting(), faultNanos, recorded, notes).run(runner));

@@ -57,7 +57,7 @@ record WhatIf(
    *
    * @param ids the changes to move; null for the incident's response
    */
-  static AnalysisQueue.Task prepare(
+  static AnalysisQueue.Work prepare(
       Incident incident, Duration sooner, @Nullable List<String> ids, long seed) {
     if (sooner.isZero() || sooner.abs().compareTo(Duration.ofDays(7)) > 0) {
       throw IncidentException.invalid("sooner must be nonzero and at most 7 days, such as 10m");
@@ -84,7 +84,7 @@ record WhatIf(
                     Documents.seconds(change.atNanos()),
                     Documents.seconds(to))));
     List<String> warnings = reordered(incident, newNanos);
-    return new AnalysisQueue.Task(
+    return new AnalysisQueue.Work(
         2, runner -> compare(base, shifted, runner).withShift(sooner, moves, warnings));
   }
 

@@ -2,14 +2,13 @@ package dev.skew.serve.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.journal.PostgresServer;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +34,7 @@ final class IncidentStoreTest {
 
   private static void assertStoresIncidents(JournalSettings journal) throws JournalException {
     JournalSchema.prepare(journal);
-    IncidentStore store = new IncidentStore(journal, Clock.systemUTC());
+    IncidentStore store = new IncidentStore(new Database(journal), Clock.systemUTC());
     IncidentStore.Input input = new IncidentStore.Input(1, "source", "{}");
 
     assertThat(store.create("a", "St\u00f6rung\0", input, "first", 1)).isTrue();
@@ -55,11 +54,7 @@ final class IncidentStoreTest {
   private static void assertOnlyTheLatestJobReports(JournalSettings journal)
       throws JournalException {
     JournalSchema.prepare(journal);
-    Clock clock = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
-    IncidentStore store = new IncidentStore(journal, clock);
-    IncidentStore later =
-        new IncidentStore(
-            journal, Clock.offset(clock, IncidentStore.HEARTBEAT_TIMEOUT.plusSeconds(1)));
+    IncidentStore store = new IncidentStore(new Database(journal), Clock.systemUTC());
 
     store.start("a", AnalysisKind.REPLAY, "old", 1);
     store.start("a", AnalysisKind.REPLAY, "new", 2);
@@ -67,8 +62,6 @@ final class IncidentStoreTest {
     assertThat(store.advance("old", IncidentStore.DONE, 100, "{}")).isFalse();
     assertThat(store.advance("new", IncidentStore.RUNNING, 40, "")).isTrue();
     assertThat(store.analysis("a", AnalysisKind.REPLAY))
-        .contains(new IncidentStore.Analysis(2, IncidentStore.RUNNING, 40, ""));
-    assertThat(later.analysis("a", AnalysisKind.REPLAY).orElseThrow().state())
-        .isEqualTo(IncidentStore.FAILED);
+        .contains(new IncidentStore.Analysis("new", 2, IncidentStore.RUNNING, 40, ""));
   }
 }

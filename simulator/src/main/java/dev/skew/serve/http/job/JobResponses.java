@@ -3,7 +3,7 @@ package dev.skew.serve.http.job;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
-import dev.skew.serve.sweep.JobInterruptedException;
+import dev.skew.serve.job.JobInterruptedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;

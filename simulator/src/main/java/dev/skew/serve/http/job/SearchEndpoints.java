@@ -20,9 +20,10 @@ import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.job.Jobs;
+import dev.skew.serve.job.SearchTask;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.MonitoringSetup;
-import dev.skew.serve.sweep.Searches;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -33,8 +34,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that search for fault schedules that violate a property. */
-public record SearchEndpoints(
-    Searches searches, ScenarioDirectory scenarios, SandboxFactory factory) {
+public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFactory factory) {
 
   private static final int MAX_RUNS = 10_000;
   private static final int DEFAULT_RUNS = 200;
@@ -42,8 +42,9 @@ public record SearchEndpoints(
   public List<Endpoint> all() {
     return List.of(
         new Endpoint(POST, "/api/searches", Access.SERVER, this::start),
-        JobResponses.route(GET, "/api/searches/{search}", searches::progress),
-        JobResponses.route(DELETE, "/api/searches/{search}", searches::cancel));
+        JobResponses.route(GET, "/api/searches/{search}", id -> jobs.status(SearchTask.name(id))),
+        JobResponses.route(
+            DELETE, "/api/searches/{search}", id -> jobs.cancel(SearchTask.name(id))));
   }
 
   /**
@@ -100,7 +101,7 @@ public record SearchEndpoints(
     return Responses.startJob(
         "/api/searches",
         setup.notes(),
-        id -> searches.start(id, stored, request, scenario, setup.notes()));
+        id -> jobs.start(new SearchTask(id, stored, request, scenario, setup.notes())));
   }
 
   private static SearchRequest request(

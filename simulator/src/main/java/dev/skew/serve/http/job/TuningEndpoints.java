@@ -23,10 +23,11 @@ import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.job.Jobs;
+import dev.skew.serve.job.TuningOrder;
+import dev.skew.serve.job.TuningRun;
+import dev.skew.serve.job.TuningTask;
 import dev.skew.serve.sandbox.MonitoringSetup;
-import dev.skew.serve.sweep.Sweeps;
-import dev.skew.serve.sweep.TuningOrder;
-import dev.skew.serve.sweep.TuningRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,20 +39,23 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Endpoints that evaluate alert rules over many runs, as {@code skew tune} does. */
 public record TuningEndpoints(
-    Sweeps sweeps, ScenarioDirectory scenarios, SandboxFactory factory, Executor blocking) {
+    Jobs jobs, ScenarioDirectory scenarios, SandboxFactory factory, Executor blocking) {
 
   public List<Endpoint> all() {
     return List.of(
         new Endpoint(POST, "/api/tunings", Access.SERVER, this::start),
-        JobResponses.route(GET, "/api/tunings/{tuning}", sweeps::tuning),
-        JobResponses.route(DELETE, "/api/tunings/{tuning}", sweeps::cancelTuning));
+        JobResponses.route(GET, "/api/tunings/{tuning}", id -> jobs.status(TuningTask.name(id))),
+        JobResponses.route(
+            DELETE, "/api/tunings/{tuning}", id -> jobs.cancel(TuningTask.name(id))));
   }
 
   private CompletionStage<HttpResponse> start(Call call) {
     return call.json(TuningRequest.class)
         .thenApplyAsync(this::prepare, blocking)
         .thenCompose(
-            run -> Responses.startJob("/api/tunings", run.notes(), id -> sweeps.start(id, run)));
+            run ->
+                Responses.startJob(
+                    "/api/tunings", run.notes(), id -> jobs.start(new TuningTask(id, run))));
   }
 
   private TuningRun prepare(TuningRequest request) {

@@ -1,15 +1,16 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.ledger.ConflictCounts;
 import dev.skew.rehearse.ledger.Ledger;
 import dev.skew.rehearse.ledger.LedgerJson;
+import dev.skew.serve.job.JobCommand.Cancel;
+import dev.skew.serve.job.JobCommand.Read;
+import dev.skew.serve.job.JobStore.Query;
+import dev.skew.serve.job.JobStore.Resource;
+import dev.skew.serve.job.JobStore.Row;
 import dev.skew.serve.sandbox.MonitoringFiles;
-import dev.skew.serve.sandbox.PeerMessage;
-import dev.skew.serve.sweep.JobStore.Query;
-import dev.skew.serve.sweep.JobStore.Resource;
-import dev.skew.serve.sweep.JobStore.Row;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,68 +36,55 @@ import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
 /** Assigns the seeds of one sweep to workers and collects the results. */
-final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> {
+final class SweepCoordinator extends AbstractBehavior<JobCommand> {
 
   /** The receptionist key under which workers find all running sweeps. */
-  static final ServiceKey<Command> KEY = ServiceKey.create(Command.class, "sweeps");
-
-  sealed interface Command extends PeerMessage {}
+  static final ServiceKey<JobCommand> KEY = ServiceKey.create(JobCommand.class, "sweeps");
 
   /** A worker is available. */
-  record Idle(ActorRef<SweepWorker.Command> worker) implements Command {}
+  record Idle(ActorRef<SweepWorker.Command> worker) implements JobCommand {}
 
   /** A run has finished. */
-  record Done(ActorRef<SweepWorker.Command> worker, SeedRun run) implements Command {}
-
-  /** Requests a resource. */
-  record Read(Query query, ActorRef<JobReply> replyTo) implements Command {}
-
-  /** Assigns no more seeds, and replies with the status. */
-  record Cancel(ActorRef<JobReply> replyTo) implements Command {}
+  record Done(ActorRef<SweepWorker.Command> worker, SeedRun run) implements JobCommand {}
 
   /**
    * One run.
    *
    * @param workload its index in the sweep's workloads
    */
-  private record Task(long seed, int workload) {}
+  private record Assignment(long seed, int workload) {}
 
-  private static final Comparator<Task> BY_SEED =
-      Comparator.comparingLong(Task::seed).thenComparingInt(Task::workload);
+  private static final Comparator<Assignment> BY_SEED =
+      Comparator.comparingLong(Assignment::seed).thenComparingInt(Assignment::workload);
 
   private final SweepSpec spec;
-  private final Deque<Task> waiting = new ArrayDeque<>();
-  private final Map<ActorRef<SweepWorker.Command>, Task> inFlight = new HashMap<>();
-  private final TreeMap<Task, SeedRun> runs = new TreeMap<>(BY_SEED);
+  private final Deque<Assignment> waiting = new ArrayDeque<>();
+  private final Map<ActorRef<SweepWorker.Command>, Assignment> inFlight = new HashMap<>();
+  private final TreeMap<Assignment, SeedRun> runs = new TreeMap<>(BY_SEED);
   private final Set<ActorRef<SweepWorker.Command>> idle = new LinkedHashSet<>();
   private final Consumer<List<Row>> onFinished;
   private boolean isCanceled;
   private boolean isOver;
 
-  static Behavior<Command> create(SweepSpec spec, Consumer<List<Row>> onFinished) {
+  static Behavior<JobCommand> create(SweepSpec spec, Consumer<List<Row>> onFinished) {
     return Behaviors.setup(context -> new SweepCoordinator(context, spec, onFinished));
   }
 
   private SweepCoordinator(
-      ActorContext<Command> context, SweepSpec spec, Consumer<List<Row>> onFinished) {
+      ActorContext<JobCommand> context, SweepSpec spec, Consumer<List<Row>> onFinished) {
     super(context);
     this.spec = spec;
     this.onFinished = onFinished;
     for (long seed : spec.seeds()) {
       for (int workload = 0; workload < spec.workloads().size(); workload++) {
-        waiting.add(new Task(seed, workload));
+        waiting.add(new Assignment(seed, workload));
       }
     }
     context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
   }
 
-  /** The receptionist key of a sweep. */
-  static ServiceKey<Command> keyOf(String id) {
-    return ServiceKey.create(Command.class, "sweep " + id);
-  }
-
   @Override
-  public Receive<Command> createReceive() {
+  public Receive<JobCommand> createReceive() {
     return newReceiveBuilder()
         .onMessage(Idle.class, offer -> onIdle(offer.worker()))
         .onMessage(Done.class, this::onDone)
@@ -107,7 +95,7 @@ final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> 
   }
 
   /** A worker offers itself whenever any sweep starts, possibly before it receives its task. */
-  private Behavior<Command> onIdle(ActorRef<SweepWorker.Command> worker) {
+  private Behavior<JobCommand> onIdle(ActorRef<SweepWorker.Command> worker) {
     if (!inFlight.containsKey(worker)) {
       getContext().watch(worker);
       idle.add(worker);
@@ -116,11 +104,11 @@ final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> 
   }
 
   /** Assigns waiting tasks to idle workers, and reports the result once no task is left. */
-  private Behavior<Command> advance() {
+  private Behavior<JobCommand> advance() {
     while (!waiting.isEmpty() && !idle.isEmpty()) {
       ActorRef<SweepWorker.Command> worker = idle.iterator().next();
       idle.remove(worker);
-      Task task = waiting.remove();
+      Assignment task = waiting.remove();
       inFlight.put(worker, task);
       worker.tell(
           new SweepWorker.Work(
@@ -133,8 +121,8 @@ final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> 
     return this;
   }
 
-  private Behavior<Command> onDone(Done done) {
-    Task task = inFlight.remove(done.worker());
+  private Behavior<JobCommand> onDone(Done done) {
+    Assignment task = inFlight.remove(done.worker());
     if (task != null) { // Otherwise the worker was presumed dead and its task was reassigned.
       runs.put(task, done.run());
     }
@@ -142,10 +130,10 @@ final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> 
   }
 
   /** Requeues the task of a worker whose server has stopped. */
-  private Behavior<Command> onTerminated(Terminated terminated) {
+  private Behavior<JobCommand> onTerminated(Terminated terminated) {
     ActorRef<SweepWorker.Command> worker = terminated.getRef().unsafeUpcast();
     idle.remove(worker);
-    Task task = inFlight.remove(worker);
+    Assignment task = inFlight.remove(worker);
     if (task != null && !isCanceled) {
       waiting.addFirst(task);
     }
@@ -184,8 +172,8 @@ final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> 
     List<ConflictCounts> with = new ArrayList<>();
     Long stopped = null;
     for (long seed : spec.seeds()) {
-      SeedRun one = runs.get(new Task(seed, 0));
-      SeedRun other = runs.get(new Task(seed, 1));
+      SeedRun one = runs.get(new Assignment(seed, 0));
+      SeedRun other = runs.get(new Assignment(seed, 1));
       if (one != null && other != null) {
         if (one.toll() == null || other.toll() == null) {
           stopped = seed;
@@ -221,7 +209,7 @@ final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> 
     };
   }
 
-  private Behavior<Command> onRead(Read read) {
+  private Behavior<JobCommand> onRead(Read read) {
     Query query = read.query();
     String body =
         rows(query.resource())
@@ -234,7 +222,7 @@ final class SweepCoordinator extends AbstractBehavior<SweepCoordinator.Command> 
     return this;
   }
 
-  private Behavior<Command> onCancel(Cancel cancel) {
+  private Behavior<JobCommand> onCancel(Cancel cancel) {
     isCanceled = true;
     waiting.clear();
     advance();

@@ -1,4 +1,4 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import dev.skew.serve.sandbox.PeerMessage;
 

@@ -1,4 +1,4 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

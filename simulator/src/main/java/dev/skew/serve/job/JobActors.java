@@ -1,4 +1,4 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxException.Kind;
@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
 /**
  * Spawns and finds the actors of background jobs. A job runs on the server that received it and
- * stops with that server. Any server can find it by a key such as {@code sweep 1f6a03c9}.
+ * stops with that server. Any server can find it by its key.
  */
 record JobActors(ActorSystem<?> system) {
 

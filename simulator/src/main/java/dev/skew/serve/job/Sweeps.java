@@ -1,27 +1,26 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
+import dev.skew.serve.job.JobStore.Query;
+import dev.skew.serve.job.JobStore.Resource;
+import dev.skew.serve.job.JobStore.Row;
 import dev.skew.serve.sandbox.MonitoringNotes;
-import dev.skew.serve.sweep.JobStore.Query;
-import dev.skew.serve.sweep.JobStore.Resource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** The sweeps of a cluster. Results are JSON unless stated otherwise. */
 public final class Sweeps {
 
-  private final ActorSystem<?> system;
-  private final DurableJobs jobs;
+  private final Jobs jobs;
 
   /**
    * Starts workers that take part in all sweeps.
    *
    * @param workers the number of seeds that this server runs at a time
    */
-  public Sweeps(ActorSystem<?> system, DurableJobs jobs, int workers) {
-    this.system = system;
+  public Sweeps(ActorSystem<?> system, Jobs jobs, int workers) {
     this.jobs = jobs;
     for (int i = 0; i < workers; i++) {
       system.systemActorOf(
@@ -54,22 +53,21 @@ public final class Sweeps {
   }
 
   private CompletionStage<?> start(SweepSpec spec) {
-    return jobs.start(
-        SweepCoordinator.keyOf(spec.id()), onFinished -> SweepCoordinator.create(spec, onFinished));
+    CompletableFuture<List<Row>> result = new CompletableFuture<>();
+    return jobs.start(name(spec.id()), result, SweepCoordinator.create(spec, result::complete));
+  }
+
+  private static String name(String id) {
+    return "sweep " + id;
   }
 
   public CompletionStage<String> progress(String id) {
-    return read(id, Query.of(Resource.STATUS));
+    return jobs.status(name(id));
   }
 
   /** The text of the scenario file. */
   public CompletionStage<String> scenario(String id) {
-    return read(id, Query.of(Resource.SCENARIO));
-  }
-
-  private CompletionStage<String> read(String id, Query query) {
-    return jobs.read(
-        SweepCoordinator.keyOf(id), query, replyTo -> new SweepCoordinator.Read(query, replyTo));
+    return jobs.read(name(id), Query.of(Resource.SCENARIO));
   }
 
   /**
@@ -78,35 +76,16 @@ public final class Sweeps {
    * @param failedOnly whether to omit the runs that passed
    */
   public CompletionStage<String> runs(String id, boolean failedOnly, int from, int limit) {
-    return read(id, new Query(Resource.RUNS, failedOnly, from, limit));
+    return jobs.read(name(id), new Query(Resource.RUNS, failedOnly, from, limit));
   }
 
   /** The cost of a decision, from the runs so far. */
   public CompletionStage<String> price(String id) {
-    return read(id, Query.of(Resource.LEDGER));
+    return jobs.read(name(id), Query.of(Resource.LEDGER));
   }
 
   /** Starts no more seeds. */
   public CompletionStage<String> cancel(String id) {
-    return jobs.read(
-        SweepCoordinator.keyOf(id), Query.of(Resource.STATUS), SweepCoordinator.Cancel::new);
-  }
-
-  /** Starts a tuning, whose runs execute sequentially on this server. */
-  public CompletionStage<?> start(String id, TuningRun run) {
-    Executor blocking =
-        system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
-    return jobs.start(
-        TuningJob.keyOf(id), onFinished -> TuningJob.create(id, run, blocking, onFinished));
-  }
-
-  /** The progress and result of a tuning. */
-  public CompletionStage<String> tuning(String id) {
-    return jobs.read(TuningJob.keyOf(id), Query.of(Resource.STATUS), TuningJob.GetStatus::new);
-  }
-
-  /** Starts no more seeds of a tuning. */
-  public CompletionStage<String> cancelTuning(String id) {
-    return jobs.read(TuningJob.keyOf(id), Query.of(Resource.STATUS), TuningJob.Cancel::new);
+    return jobs.cancel(name(id));
   }
 }

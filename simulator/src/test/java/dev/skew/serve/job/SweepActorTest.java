@@ -1,17 +1,20 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.skew.serve.job.JobStore.Query;
+import dev.skew.serve.job.JobStore.Resource;
+import dev.skew.serve.job.JobStore.Row;
+import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.serve.sandbox.MonitoringNotes;
-import dev.skew.serve.sweep.JobStore.Query;
-import dev.skew.serve.sweep.JobStore.Resource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -45,7 +48,7 @@ class SweepActorTest {
 
   @Test
   void aWorkerThatOffersItselfTwiceLosesNoSeed() {
-    ActorRef<SweepCoordinator.Command> sweep = spawn(1, 2);
+    ActorRef<JobCommand> sweep = spawn(1, 2);
 
     sweep.tell(new SweepCoordinator.Idle(worker.ref()));
     sweep.tell(new SweepCoordinator.Idle(worker.ref()));
@@ -57,7 +60,7 @@ class SweepActorTest {
 
   @Test
   void theSeedOfALostWorkerGoesToAnIdleOne() {
-    ActorRef<SweepCoordinator.Command> sweep = spawn(1, 1);
+    ActorRef<JobCommand> sweep = spawn(1, 1);
     TestProbe<SweepWorker.Command> lost = KIT.createTestProbe();
     sweep.tell(new SweepCoordinator.Idle(lost.ref()));
     sweep.tell(new SweepCoordinator.Idle(worker.ref()));
@@ -70,7 +73,7 @@ class SweepActorTest {
 
   @Test
   void theLargestSeedDoesNotOverflow() {
-    ActorRef<SweepCoordinator.Command> sweep = spawn(Long.MAX_VALUE, Long.MAX_VALUE);
+    ActorRef<JobCommand> sweep = spawn(Long.MAX_VALUE, Long.MAX_VALUE);
 
     sweep.tell(new SweepCoordinator.Idle(worker.ref()));
     runSeed();
@@ -82,7 +85,7 @@ class SweepActorTest {
   void requestsAndRepliesCanBeSentToOtherServers() {
     for (Object message :
         List.of(
-            new SweepCoordinator.Read(new Query(Resource.RUNS, true, 3, 4), client.ref()),
+            new JobCommand.Read(new Query(Resource.RUNS, true, 3, 4), client.ref()),
             new JobReply(true, "{}"),
             new SweepWorker.Work(new Workload("a", "b", 1), 2, spawn(1, 1)))) {
       assertThat(KIT.serializationTestKit().verifySerialization(message, false)).isEqualTo(message);
@@ -96,11 +99,10 @@ class SweepActorTest {
           JournalSettings.postgres(
               database.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD);
       JournalSchema.prepare(journal);
-      DurableJobs jobs = new DurableJobs(KIT.system(), journal);
+      Jobs jobs = new Jobs(KIT.system(), new Database(journal));
       Sweeps sweeps = new Sweeps(KIT.system(), jobs, 0);
-      jobs.start(
-              SweepCoordinator.keyOf("a"),
-              onFinished -> SweepCoordinator.create(order(1, 1), onFinished))
+      CompletableFuture<List<Row>> result = new CompletableFuture<>();
+      jobs.start("sweep a", result, SweepCoordinator.create(order(1, 1), result::complete))
           .toCompletableFuture()
           .join()
           .tell(new SweepCoordinator.Idle(worker.ref()));
@@ -115,7 +117,7 @@ class SweepActorTest {
       database.start();
 
       assertThat(outcome(sweeps.progress("a"))).contains("\"over\":true");
-      Sweeps restarted = new Sweeps(KIT.system(), new DurableJobs(KIT.system(), journal), 0);
+      Sweeps restarted = new Sweeps(KIT.system(), new Jobs(KIT.system(), new Database(journal)), 0);
       assertThat(outcome(restarted.runs("a", false, 0, 100))).isEqualTo("1\n");
     }
   }
@@ -133,7 +135,7 @@ class SweepActorTest {
         "a", List.of(new Workload("a", "", 1)), first, last, null, MonitoringNotes.NONE);
   }
 
-  private static ActorRef<SweepCoordinator.Command> spawn(long first, long last) {
+  private static ActorRef<JobCommand> spawn(long first, long last) {
     return KIT.spawn(SweepCoordinator.create(order(first, last), rows -> {}));
   }
 
@@ -145,8 +147,8 @@ class SweepActorTest {
                 worker.ref(), new SeedRun(work.seed(), true, work.seed() + "\n", null)));
   }
 
-  private JobReply runs(ActorRef<SweepCoordinator.Command> sweep) {
-    sweep.tell(new SweepCoordinator.Read(RUNS, client.ref()));
+  private JobReply runs(ActorRef<JobCommand> sweep) {
+    sweep.tell(new JobCommand.Read(RUNS, client.ref()));
     return client.receiveMessage();
   }
 }

@@ -1,4 +1,4 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
@@ -42,7 +42,7 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
   sealed interface Command {}
 
   /** A seed to run. */
-  record Work(Workload workload, long seed, ActorRef<SweepCoordinator.Command> replyTo)
+  record Work(Workload workload, long seed, ActorRef<JobCommand> replyTo)
       implements Command, PeerMessage {}
 
   private record SweepListing(Receptionist.Listing listing) implements Command {}
@@ -84,8 +84,7 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
   }
 
   private Behavior<Command> onSweeps(SweepListing sweeps) {
-    for (ActorRef<SweepCoordinator.Command> sweep :
-        sweeps.listing().getServiceInstances(SweepCoordinator.KEY)) {
+    for (ActorRef<JobCommand> sweep : sweeps.listing().getServiceInstances(SweepCoordinator.KEY)) {
       if (queue.stream().noneMatch(work -> work.replyTo().equals(sweep))) {
         sweep.tell(new SweepCoordinator.Idle(getContext().getSelf()));
       }

@@ -1,4 +1,4 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import java.util.UUID;
 import java.util.stream.StreamSupport;
@@ -9,7 +9,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies the server processes that run jobs. A restarted server is a new owner. */
-final class JobOwners {
+public final class JobOwners {
 
   private final @Nullable Cluster cluster;
   private final String self;
@@ -19,12 +19,12 @@ final class JobOwners {
     self = cluster == null ? UUID.randomUUID().toString() : id(cluster.selfMember());
   }
 
-  String self() {
+  public String self() {
     return self;
   }
 
   /** False while this server has not joined its cluster and so cannot know. */
-  boolean hasStopped(String owner) {
+  public boolean hasStopped(String owner) {
     if (cluster == null) {
       return !owner.equals(self);
     }

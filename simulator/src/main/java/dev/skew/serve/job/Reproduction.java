@@ -1,4 +1,4 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.skew.rehearse.scenario.Scenario;

@@ -1,4 +1,4 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 /** The server that ran a job stopped before the result was stored. */
 public final class JobInterruptedException extends RuntimeException {

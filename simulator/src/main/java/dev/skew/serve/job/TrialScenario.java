@@ -1,4 +1,4 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;

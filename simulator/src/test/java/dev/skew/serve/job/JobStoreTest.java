@@ -1,13 +1,14 @@
-package dev.skew.serve.sweep;
+package dev.skew.serve.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.serve.job.JobStore.Query;
+import dev.skew.serve.job.JobStore.Resource;
+import dev.skew.serve.job.JobStore.Row;
+import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.journal.PostgresServer;
-import dev.skew.serve.sweep.JobStore.Query;
-import dev.skew.serve.sweep.JobStore.Resource;
-import dev.skew.serve.sweep.JobStore.Row;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -97,7 +98,8 @@ class JobStoreTest {
 
   private static JobStore onDay(JournalSettings journal, int day) {
     return new JobStore(
-        journal, Clock.fixed(Instant.EPOCH.plus(Duration.ofDays(day)), ZoneOffset.UTC));
+        new Database(journal),
+        Clock.fixed(Instant.EPOCH.plus(Duration.ofDays(day)), ZoneOffset.UTC));
   }
 
   private static long number(JournalSettings journal, String query) throws SQLException {

@@ -1,0 +1,102 @@
+package dev.skew.serve.job;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.search.BatchExecutor;
+import dev.skew.rehearse.search.NothingToSearchException;
+import dev.skew.rehearse.search.Search;
+import dev.skew.rehearse.search.SearchJson;
+import dev.skew.rehearse.search.SearchRequest;
+import dev.skew.rehearse.search.SearchResult;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.sandbox.MonitoringNotes;
+import org.jspecify.annotations.Nullable;
+
+/** A fault search. A server runs one at a time, and a canceled one keeps its findings. */
+public final class SearchTask extends StatusTask {
+
+  private final String id;
+  private final String requestJson;
+  private final SearchRequest request;
+  private final Scenario scenario;
+  private final MonitoringNotes notes;
+  private volatile String status;
+  private volatile boolean isCanceled;
+
+  /**
+   * @param requestJson the request body as JSON
+   * @param scenario the parsed scenario of the request
+   */
+  public SearchTask(
+      String id,
+      String requestJson,
+      SearchRequest request,
+      Scenario scenario,
+      MonitoringNotes notes) {
+    super(name(id), "skew.search-dispatcher");
+    this.id = id;
+    this.requestJson = requestJson;
+    this.request = request;
+    this.scenario = scenario;
+    this.notes = notes;
+    this.status = document(false, null, null);
+  }
+
+  public static String name(String id) {
+    return "search " + id;
+  }
+
+  @Override
+  protected void step() {
+    try {
+      finish(document(true, null, isCanceled ? null : search()));
+    } catch (NothingToSearchException | BadFileException e) {
+      finish(document(true, e.getMessage(), null));
+    }
+  }
+
+  private SearchResult search() throws NothingToSearchException, BadFileException {
+    return Search.run(
+        request,
+        scenario,
+        new Simulation(),
+        BatchExecutor.SEQUENTIAL,
+        partial -> {
+          status = document(false, null, partial);
+          return !isCanceled;
+        });
+  }
+
+  @Override
+  protected String internalError() {
+    return document(true, "the search failed with an internal error; see the server log", null);
+  }
+
+  @Override
+  String status() {
+    return status;
+  }
+
+  @Override
+  void cancel() {
+    isCanceled = true;
+  }
+
+  private String document(boolean isOver, @Nullable String problem, @Nullable SearchResult found) {
+    return JsonText.object(
+        json -> {
+          json.writeStringField("id", id);
+          json.writeNumberField("model", scenario.model().number());
+          json.writeFieldName("order");
+          json.writeRawValue(requestJson);
+          json.writeNumberField("runs", request.runs());
+          notes.writeTo(json);
+          json.writeBooleanField("over", isOver);
+          json.writeStringField("problem", problem);
+          json.writeFieldName("result");
+          json.writeRawValue(
+              found == null ? "null" : JsonText.object(out -> SearchJson.write(out, found)));
+        });
+  }
+}

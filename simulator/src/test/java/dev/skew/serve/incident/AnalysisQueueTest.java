@@ -1,0 +1,123 @@
+package dev.skew.serve.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import dev.skew.serve.incident.AnalysisQueue.Work;
+import dev.skew.serve.incident.IncidentStore.Analysis;
+import dev.skew.serve.job.Jobs;
+import dev.skew.serve.journal.Database;
+import dev.skew.serve.journal.JournalException;
+import dev.skew.serve.journal.JournalSchema;
+import dev.skew.serve.journal.JournalSettings;
+import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.MemoryBudget;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+final class AnalysisQueueTest {
+
+  private static final AnalysisKind KIND = AnalysisKind.REPLAY;
+  private static final String INTERRUPTED =
+      "the server stopped during the simulation; run it again";
+
+  private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
+  private final CompletableFuture<Object> result = new CompletableFuture<>();
+  private final Work waiting = new Work(1, runner -> result.join());
+  private IncidentStore store;
+  private AnalysisQueue queue;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws JournalException {
+    JournalSettings journal = JournalSettings.file(directory);
+    JournalSchema.prepare(journal);
+    store = new IncidentStore(new Database(journal), Clock.systemUTC());
+    queue = newServer();
+  }
+
+  @AfterEach
+  void stop() {
+    result.complete(0);
+    kit.shutdownTestKit();
+  }
+
+  @Test
+  void anAnalysisOfAnEarlierProcessOrReleaseHasFailed() {
+    queue.submit("a", 1, KIND, waiting);
+    store.start("b", KIND, "2c1f0b6e-0000-4000-8000-000000000000", 1);
+
+    assertThat(queue.find("a", KIND).map(Analysis::state)).contains(IncidentStore.RUNNING);
+    assertThat(newServer().find("a", KIND).map(Analysis::body)).contains(INTERRUPTED);
+    assertThat(queue.find("b", KIND).map(Analysis::body)).contains(INTERRUPTED);
+  }
+
+  @Test
+  void aShutdownStoresTheFailure() {
+    queue.submit("a", 1, KIND, waiting);
+
+    CoordinatedShutdown.get(kit.system()).runAll(CoordinatedShutdown.unknownReason());
+
+    assertThat(awaitEnd("a").body()).isEqualTo(INTERRUPTED);
+  }
+
+  @Test
+  void aFullQueueRejectsAnAnalysisUntilOthersEnd() {
+    for (int i = 0; i < 16; i++) {
+      queue.submit("a" + i, 1, KIND, waiting);
+    }
+    assertThatThrownBy(() -> queue.submit("b", 1, KIND, waiting))
+        .hasMessage("16 incident analyses are running or queued; try again later");
+
+    result.complete(7);
+    awaitEnd("a15");
+    queue.submit("b", 1, KIND, waiting);
+
+    assertThat(awaitEnd("b").body()).isEqualTo("7");
+  }
+
+  @Test
+  void anErrorFailsTheAnalysis() {
+    Work overflowing =
+        new Work(
+            1,
+            runner -> {
+              throw new StackOverflowError();
+            });
+
+    queue.submit("a", 1, KIND, overflowing);
+
+    assertThat(awaitEnd("a").body()).startsWith("internal error; see the server log");
+  }
+
+  private AnalysisQueue newServer() {
+    MemoryBudget budget =
+        MemoryBudget.of(kit.system().settings().config().getConfig("skew.limits"));
+    return new AnalysisQueue(
+        new Jobs(kit.system(), store.database()),
+        store,
+        new BudgetedRunner(budget),
+        Duration.ofMinutes(1));
+  }
+
+  private Analysis awaitEnd(String incident) {
+    while (true) {
+      Analysis analysis = store.analysis(incident, KIND).orElseThrow();
+      if (!analysis.state().equals(IncidentStore.RUNNING)) {
+        return analysis;
+      }
+      LockSupport.parkNanos(10_000_000);
+    }
+  }
+}
