@@ -94,6 +94,18 @@ class RemoteModelTest {
     assertThat(skew(fork).exitCode()).isEqualTo(ExitCode.FAILED);
   }
 
+  @Test
+  void aRangeQueryReadsTheSandboxTimeOnce() {
+    response =
+        """
+        {"date": "2026-01-01T00:01:00Z", "virtualSeconds": 60,
+         "data": {"resultType": "matrix", "result": []}}
+        """;
+
+    assertThat(skew("query up --step 15s").exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(requests).as("the status and the query").hasSize(2);
+  }
+
   private Answer skew(String command) {
     String where =
         " --sandbox s --token t --server http://localhost:" + server.getAddress().getPort();

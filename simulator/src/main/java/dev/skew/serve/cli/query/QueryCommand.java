@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.query;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
@@ -169,9 +170,9 @@ public final class QueryCommand implements Callable<Integer> {
       if (step == null) {
         appendParameter(path, "time", time);
       } else {
-        double nowSeconds =
-            Instant.parse(sandbox.get("").path("date").asText()).toEpochMilli() / 1e3;
-        double startSeconds = nowSeconds - sandbox.get("").path("virtualSeconds").asDouble();
+        JsonNode status = sandbox.get("");
+        double nowSeconds = Instant.parse(status.path("date").asText()).toEpochMilli() / 1e3;
+        double startSeconds = nowSeconds - status.path("virtualSeconds").asDouble();
         path.append("&step=").append(step.millis() / 1e3);
         path.append("&start=").append(start == null ? startSeconds : start.millis() / 1e3);
         path.append("&end=").append(end == null ? nowSeconds : end.millis() / 1e3);
