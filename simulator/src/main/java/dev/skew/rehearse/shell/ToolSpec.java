@@ -95,6 +95,19 @@ public record ToolSpec(
     this(name, about, usage, role, factory, (session, before) -> List.of());
   }
 
+  /** The body of a tool whose options have been parsed. */
+  @FunctionalInterface
+  public interface Body {
+    Turn run(Session session, Call call, Arguments args) throws OptionException;
+  }
+
+  /** A tool on every host that parses its options and offers them for completion. */
+  public static ToolSpec of(String name, String about, String usage, Options options, Body body) {
+    Function<Session, Tool> factory =
+        session -> call -> options.run(call, args -> body.run(session, call, args));
+    return new ToolSpec(name, about, usage, EVERYWHERE, factory).completing(options);
+  }
+
   /** The same tool with more completions. */
   public ToolSpec completing(Completer more) {
     return new ToolSpec(

@@ -317,7 +317,8 @@ public final class VirtualFiles {
     return path.substring(0, Math.max(1, path.lastIndexOf('/')));
   }
 
-  private static boolean isWithin(String path, String top) {
+  /** Whether a path is the given directory or lies below it. */
+  public static boolean isWithin(String path, String top) {
     return top.equals("/") || path.equals(top) || path.startsWith(top + "/");
   }
 }

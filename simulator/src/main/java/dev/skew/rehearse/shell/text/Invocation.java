@@ -54,14 +54,12 @@ public final class Invocation {
   /** Declares a tool that every host has. */
   public static ToolSpec tool(
       String name, String summary, String usage, Options options, Body body) {
-    return new ToolSpec(
-            name,
-            summary,
-            usage,
-            ToolSpec.EVERYWHERE,
-            session ->
-                call -> options.run(call, args -> new Invocation(session, call).run(body, args)))
-        .completing(options);
+    return ToolSpec.of(
+        name,
+        summary,
+        usage,
+        options,
+        (session, call, args) -> new Invocation(session, call).run(body, args));
   }
 
   private Turn run(Body body, Arguments arguments) throws OptionException {

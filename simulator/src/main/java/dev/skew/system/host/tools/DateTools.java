@@ -30,13 +30,12 @@ final class DateTools {
 
   static final List<ToolSpec> ALL =
       List.of(
-          new ToolSpec(
-                  "date",
-                  "show or set a node's clock",
-                  "ssh NODE date [-d '5 minutes ago'] [-Iseconds] [+FORMAT]\nssh NODE sudo date -s '+30 seconds'\n",
-                  ToolSpec.EVERYWHERE,
-                  session -> call -> DATE.run(call, args -> date(session.hosts(), call, args)))
-              .completing(DATE),
+          ToolSpec.of(
+              "date",
+              "show or set a node's clock",
+              "ssh NODE date [-d '5 minutes ago'] [-Iseconds] [+FORMAT]\nssh NODE sudo date -s '+30 seconds'\n",
+              DATE,
+              (session, call, args) -> date(session.hosts(), call, args)),
           Node.tool(
               "timedatectl",
               "show whether a node's clock is synchronized",

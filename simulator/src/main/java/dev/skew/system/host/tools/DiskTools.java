@@ -9,6 +9,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
+import dev.skew.rehearse.shell.VirtualFiles;
 import dev.skew.world.host.Filesystem;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.topology.NodeId;
@@ -69,7 +70,7 @@ final class DiskTools {
   static Filesystem filesystemOf(OperatingSystem os, String path) {
     List<Filesystem> all = os.storage().filesystems();
     Filesystem last = all.get(all.size() - 1);
-    return FileCall.isWithin(path, last.mountpoint()) ? last : all.get(0);
+    return VirtualFiles.isWithin(path, last.mountpoint()) ? last : all.get(0);
   }
 
   private static Turn df(FileCall df) throws OptionException {
@@ -236,7 +237,7 @@ final class DiskTools {
     NodeId host = du.call().host();
     Function<VirtualFile, String> mount =
         file ->
-            FileCall.isWithin(file.path(), "/proc")
+            VirtualFiles.isWithin(file.path(), "/proc")
                 ? "/proc"
                 : host == null
                     ? "/"
@@ -261,7 +262,7 @@ final class DiskTools {
 
   private static long total(Map<String, Long> usage, VirtualFile top) {
     return usage.entrySet().stream()
-        .filter(each -> FileCall.isWithin(each.getKey(), top.path()))
+        .filter(each -> VirtualFiles.isWithin(each.getKey(), top.path()))
         .mapToLong(Map.Entry::getValue)
         .sum();
   }

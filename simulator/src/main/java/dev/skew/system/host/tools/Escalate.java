@@ -24,20 +24,18 @@ record Escalate(Hosts hosts) {
       Options.gnu("escalate").values("-n --node --nodes", "-e --evidence").exitCode(2);
 
   static final ToolSpec SPEC =
-      new ToolSpec(
-              "escalate",
-              "ask another team to fix what you cannot",
-              """
+      ToolSpec.of(
+          "escalate",
+          "ask another team to fix what you cannot",
+          """
       escalate network --node NODE --evidence 'TEXT'        switches, links and time servers
       escalate datacenter --node NODE --evidence 'TEXT'     machines, disks, CPUs and clocks
       escalate application --node NODE --evidence 'TEXT'    leaks, slow or failing services
       ssh NODE iostat -x | escalate datacenter --node NODE
       escalate status
       """,
-              ToolSpec.EVERYWHERE,
-              session ->
-                  call -> OPTIONS.run(call, args -> new Escalate(session.hosts()).run(call, args)))
-          .completing(OPTIONS);
+          OPTIONS,
+          (session, call, args) -> new Escalate(session.hosts()).run(call, args));
 
   private Turn run(Call call, Arguments args) throws OptionException {
     String team = args.operand(0).equals("hardware") ? "datacenter" : args.operand(0);

@@ -29,19 +29,13 @@ record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
 
   static ToolSpec tool(
       String name, String description, String usage, Options options, Command command) {
-    return new ToolSpec(
-            name,
-            description,
-            name + " " + usage + "\n",
-            ToolSpec.EVERYWHERE,
-            session ->
-                call ->
-                    options.run(
-                        call,
-                        args ->
-                            command.run(
-                                new FileCall(session.hosts(), session.files(), call, args))))
-        .completing(options);
+    return ToolSpec.of(
+        name,
+        description,
+        name + " " + usage + "\n",
+        options,
+        (session, call, args) ->
+            command.run(new FileCall(session.hosts(), session.files(), call, args)));
   }
 
   /** Runs an action for each path, and reports a failure as in {@code rm: cannot remove 'x'}. */
@@ -88,9 +82,5 @@ record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
   private String below(String operand, VirtualFile file) {
     String top = VirtualFiles.resolve(call, operand);
     return file.path().equals(top) ? "" : file.path().substring(top.equals("/") ? 0 : top.length());
-  }
-
-  static boolean isWithin(String path, String directory) {
-    return directory.equals("/") || path.equals(directory) || path.startsWith(directory + "/");
   }
 }

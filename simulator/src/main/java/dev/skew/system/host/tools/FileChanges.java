@@ -134,7 +134,7 @@ final class FileChanges {
           if (source.isDirectory() && !isMove && !tool.args().has("-r")) {
             throw new FileException("Is a directory; use -r");
           }
-          if (FileCall.isWithin(destination, source.path())) {
+          if (VirtualFiles.isWithin(destination, source.path())) {
             throw new FileException("the target is the source, or inside it");
           }
           if (belongsToFault(tool, source.path())) {
@@ -164,7 +164,7 @@ final class FileChanges {
     NodeId host = tool.call().host();
     boolean isServerData =
         host != null
-            && FileCall.isWithin(
+            && VirtualFiles.isWithin(
                 source.path(),
                 tool.hosts().premises().operatingSystem(host).storage().dataDirectory());
     String note =

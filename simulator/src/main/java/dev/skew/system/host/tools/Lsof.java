@@ -117,7 +117,8 @@ record Lsof(Node node, Arguments args) {
         address = operand;
       } else if (!operand.matches("\\+[Dd]")) {
         String path = VirtualFiles.resolve(node.call(), operand);
-        selections.add(open -> open.type().equals("REG") && FileCall.isWithin(open.name(), path));
+        selections.add(
+            open -> open.type().equals("REG") && VirtualFiles.isWithin(open.name(), path));
       }
     }
     if (!address.matches("(?i)(tcp)?(:\\d+)?")) {

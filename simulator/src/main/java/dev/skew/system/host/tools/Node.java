@@ -38,22 +38,17 @@ record Node(Hosts hosts, NodeId id, Call call) {
             .lines()
             .map(line -> ("ssh NODE " + name + " " + line).strip() + "\n")
             .collect(Collectors.joining());
-    return new ToolSpec(
-            name,
-            description,
-            forms.isEmpty() ? "ssh NODE " + name + "\n" : forms,
-            ToolSpec.EVERYWHERE,
-            session ->
-                call ->
-                    options.run(
-                        call,
-                        args -> {
-                          NodeId host = call.host();
-                          return host == null
-                              ? HostTools.notOnBastion(call)
-                              : command.run(new Node(session.hosts(), host, call), args);
-                        }))
-        .completing(options);
+    return ToolSpec.of(
+        name,
+        description,
+        forms.isEmpty() ? "ssh NODE " + name + "\n" : forms,
+        options,
+        (session, call, args) -> {
+          NodeId host = call.host();
+          return host == null
+              ? HostTools.notOnBastion(call)
+              : command.run(new Node(session.hosts(), host, call), args);
+        });
   }
 
   /** The system of its server. */

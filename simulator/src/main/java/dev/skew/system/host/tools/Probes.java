@@ -95,29 +95,24 @@ final class Probes {
 
   private static ToolSpec tool(
       String name, String description, String usage, Options options, Command command) {
-    return new ToolSpec(
-            name,
-            description,
-            "ssh NODE " + name + " " + usage + " OTHER\n",
-            ToolSpec.EVERYWHERE,
-            session ->
-                call ->
-                    options.run(
-                        call,
-                        args -> {
-                          if (args.operands().size() != 1) {
-                            throw args.error("usage error: name exactly one destination");
-                          }
-                          return command.run(
-                              Route.of(session.hosts(), call, args.operand(0))
-                                  .orElseThrow(
-                                      () ->
-                                          args.error(
-                                              args.operand(0)
-                                                  + ": Name or service not known (only the cluster's nodes can be probed)")),
-                              args);
-                        }))
-        .completing(options);
+    return ToolSpec.of(
+        name,
+        description,
+        "ssh NODE " + name + " " + usage + " OTHER\n",
+        options,
+        (session, call, args) -> {
+          if (args.operands().size() != 1) {
+            throw args.error("usage error: name exactly one destination");
+          }
+          return command.run(
+              Route.of(session.hosts(), call, args.operand(0))
+                  .orElseThrow(
+                      () ->
+                          args.error(
+                              args.operand(0)
+                                  + ": Name or service not known (only the cluster's nodes can be probed)")),
+              args);
+        });
   }
 
   private static Turn ping(Route route, Arguments args) throws OptionException {

@@ -4,6 +4,7 @@ import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.VirtualFile;
+import dev.skew.rehearse.shell.VirtualFiles;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ record ProcessFiles(Hosts hosts) implements FileSource {
 
   @Override
   public List<VirtualFile> filesAt(@Nullable NodeId host, String path) {
-    if (host == null || !FileCall.isWithin(path, "/proc")) {
+    if (host == null || !VirtualFiles.isWithin(path, "/proc")) {
       return List.of();
     }
     Node node = new Node(hosts, host, new Call("cat", List.of(), "", host, 0));
@@ -42,7 +43,7 @@ record ProcessFiles(Hosts hosts) implements FileSource {
       int count = Lsof.descriptors(node, task);
       if (count > 0 && count <= MAX_DESCRIPTORS) {
         files.add(VirtualFile.directory(top + "/fd", now));
-        if (FileCall.isWithin(path, top + "/fd")) {
+        if (VirtualFiles.isWithin(path, top + "/fd")) {
           IntFunction<String> targets = Lsof.targets(node, task);
           numbers(path.substring((top + "/fd").length()), count)
               .forEach(

@@ -31,13 +31,12 @@ final class Sockets {
 
   static final List<ToolSpec> ALL =
       List.of(
-          new ToolSpec(
-                  "nc",
-                  "check whether a port accepts connections",
-                  "ssh NODE nc -z [-v] [-w SECONDS] OTHER PORT...\n",
-                  ToolSpec.EVERYWHERE,
-                  session -> call -> NC.run(call, args -> nc(session.hosts(), call, args)))
-              .completing(NC));
+          ToolSpec.of(
+              "nc",
+              "check whether a port accepts connections",
+              "ssh NODE nc -z [-v] [-w SECONDS] OTHER PORT...\n",
+              NC,
+              (session, call, args) -> nc(session.hosts(), call, args)));
 
   private Sockets() {}
 
