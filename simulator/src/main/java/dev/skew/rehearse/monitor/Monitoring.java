@@ -188,6 +188,11 @@ public final class Monitoring implements RunListener {
    * expectations read. Call it before the run, and only if nothing else will query it.
    */
   public void restrictTo(List<RuleGroup> others) {
+    restrictTo(others, List.of());
+  }
+
+  /** Also keeps history for the metrics with these names. */
+  public void restrictTo(List<RuleGroup> others, List<String> metrics) {
     List<Expr> queries = new ArrayList<>();
     for (Expectation each : scenario.expect()) {
       if (each.probe() instanceof Expectation.Probe.OfMetric metric) {
@@ -195,7 +200,8 @@ public final class Monitoring implements RunListener {
       }
     }
     scraper.restrictTo(
-        new MetricDemand(Stream.concat(groups.stream(), others.stream()).toList(), queries));
+        new MetricDemand(Stream.concat(groups.stream(), others.stream()).toList(), queries)
+            .or(metrics::contains));
   }
 
   static PromqlEngine newEngine() {

@@ -5,6 +5,7 @@ import dev.skew.observe.log.LogSource;
 import dev.skew.observe.table.TableSource;
 import dev.skew.rehearse.catalog.CatalogSource;
 import dev.skew.rehearse.incident.draft.VocabularySource;
+import dev.skew.rehearse.incident.metrics.DetectionSupport;
 import dev.skew.rehearse.scene.SceneSource;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.simulation.SystemFactory;
@@ -26,6 +27,7 @@ public interface SimulatedSystem
         TableSource,
         CatalogSource,
         SceneSource,
+        DetectionSupport,
         ToolProvider,
         VocabularySource,
         TuningSupport {}

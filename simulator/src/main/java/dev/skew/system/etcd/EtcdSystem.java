@@ -7,6 +7,7 @@ import dev.skew.observe.table.Machine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.scenario.ConsensusSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
@@ -23,6 +24,7 @@ import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.system.etcd.etcdctl.EtcdPages;
 import dev.skew.system.etcd.etcdctl.EtcdTools;
+import dev.skew.system.etcd.incident.EtcdAnalysis;
 import dev.skew.system.etcd.server.EtcdLogged;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.MemberId;
@@ -146,6 +148,11 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   @Override
   public boolean isDeployedIn(Scenario scenario) {
     return true;
+  }
+
+  @Override
+  public Optional<AnalysisSpec> analysisSpec() {
+    return Optional.of(EtcdAnalysis.spec());
   }
 
   @Override

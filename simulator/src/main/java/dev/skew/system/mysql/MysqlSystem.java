@@ -6,6 +6,7 @@ import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.scenario.ReplicationSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
@@ -29,6 +30,7 @@ import dev.skew.system.mysql.fault.DataFaults;
 import dev.skew.system.mysql.fault.MysqlFaults;
 import dev.skew.system.mysql.fault.ServerFaults;
 import dev.skew.system.mysql.fault.SourceFaults;
+import dev.skew.system.mysql.incident.MysqlAnalysis;
 import dev.skew.system.mysql.server.ServerConfig;
 import dev.skew.system.mysql.server.ShutDown;
 import dev.skew.system.mysql.status.MysqlExporter;
@@ -184,6 +186,11 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
         return Footprint.super.series(servers) + SERIES_PER_SERVER * servers;
       }
     };
+  }
+
+  @Override
+  public Optional<AnalysisSpec> analysisSpec() {
+    return Optional.of(MysqlAnalysis.spec());
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
@@ -24,6 +25,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.system.store.incident.StoreAnalysis;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Untruth;
@@ -156,6 +158,11 @@ public final class StoreSystem
   @Override
   public List<NodeId> selectByzantine(NodeSelector selector, Choices choices) {
     return choices.ofRole(ROLE, selector, StoreReason.NO_STORES_TO_LIE, StoreReason.CANNOT_LIE);
+  }
+
+  @Override
+  public Optional<AnalysisSpec> analysisSpec() {
+    return Optional.of(StoreAnalysis.spec());
   }
 
   @Override

@@ -85,18 +85,7 @@ final class MetricsMerge {
 
   /** The topics of the commands that can look like this in metrics. */
   private static Set<String> topics(Finding.Kind kind) {
-    return Words.of(
-        switch (kind) {
-          case CRASH -> "crash restart reboot stop memory data-loss";
-          case PAUSE -> "pause";
-          case PARTITION -> "partition certificate";
-          case CLOCK_STEP -> "clock drift time-source sync-clock leap";
-          case SLOW_DISK, DISK_STALL -> "disk io";
-          case LINK_DELAY -> "delay bandwidth loss";
-          case REPLICATION_DELAY, REPLICATION_STOPPED -> "lag replication-stop";
-          case FAILOVER -> "promote";
-          default -> "none";
-        });
+    return Words.of(kind.topics());
   }
 
   /** A suggestion with the command that the metrics support. */

@@ -67,7 +67,7 @@ final class BiasCorrection {
    */
   private double observedSize(FitTrial trial, int index) {
     Finding finding = recorded.get(index);
-    if (finding.kind() != Finding.Kind.SLOW_DISK) {
+    if (!finding.kind().equals(Finding.Kind.SLOW_DISK)) {
       return trial.counterpart(finding, tolerance).map(Finding::size).orElse(Double.NaN);
     }
     return trial.series().stream()
@@ -98,7 +98,7 @@ final class BiasCorrection {
   /** One step of the secant method on logarithms. */
   private double size(int index, Finding used, double observed) {
     double ratio = recorded.get(index).size() / observed;
-    if (!FitParameter.hasFreeSize(used)
+    if (!used.isSizeEstimated()
         || !Double.isFinite(ratio)
         || Math.abs(ratio - 1) < SIZE_TOLERANCE) {
       return used.size();

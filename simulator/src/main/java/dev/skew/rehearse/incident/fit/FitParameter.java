@@ -22,16 +22,9 @@ enum FitParameter {
               ? finding
               : finding.with(start, shift(end, endRange, step), finding.size());
       case SIZE ->
-          hasFreeSize(finding) ? finding.with(start, end, finding.size() * (1 + step)) : finding;
-    };
-  }
-
-  /** The metrics give a clock step and a configured delay exactly. */
-  static boolean hasFreeSize(Finding finding) {
-    return switch (finding.kind()) {
-      case SLOW_DISK, LINK_DELAY -> true;
-      case REPLICATION_DELAY -> !finding.alternatives().isEmpty();
-      default -> false;
+          finding.isSizeEstimated()
+              ? finding.with(start, end, finding.size() * (1 + step))
+              : finding;
     };
   }
 

@@ -1,7 +1,6 @@
 package dev.skew.rehearse.incident.fit;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.incident.metrics.MetricNames;
@@ -48,10 +47,7 @@ record FitTrial(
           MonitoringProfile.read("fit", "scrape_interval: " + Math.min(3600, seconds) + "s");
       RunRequest request = RunRequest.of(scenario.withMonitoring(profile), seed);
       Monitoring monitoring = new Monitoring(request, List.of());
-      String rules =
-          "groups: [{ name: fit, rules: [{ record: fit, expr: %s }] }]"
-              .formatted(String.join(" or ", MetricNames.ALL));
-      monitoring.restrictTo(RuleFile.read("fit", rules, RuleFile.Dialect.DEFAULT).groups());
+      monitoring.restrictTo(List.of(), MetricNames.ALL);
       Report report = runner.run(request, monitoring);
       Analysis.Observation observation = analysis.observe(monitoring.series(), false);
       return new FitTrial(
@@ -74,7 +70,7 @@ record FitTrial(
     return observed.stream()
         .filter(
             each ->
-                each.kind() == recorded.kind()
+                each.kind().equals(recorded.kind())
                     || recorded.alternatives().contains(each.kind())
                     || each.alternatives().contains(recorded.kind()))
         .filter(each -> !Collections.disjoint(each.nodes(), recorded.nodes()))

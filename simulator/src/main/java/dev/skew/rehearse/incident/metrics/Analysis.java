@@ -1,11 +1,8 @@
 package dev.skew.rehearse.incident.metrics;
 
-import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.telemetry.SeriesSource;
-import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The cluster and faults inferred from recorded metrics, without a simulation. */
@@ -30,7 +27,7 @@ public final class Analysis {
     this.inventory = inventory;
     this.evidence = detect(inventory);
     this.cluster = new ClusterDescription(inventory, evidence);
-    new Leadership(inventory).noteUnexplained(evidence);
+    inventory.detect(Detector.Stage.UNEXPLAINED, evidence);
     DetectionCoverage.note(inventory, evidence);
   }
 
@@ -62,19 +59,11 @@ public final class Analysis {
   /** The order matters: each step ignores the symptoms of earlier findings. */
   static DetectorResults detect(ServerInventory inventory) {
     DetectorResults evidence = new DetectorResults();
-    EtcdFaults etcd = new EtcdFaults(inventory, evidence);
-    StoreFaults store = new StoreFaults(inventory, evidence);
-    MysqlFaults mysql = new MysqlFaults(inventory, evidence);
     inventory.servers().forEach(each -> new Outages(inventory, each, evidence).detect());
     new ClockFaults(inventory, evidence).detect();
-    etcd.detectPartitions();
-    store.detectPartitions();
-    mysql.detectPartitions();
-    mysql.detectPromotions();
+    inventory.detect(Detector.Stage.PARTITIONS, evidence);
     DiskFaults.detect(inventory, evidence);
-    etcd.detectDelays();
-    store.detectDelays();
-    mysql.detectReplicationFaults();
+    inventory.detect(Detector.Stage.SYMPTOMS, evidence);
     return evidence;
   }
 
@@ -115,10 +104,10 @@ public final class Analysis {
   }
 
   public List<Setup> setup() {
-    return new Leadership(inventory)
-        .transfers(start().toEpochMilli()).stream()
-            .filter(each -> each.at().isBefore(end()))
-            .toList();
+    return inventory.roles().stream()
+        .flatMap(role -> role.spec().setup.apply(inventory.cluster(role), start()).stream())
+        .filter(each -> each.at().isBefore(end()))
+        .toList();
   }
 
   /** The recorded quantities that a simulation can be compared with. */
@@ -145,31 +134,4 @@ public final class Analysis {
 
   /** The signals of a simulation, and the findings that the detectors make in them. */
   public record Observation(List<Signal> signals, List<Finding> findings) {}
-
-  /** A complete scenario with this cluster and the given findings. */
-  public String scenarioYaml(String name, List<Finding> faults) {
-    StringBuilder yaml = new StringBuilder();
-    yaml.append("name: ").append(YamlText.blockValue(name)).append('\n');
-    yaml.append("start: ").append(start()).append('\n');
-    yaml.append("duration: ").append(offset(end())).append('\n');
-    cluster.sections().values().forEach(yaml::append);
-    List<String> entries = new ArrayList<>();
-    setup().forEach(each -> entries.add(entry(each.reason(), each.at(), "", each.command())));
-    for (Finding each : faults) {
-      String duration =
-          each.duration().map(d -> "for: " + Quantities.duration(d) + ", ").orElse("");
-      entries.add(
-          entry(each.summary() + ". " + each.evidence(), each.start(), duration, each.command()));
-    }
-    return entries.isEmpty() ? yaml.toString() : yaml + "timeline:\n" + String.join("", entries);
-  }
-
-  private String entry(String comment, Instant at, String duration, String command) {
-    return "  %s  - { at: %s, %sfault: %s }\n"
-        .formatted(YamlText.comment(comment), offset(at), duration, YamlText.quoted(command));
-  }
-
-  private String offset(Instant time) {
-    return Quantities.duration(Duration.between(start(), time));
-  }
 }

@@ -50,7 +50,7 @@ final class ClockFaults {
       // The exporter reads the clock at some point during the scrape.
       return server.clockOffset().without(time -> duration.at(time, 0) > MIN_STEP_SECONDS / 2);
     }
-    if (server.role() == ServerRole.MYSQL) {
+    if (!server.role().spec().uptimeMetric.isEmpty()) {
       return Curve.EMPTY;
     }
     Curve start = Restarts.startTime(server);

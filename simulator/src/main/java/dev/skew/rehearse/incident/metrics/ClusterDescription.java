@@ -1,17 +1,18 @@
 package dev.skew.rehearse.incident.metrics;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.APP_INFO;
-import static dev.skew.rehearse.incident.metrics.MetricNames.ETCD_VERSION;
-import static dev.skew.rehearse.incident.metrics.MetricNames.MYSQL_VERSION;
-
 import dev.skew.kernel.text.YamlText;
+import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.world.plugin.Plugins;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,18 +31,20 @@ public final class ClusterDescription {
       String name, String role, String instance, List<String> aliases, String version) {}
 
   private final ServerInventory inventory;
-  private final Map<ServerRole, RecordedLoad> loads = new TreeMap<>();
+  private final Map<ServerRole, RecordedLoad> loads = new LinkedHashMap<>();
 
   ClusterDescription(ServerInventory inventory, DetectorResults evidence) {
     this.inventory = inventory;
-    for (ServerRole role : List.of(ServerRole.ETCD, ServerRole.MYSQL, ServerRole.STORE)) {
-      if (!inventory.of(role).isEmpty()) {
-        RecordedLoad load = RecordedLoad.of(inventory, role);
+    for (ServerRole role : inventory.roles()) {
+      Optional<WorkloadTarget> target =
+          Plugins.named(SystemSchema.class, role.name()).flatMap(SystemSchema::target);
+      if (!role.isHost() && target.isPresent()) {
+        RecordedLoad load = RecordedLoad.of(inventory, role, target.get());
         loads.put(role, load);
         if (load.factor() > 1) {
           evidence.note(
               "The scenario sends 1/%s of the recorded %s requests, so it does not reproduce saturation."
-                  .formatted(Units.number(load.factor()), role.label()));
+                  .formatted(Units.number(load.factor()), role.name()));
         }
       }
     }
@@ -53,10 +56,10 @@ public final class ClusterDescription {
             each ->
                 new Node(
                     each.name(),
-                    each.role().label(),
+                    each.role().name(),
                     each.target().instance(),
                     each.aliases(),
-                    version(each)))
+                    each.version()))
         .toList();
   }
 
@@ -64,10 +67,14 @@ public final class ClusterDescription {
   public Map<String, String> sections() {
     Map<String, String> sections = new LinkedHashMap<>();
     sections.put("topology", topology());
-    sections.put("consensus", consensus());
-    sections.put("store", store());
+    for (ServerRole role : inventory.roles()) {
+      role.spec()
+          .sections
+          .forEach((key, yaml) -> sections.put(key, yaml.apply(inventory.cluster(role))));
+    }
+    String estimatedLinks = Objects.requireNonNullElse(sections.remove("links"), "");
     sections.put("clocks", clocks());
-    sections.put("links", links());
+    sections.put("links", measuredLinks().orElse(estimatedLinks));
     sections.put("nodes", disks());
     sections.put(
         "workloads", loads.values().stream().map(RecordedLoad::yaml).collect(Collectors.joining()));
@@ -82,17 +89,6 @@ public final class ClusterDescription {
     return load == null ? 1 : load.factor();
   }
 
-  private static String version(RecordedServer server) {
-    RecordedTarget target = server.target();
-    return Stream.of(
-            target.values(ETCD_VERSION, "server_version"),
-            target.values(MYSQL_VERSION, "version"),
-            target.values(APP_INFO, "app_version"))
-        .flatMap(List::stream)
-        .findFirst()
-        .orElse("");
-  }
-
   private String topology() {
     List<String> regions = inventory.servers().stream().map(ClusterDescription::region).toList();
     Set<String> distinct = new LinkedHashSet<>(regions);
@@ -103,11 +99,10 @@ public final class ClusterDescription {
     }
     yaml.append("  nodes:\n");
     for (RecordedServer each : inventory.servers()) {
-      String version = version(each);
-      boolean isSimulated =
-          each.role() == ServerRole.STORE && version.matches("v\\d{1,4}(\\.\\d{1,4}){2}");
+      String version = each.version();
+      boolean isSimulated = each.role().spec().isSimulatedVersion.test(version);
       yaml.append("    - { role: ")
-          .append(each.role().label())
+          .append(each.role().name())
           .append(hasRegions ? ", regions: [" + region(each) + "]" : "")
           .append(isSimulated ? ", version: " + version : "")
           .append(" } ")
@@ -130,28 +125,6 @@ public final class ClusterDescription {
         .orElse("");
   }
 
-  private String consensus() {
-    return inventory.of(ServerRole.ETCD).stream()
-        .map(ClusterDescription::version)
-        .filter(version -> !version.isEmpty())
-        .findFirst()
-        .map(
-            version ->
-                version.matches("3\\.[0-4]\\..*")
-                    ? "  release: etcd-3.4\n"
-                    : "  release: etcd-3.5\n  preVote: true # the default since etcd 3.5\n")
-        .orElse("");
-  }
-
-  private String store() {
-    int count = inventory.of(ServerRole.STORE).size() + inventory.of(ServerRole.HOST).size();
-    return count == 0
-        ? ""
-        : "  # Assumed: the metrics do not show the replication factor.\n"
-            + "  keyspaces: [{ name: data, versioning: last-write-wins, replicas: %d }]\n"
-                .formatted(Math.min(3, count));
-  }
-
   /** Offsets that exist from the start. */
   private String clocks() {
     StringBuilder yaml = new StringBuilder();
@@ -169,39 +142,35 @@ public final class ClusterDescription {
     return yaml.isEmpty() ? "" : "  byNode:\n" + yaml;
   }
 
-  private String links() {
-    Map<String, Double> latencies = new LinkedHashMap<>();
-    List<RecordedServer> members = inventory.of(ServerRole.ETCD);
-    if (members.size() < 2) {
-      return storeLinks();
+  /** From the first system that measures round trips between its servers. */
+  private Optional<String> measuredLinks() {
+    for (ServerRole role : inventory.roles()) {
+      if (role.spec().roundTrip != null && inventory.of(role).size() > 1) {
+        return Optional.of(links(role, role.spec().roundTrip));
+      }
     }
+    return Optional.empty();
+  }
+
+  private String links(
+      ServerRole role, BiFunction<RecordedServer, RecordedServer, Curve> roundTrip) {
+    Map<String, Double> latencies = new LinkedHashMap<>();
+    List<RecordedServer> members = inventory.of(role);
     for (int i = 0; i < members.size(); i++) {
       for (RecordedServer to : members.subList(i + 1, members.size())) {
         RecordedServer from = members.get(i);
         latencies.put(
             "from: " + from.name() + ", to: " + to.name(),
-            from.roundTrip(to).orElse(to.roundTrip(from)).baseline() / 2);
+            roundTrip.apply(from, to).orElse(roundTrip.apply(to, from)).baseline() / 2);
       }
     }
     return withOverrides(
         latencies,
-        "  default: { latency: %s } # half of the round-trip time between etcd members\n",
+        "  default: { latency: %s } # half of the round-trip time between "
+            + role.name()
+            + " members\n",
         "  betweenNodes:\n",
         "    - { %s, latency: %s }\n");
-  }
-
-  /** A quorum read takes one round trip, so its latency bounds that of the links. */
-  private String storeLinks() {
-    double read =
-        inventory.of(ServerRole.STORE).stream()
-            .mapToDouble(each -> each.coordinatorLatency().baseline())
-            .filter(seconds -> seconds > 0 && seconds < MAX_LATENCY_SECONDS)
-            .min()
-            .orElse(0);
-    return read == 0
-        ? ""
-        : "  default: { latency: %s } # at most: half of the coordinator latency\n"
-            .formatted(Units.duration(read / 2));
   }
 
   private String disks() {

@@ -56,7 +56,7 @@ public final class Curve {
   }
 
   /** The index of the last sample at or before a time, or -1. */
-  int indexAt(long millis) {
+  public int indexAt(long millis) {
     return samples.countUpTo(millis) - 1;
   }
 
@@ -66,12 +66,12 @@ public final class Curve {
     return index < size() ? value(index) : Double.NaN;
   }
 
-  Curve orElse(Curve other) {
+  public Curve orElse(Curve other) {
     return isEmpty() ? other : this;
   }
 
   /** Computes a value for each time of this curve, and drops those that are not finite. */
-  Curve compute(LongToDoubleFunction valueAt) {
+  public Curve compute(LongToDoubleFunction valueAt) {
     Samples result = new Samples(size());
     for (int i = 0; i < size(); i++) {
       double value = valueAt.applyAsDouble(time(i));
@@ -82,16 +82,16 @@ public final class Curve {
     return new Curve(result);
   }
 
-  Curve map(DoubleUnaryOperator function) {
+  public Curve map(DoubleUnaryOperator function) {
     return compute(time -> function.applyAsDouble(at(time, 0)));
   }
 
-  Curve without(LongPredicate isExcluded) {
+  public Curve without(LongPredicate isExcluded) {
     return compute(time -> isExcluded.test(time) ? Double.NaN : at(time, 0));
   }
 
   /** The samples in a closed range. */
-  Curve between(long fromMillis, long toMillis) {
+  public Curve between(long fromMillis, long toMillis) {
     Samples result = new Samples();
     for (int i = samples.countUpTo(fromMillis - 1); i < size() && time(i) <= toMillis; i++) {
       result.add(time(i), value(i));
@@ -119,7 +119,7 @@ public final class Curve {
   }
 
   /** The change since the previous scrape. There is none after a missed scrape. */
-  Curve changes(long intervalMillis) {
+  public Curve changes(long intervalMillis) {
     return compute(
         time -> {
           int i = indexAt(time);
@@ -129,8 +129,13 @@ public final class Curve {
   }
 
   /** The increase of a counter since the previous scrape. There is none at a reset. */
-  Curve increases(long intervalMillis) {
+  public Curve increases(long intervalMillis) {
     return changes(intervalMillis).map(change -> change < 0 ? Double.NaN : change);
+  }
+
+  /** The increase of a counter since the previous sample, even after missed scrapes. */
+  public Curve increases() {
+    return increases(Episode.OPEN / 2);
   }
 
   /** The increase of a counter per second. */
@@ -141,16 +146,16 @@ public final class Curve {
   }
 
   /** The nearest-rank quantile; NaN if the curve is empty. */
-  double quantile(double rank) {
+  public double quantile(double rank) {
     double[] sorted = IntStream.range(0, size()).mapToDouble(this::value).sorted().toArray();
     return isEmpty() ? Double.NaN : sorted[(int) (rank * (size() - 1) + 0.5)];
   }
 
-  double median() {
+  public double median() {
     return quantile(0.5);
   }
 
-  double max() {
+  public double max() {
     return quantile(1);
   }
 
@@ -159,7 +164,7 @@ public final class Curve {
   }
 
   /** The value in normal operation, for a quantity that faults only increase. */
-  double baseline() {
+  public double baseline() {
     return isEmpty()
         ? Double.NaN
         : Math.min(quantile(0.25), between(time(0), time(Math.min(2, size() - 1))).median());
@@ -173,7 +178,7 @@ public final class Curve {
   }
 
   /** The maximal runs of samples that meet a condition. */
-  List<Episode> episodes(DoublePredicate condition) {
+  public List<Episode> episodes(DoublePredicate condition) {
     List<Episode> episodes = new ArrayList<>();
     for (int first = 0; first < size(); first++) {
       if (condition.test(value(first))) {

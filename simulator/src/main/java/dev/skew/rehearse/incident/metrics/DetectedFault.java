@@ -3,34 +3,43 @@ package dev.skew.rehearse.incident.metrics;
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
 import java.util.List;
 
-/** An intermediate finding of a detector. */
-record DetectedFault(
+/** What a detector reports. The components are those of a {@link Finding}. */
+public record DetectedFault(
     Kind kind,
     List<String> nodes,
     Episode when,
     double size,
+    boolean isSizeEstimated,
     List<Kind> alternatives,
     String evidence,
     String flags) {
 
-  static DetectedFault of(Kind kind, List<String> nodes, Episode when, String evidence) {
-    return new DetectedFault(kind, nodes, when, 0, List.of(), evidence, "");
+  public static DetectedFault of(Kind kind, List<String> nodes, Episode when, String evidence) {
+    return new DetectedFault(kind, nodes, when, 0, false, List.of(), evidence, "");
   }
 
-  static DetectedFault of(Kind kind, RecordedServer server, Episode when, String evidence) {
+  public static DetectedFault of(Kind kind, RecordedServer server, Episode when, String evidence) {
     return of(kind, List.of(server.name()), when, evidence);
   }
 
-  DetectedFault withSize(double seconds) {
-    return new DetectedFault(kind, nodes, when, seconds, alternatives, evidence, flags);
+  /** With a size that the metrics give exactly. */
+  public DetectedFault withSize(double seconds) {
+    return new DetectedFault(kind, nodes, when, seconds, false, alternatives, evidence, flags);
   }
 
-  DetectedFault withAlternatives(Kind... others) {
-    return new DetectedFault(kind, nodes, when, size, List.of(others), evidence, flags);
+  /** With a size that fitting may change. */
+  public DetectedFault withEstimatedSize(double seconds) {
+    return new DetectedFault(kind, nodes, when, seconds, true, alternatives, evidence, flags);
   }
 
-  DetectedFault withFlags(String other) {
-    return new DetectedFault(kind, nodes, when, size, alternatives, evidence, other);
+  public DetectedFault withAlternatives(Kind... others) {
+    return new DetectedFault(
+        kind, nodes, when, size, isSizeEstimated, List.of(others), evidence, flags);
+  }
+
+  public DetectedFault withFlags(String other) {
+    return new DetectedFault(
+        kind, nodes, when, size, isSizeEstimated, alternatives, evidence, other);
   }
 
   Finding toFinding() {
@@ -42,6 +51,7 @@ record DetectedFault(
         start.at(0.5),
         end == null ? null : end.at(0.5),
         size,
+        isSizeEstimated,
         alternatives,
         evidence,
         flags,

@@ -1,16 +1,9 @@
 package dev.skew.rehearse.incident.metrics;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.ACTIVE_PEERS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.DOWN_ENDPOINTS;
 import static dev.skew.rehearse.incident.metrics.MetricNames.FREE_SPACE;
-import static dev.skew.rehearse.incident.metrics.MetricNames.ROUND_TRIP;
-import static dev.skew.rehearse.incident.metrics.MetricNames.SUM;
 import static dev.skew.rehearse.incident.metrics.MetricNames.TIME;
 
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /** Notes which faults the data cannot show, so that an empty result is not taken as proof. */
 final class DetectionCoverage {
@@ -20,38 +13,37 @@ final class DetectionCoverage {
   private DetectionCoverage() {}
 
   static void note(ServerInventory inventory, DetectorResults evidence) {
-    BlindSpots spots = new BlindSpots(inventory, evidence);
-    spots.check(
+    List<RecordedServer> servers = inventory.servers();
+    evidence.noteAffected(
+        servers,
         each -> each.diskWrites().isEmpty(),
         "No disk latency for %s: slow disks cannot be found. Include node_exporter's disk metrics.");
-    spots.check(
+    evidence.noteAffected(
+        servers,
         each -> !each.host().has(TIME),
         "No node_time_seconds for %s: clock steps may go unnoticed.");
-    spots.check(
-        each -> each.role() == ServerRole.ETCD && each.target().series(ROUND_TRIP + SUM).isEmpty(),
-        "No peer round-trip times for %s: link delay cannot be found.");
-    spots.check(
-        each -> each.role() == ServerRole.STORE && !each.target().has(DOWN_ENDPOINTS),
-        "No " + DOWN_ENDPOINTS + " for %s: partitions cannot be found.");
-    spots.check(
-        each -> each.role() == ServerRole.MYSQL,
-        "MySQL exports no link latency: delay on %s cannot be found.");
-    spots.check(
+    inventory.detect(Detector.Stage.BLIND_SPOTS, evidence);
+    evidence.noteAffected(
+        servers,
         each ->
             each.target().scrapes().time(0) > inventory.firstMillis() + 3 * each.intervalMillis(),
         "The data starts later for %s; the scenario has all nodes from the start.");
-    List<DetectedFault> outages =
-        evidence.on(inventory.servers(), Finding.Kind.CRASH, Finding.Kind.PARTITION);
-    spots.check(
+    List<DetectedFault> outages = evidence.on(servers, Finding.Kind.CRASH, Finding.Kind.PARTITION);
+    evidence.noteAffected(
+        servers,
         each -> hasUnexplainedLoss(each, outages),
         "Over 2%% of TCP segments were retransmitted at times on %s; packet loss is not fitted.");
-    spots.check(
+    evidence.noteAffected(
+        servers,
         DetectionCoverage::ranOutOfSpace,
         "A filesystem filled up on %s, which can be the cause of a crash; full disks are not fitted.");
-    spots.check(
-        each -> each.role() == ServerRole.HOST,
-        "The data has only hosts, so idle store nodes stand in for them: %s.");
-    noteMissingMembers(inventory, evidence);
+    evidence.noteAffected(
+        servers,
+        each -> each.role().isHost(),
+        "The data has only hosts, so idle "
+            + ServerRole.HOST.name()
+            + " nodes stand in for them: %s.");
+    inventory.detect(Detector.Stage.MISSING_SERVERS, evidence);
     noteGaps(inventory, evidence);
     if (inventory.isResampled()) {
       evidence.note(
@@ -64,16 +56,6 @@ final class DetectionCoverage {
     }
   }
 
-  private record BlindSpots(ServerInventory inventory, DetectorResults evidence) {
-    void check(Predicate<RecordedServer> isAffected, String template) {
-      List<String> names =
-          inventory.servers().stream().filter(isAffected).map(RecordedServer::name).toList();
-      if (!names.isEmpty()) {
-        evidence.note(template.formatted(String.join(", ", names)));
-      }
-    }
-  }
-
   /** Read-only filesystems never have free space. */
   private static boolean ranOutOfSpace(RecordedServer server) {
     return server.host().series(FREE_SPACE).values().stream()
@@ -83,18 +65,6 @@ final class DetectionCoverage {
   private static boolean hasUnexplainedLoss(RecordedServer server, List<DetectedFault> outages) {
     return server.packetLoss().stream()
         .anyMatch(loss -> outages.stream().noneMatch(each -> each.when().overlaps(loss, 0)));
-  }
-
-  private static void noteMissingMembers(ServerInventory inventory, DetectorResults evidence) {
-    Set<String> ids = new TreeSet<>();
-    List<RecordedServer> members = inventory.of(ServerRole.ETCD);
-    members.forEach(each -> ids.addAll(each.target().values(ACTIVE_PEERS, "Remote")));
-    members.forEach(each -> ids.removeAll(each.memberIds()));
-    if (!ids.isEmpty()) {
-      evidence.note(
-          "The etcd members have peers without metrics (%s), so the scenario's cluster is too small."
-              .formatted(String.join(", ", ids)));
-    }
   }
 
   private static void noteGaps(ServerInventory inventory, DetectorResults evidence) {

@@ -8,22 +8,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * The detectors' findings so far. Detectors run from causes to consequences, and each ignores the
  * symptoms that an earlier finding explains.
  */
-final class DetectorResults {
+public final class DetectorResults {
   private final List<DetectedFault> faults = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, List<Episode>> outages = new HashMap<>();
 
-  void add(DetectedFault fault) {
+  DetectorResults() {}
+
+  public void add(DetectedFault fault) {
     faults.add(fault);
   }
 
-  void note(String text) {
+  /** Reports a limitation of the data, or a symptom that is not a fault. */
+  public void note(String text) {
     notes.add(text);
+  }
+
+  /** Adds a note if any server is affected. Their names replace the template's {@code %s}. */
+  public void noteAffected(
+      List<RecordedServer> servers, Predicate<RecordedServer> isAffected, String template) {
+    List<String> names = servers.stream().filter(isAffected).map(RecordedServer::name).toList();
+    if (!names.isEmpty()) {
+      note(template.formatted(String.join(", ", names)));
+    }
   }
 
   /** Records a period in which a server was unresponsive, for any reason. */
@@ -31,20 +44,22 @@ final class DetectorResults {
     outages.computeIfAbsent(server.name(), name -> new ArrayList<>()).add(when);
   }
 
-  boolean isDown(RecordedServer server, long millis, long aftermathMillis) {
+  /** Whether a server was unresponsive at a time, or within the margin before it. */
+  public boolean isDown(RecordedServer server, long millis, long aftermathMillis) {
     return outages.getOrDefault(server.name(), List.of()).stream()
         .anyMatch(each -> each.covers(millis, aftermathMillis));
   }
 
-  /** The faults of the given kinds that involve one of the servers. */
-  List<DetectedFault> on(List<RecordedServer> servers, Finding.Kind... kinds) {
+  /** The faults that involve one of the servers: of the given kinds, or of any if none is given. */
+  public List<DetectedFault> on(List<RecordedServer> servers, Finding.Kind... kinds) {
     return faults.stream()
-        .filter(each -> List.of(kinds).contains(each.kind()))
+        .filter(each -> kinds.length == 0 || List.of(kinds).contains(each.kind()))
         .filter(each -> servers.stream().anyMatch(server -> each.nodes().contains(server.name())))
         .toList();
   }
 
-  static LongPredicate during(List<DetectedFault> faults, long aftermathMillis) {
+  /** The times in one of the faults, or within the margin after it. */
+  public static LongPredicate during(List<DetectedFault> faults, long aftermathMillis) {
     return millis -> faults.stream().anyMatch(each -> each.when().covers(millis, aftermathMillis));
   }
 

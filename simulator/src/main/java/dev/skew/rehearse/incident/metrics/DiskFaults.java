@@ -1,8 +1,6 @@
 package dev.skew.rehearse.incident.metrics;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.FSYNC;
 import static dev.skew.rehearse.incident.metrics.MetricNames.IO_NOW;
-import static dev.skew.rehearse.incident.metrics.MetricNames.SUM;
 
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
 import java.util.List;
@@ -124,7 +122,7 @@ final class DiskFaults {
       String text =
           "The mean %s latency rose from %s to %s"
               .formatted(
-                  server.diskTarget().has(FSYNC + SUM) ? "WAL fsync" : "disk write",
+                  server.timesSyncs() ? server.role().spec().syncLabel : "disk write",
                   Units.duration(baselineSeconds),
                   Units.duration(slow));
       if (isCatchingUp) {
@@ -133,7 +131,7 @@ final class DiskFaults {
       if (each.samples() > 1 && each.samples() * intervalMillis >= MIN_DURATION_MILLIS) {
         evidence.add(
             DetectedFault.of(Kind.SLOW_DISK, server, each.ofIntervals(intervalMillis), text + ".")
-                .withSize(
+                .withEstimatedSize(
                     serviceTime(latency.between(each.first(), each.last())) - baselineSeconds));
       } else {
         evidence.note(

@@ -8,22 +8,22 @@ package dev.skew.rehearse.incident.metrics;
  * @param after {@link #OPEN} if it lasts to the end of the data
  * @param samples the number of samples in it
  */
-record Episode(long before, long first, long last, long after, int samples) {
-  static final long OPEN = Long.MAX_VALUE / 2;
+public record Episode(long before, long first, long last, long after, int samples) {
+  public static final long OPEN = Long.MAX_VALUE / 2;
 
-  static Episode startingBetween(long before, long first) {
+  public static Episode startingBetween(long before, long first) {
     return new Episode(before, first, first, OPEN, 1);
   }
 
-  boolean isOpen() {
+  public boolean isOpen() {
     return after == OPEN;
   }
 
-  Episode startingIn(long earliest, long latest) {
+  public Episode startingIn(long earliest, long latest) {
     return new Episode(earliest, latest, Math.max(last, latest), after, samples);
   }
 
-  Episode endingIn(long earliest, long latest) {
+  public Episode endingIn(long earliest, long latest) {
     return new Episode(before, Math.min(first, earliest), earliest, latest, samples);
   }
 
@@ -31,23 +31,23 @@ record Episode(long before, long first, long last, long after, int samples) {
    * The episode of a cause that affects every scrape interval that it overlaps, as with a mean
    * latency. It ended within the last affected interval.
    */
-  Episode ofIntervals(long intervalMillis) {
+  public Episode ofIntervals(long intervalMillis) {
     return isOpen()
         ? this
         : new Episode(before, first, Math.max(first, last - intervalMillis), last, samples);
   }
 
   /** Whether a time is in the period or within the given margin after it. */
-  boolean covers(long millis, long aftermathMillis) {
+  public boolean covers(long millis, long aftermathMillis) {
     return millis > before && millis <= after + aftermathMillis;
   }
 
-  boolean overlaps(Episode other, long marginMillis) {
+  public boolean overlaps(Episode other, long marginMillis) {
     return before <= other.after + marginMillis && other.before <= after + marginMillis;
   }
 
   /** Whether both can have the same start and the same end. */
-  boolean coincides(Episode other, long marginMillis) {
+  public boolean coincides(Episode other, long marginMillis) {
     return startsWith(other, marginMillis)
         && last <= other.after + marginMillis
         && other.last <= after + marginMillis;
@@ -59,7 +59,7 @@ record Episode(long before, long first, long last, long after, int samples) {
   }
 
   /** Combines two observations of one cause, which narrows its bounds. */
-  Episode narrow(Episode other) {
+  public Episode narrow(Episode other) {
     long start = Math.min(first, other.first);
     long end = Math.max(last, other.last);
     long earliest = Math.max(before, other.before);

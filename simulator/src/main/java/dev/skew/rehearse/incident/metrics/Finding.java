@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes names of simulated nodes
  * @param end null if it lasts to the end of the data, or has no duration
  * @param size in seconds: the added latency, the delay or the clock step; 0 for other kinds
+ * @param isSizeEstimated whether fitting may change the size
  * @param alternatives other kinds that the data does not rule out
  * @param evidence a sentence that describes the supporting metrics
  * @param flags further flags of the command
@@ -26,44 +27,50 @@ public record Finding(
     Instant start,
     @Nullable Instant end,
     double size,
+    boolean isSizeEstimated,
     List<Kind> alternatives,
     String evidence,
     String flags,
     Range startRange,
     @Nullable Range endRange) {
 
-  /** The kinds without a command are only ever alternatives. */
-  public enum Kind {
-    CRASH("crash", "chaos node crash --nodes NODES"),
-    PAUSE("pause", "chaos node pause --nodes NODES"),
-    PARTITION("partition", "chaos network partition --nodes NODES"),
-    CLOCK_STEP("clock step", "chaos time jump --by SIZE --nodes NODES"),
-    SLOW_DISK("slow disk", "chaos node disk --fault slow --latency SIZE --nodes NODES"),
-    DISK_STALL("disk stall", "chaos node disk --fault stall --nodes NODES"),
-    LINK_DELAY("link delay", "chaos network delay --latency SIZE --nodes NODES"),
-    REPLICATION_DELAY(
-        "replication delay", "chaos throttle replication --latency SIZE --replicas NODES"),
-    REPLICATION_STOPPED("stopped replication", "chaos replication stop --nodes NODES"),
-    FAILOVER("promotion", "chaos replication promote --node NODES"),
-    OVERLOAD("overload", ""),
-    PACKET_LOSS("packet loss", ""),
-    SCRAPE_FAILURE("scrape failure", "");
+  /**
+   * A kind of finding. A system can define its own.
+   *
+   * @param template the command, with SIZE and NODES as placeholders; empty for a kind that is only
+   *     ever an alternative
+   * @param topics those of the timeline phrases that can describe it, separated by spaces
+   * @param isAction whether an operator or automation does this in response to a fault
+   */
+  public record Kind(String label, String template, String topics, boolean isAction) {
+    public static final Kind CRASH =
+        fault(
+            "crash",
+            "chaos node crash --nodes NODES",
+            "crash restart reboot stop memory data-loss");
+    public static final Kind PAUSE = fault("pause", "chaos node pause --nodes NODES", "pause");
+    public static final Kind PARTITION =
+        fault("partition", "chaos network partition --nodes NODES", "partition certificate");
+    public static final Kind CLOCK_STEP =
+        fault(
+            "clock step",
+            "chaos time jump --by SIZE --nodes NODES",
+            "clock drift time-source sync-clock leap");
+    public static final Kind SLOW_DISK =
+        fault("slow disk", "chaos node disk --fault slow --latency SIZE --nodes NODES", "disk io");
+    public static final Kind DISK_STALL =
+        fault("disk stall", "chaos node disk --fault stall --nodes NODES", "disk io");
+    public static final Kind LINK_DELAY =
+        fault(
+            "link delay",
+            "chaos network delay --latency SIZE --nodes NODES",
+            "delay bandwidth loss");
+    public static final Kind OVERLOAD = fault("overload", "", "none");
+    public static final Kind PACKET_LOSS = fault("packet loss", "", "none");
+    public static final Kind SCRAPE_FAILURE = fault("scrape failure", "", "none");
 
-    private final String label;
-    private final String template;
-
-    Kind(String label, String template) {
-      this.label = label;
-      this.template = template;
-    }
-
-    public String label() {
-      return label;
-    }
-
-    /** Whether an operator or automation does this in response to a fault. */
-    public boolean isAction() {
-      return this == FAILOVER;
+    public static Kind fault(String label, String template, String topics) {
+      return new Kind(label, template, topics, false);
     }
   }
 
@@ -94,7 +101,7 @@ public record Finding(
 
   /** The {@code chaos} command, without a duration. */
   public String command() {
-    String amount = (kind == Kind.CLOCK_STEP && size > 0 ? "+" : "") + Units.duration(size);
+    String amount = (kind.equals(Kind.CLOCK_STEP) && size > 0 ? "+" : "") + Units.duration(size);
     String command =
         kind.template.replace("SIZE", amount).replace("NODES", String.join(",", nodes));
     return flags.isEmpty() ? command : command + " " + flags;
@@ -105,7 +112,7 @@ public record Finding(
         .map(time -> Duration.ofMillis(Math.max(100, Duration.between(start, time).toMillis())));
   }
 
-  /** Such as {@code pause or partition of etcd-1}. */
+  /** Such as {@code pause or partition of NODE}. */
   public String summary() {
     String kinds =
         Stream.concat(Stream.of(kind), alternatives.stream())
@@ -124,6 +131,7 @@ public record Finding(
         otherStart,
         otherEnd,
         otherSize,
+        isSizeEstimated,
         alternatives,
         evidence,
         flags,

@@ -11,20 +11,22 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Turns symptoms on links between servers into the fewest faults that produce them. */
-final class LinkSymptoms {
+public final class LinkSymptoms {
   /** A symptom that one server sees on its link to another. */
-  record Symptom(RecordedServer from, RecordedServer to, Episode when, double size) {}
+  public record Symptom(RecordedServer from, RecordedServer to, Episode when, double size) {}
 
   /**
    * The links between two sets of servers.
    *
    * @param flags selects the peers, unless they are all other servers
    */
-  record Cut(List<String> nodes, List<String> peers, String flags, Episode when, double size) {}
+  public record Cut(
+      List<String> nodes, List<String> peers, String flags, Episode when, double size) {}
 
   private LinkSymptoms() {}
 
-  static List<Cut> cuts(List<RecordedServer> servers, List<Symptom> symptoms, long marginMillis) {
+  public static List<Cut> cuts(
+      List<RecordedServer> servers, List<Symptom> symptoms, long marginMillis) {
     List<Symptom> rest = new ArrayList<>(symptoms);
     rest.sort(Comparator.comparingLong(each -> each.when().first()));
     List<Cut> cuts = new ArrayList<>();

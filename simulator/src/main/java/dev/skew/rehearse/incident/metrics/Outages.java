@@ -1,10 +1,5 @@
 package dev.skew.rehearse.incident.metrics;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.ACTIVE_PEERS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.DISCONNECTS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.DOWN_ENDPOINTS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.HINTS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.MYSQL_UP;
 import static dev.skew.rehearse.incident.metrics.MetricNames.SCRAPE_DURATION;
 
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
@@ -172,7 +167,7 @@ final class Outages {
   private void unresponsive(Episode outage) {
     Optional<Boolean> noticed = peersNoticed(outage);
     boolean isConfirmed = noticed.orElse(false) || exporterResponded(outage);
-    boolean isExporterOnly = server.role() == ServerRole.MYSQL && !hostIs(0, outage);
+    boolean isExporterOnly = !server.role().spec().upMetric.isEmpty() && !hostIs(0, outage);
     if (!isConfirmed && (noticed.isPresent() || isExporterOnly || outage.samples() < 2)) {
       evidence.note(
           "%s was not scraped from %s to %s, but nothing else shows a fault; this is treated as a monitoring gap."
@@ -218,7 +213,7 @@ final class Outages {
 
   /** Whether most scrapes of its host during the outage had this value of {@code up}. */
   private boolean hostIs(int up, Episode outage) {
-    if (server.role() == ServerRole.HOST) {
+    if (server.role().isHost()) {
       return up == 0;
     }
     Curve scrapes = server.host().scrapes();
@@ -230,32 +225,25 @@ final class Outages {
         && (up == 0 || !hostIs(0, outage));
   }
 
-  /** Whether mysqld_exporter responded and reported the server as down. */
+  /** Whether a separate exporter responded and reported the server as down. */
   private boolean exporterResponded(Episode outage) {
-    return target.max(MYSQL_UP).between(outage.first(), outage.last()).quantile(0) == 0;
+    return target
+            .max(server.role().spec().upMetric)
+            .between(outage.first(), outage.last())
+            .quantile(0)
+        == 0;
   }
 
   /** Whether the other servers lost contact; empty if their metrics cannot show it. */
   private Optional<Boolean> peersNoticed(Episode outage) {
-    List<Curve> indicators = new ArrayList<>();
-    String[] ids = server.memberIds().toArray(String[]::new);
-    for (RecordedServer peer : inventory.peers(server)) {
-      RecordedTarget other = peer.target();
-      indicators.add(other.sum(ACTIVE_PEERS, "Remote", ids).map(active -> 1 - active));
-      indicators.add(other.max(DOWN_ENDPOINTS));
-      // A counter also covers the time in which the peer itself was not scraped.
-      indicators.add(growth(other.sum(DISCONNECTS, "Remote", ids)));
-      indicators.add(growth(other.sum(HINTS)));
-    }
     long end = outage.after() + intervalMillis;
     List<Curve> during =
-        indicators.stream().map(each -> each.between(outage.before(), end)).toList();
+        inventory.peers(server).stream()
+            .flatMap(peer -> server.role().spec().lostContact.apply(peer, server).stream())
+            .map(each -> each.between(outage.before(), end))
+            .toList();
     return during.stream().allMatch(Curve::isEmpty)
         ? Optional.empty()
         : Optional.of(during.stream().anyMatch(each -> each.max() > 0));
-  }
-
-  private static Curve growth(Curve counter) {
-    return counter.increases(Episode.OPEN / 2);
   }
 }

@@ -19,8 +19,8 @@ final class ProfileSection {
   static String of(ServerInventory inventory) {
     Map<String, Map<String, RecordedTarget>> jobs = new LinkedHashMap<>();
     for (RecordedServer each : inventory.servers()) {
-      if (each.role() != ServerRole.HOST) {
-        jobs.computeIfAbsent(each.role().label(), job -> new LinkedHashMap<>())
+      if (!each.role().isHost()) {
+        jobs.computeIfAbsent(each.role().name(), job -> new LinkedHashMap<>())
             .put(each.name(), each.target());
       }
       Map<String, RecordedTarget> hosts =

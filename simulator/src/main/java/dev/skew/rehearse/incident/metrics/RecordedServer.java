@@ -1,15 +1,9 @@
 package dev.skew.rehearse.incident.metrics;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.ACTIVE_PEERS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.COMMANDS;
+import static dev.skew.rehearse.incident.metrics.MetricNames.APP_INFO;
 import static dev.skew.rehearse.incident.metrics.MetricNames.COUNT;
-import static dev.skew.rehearse.incident.metrics.MetricNames.FSYNC;
-import static dev.skew.rehearse.incident.metrics.MetricNames.MYSQL_UP;
-import static dev.skew.rehearse.incident.metrics.MetricNames.REQUEST_LATENCY;
 import static dev.skew.rehearse.incident.metrics.MetricNames.RETRANSMITS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.ROUND_TRIP;
 import static dev.skew.rehearse.incident.metrics.MetricNames.SEGMENTS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.SERVER_ID;
 import static dev.skew.rehearse.incident.metrics.MetricNames.SUM;
 import static dev.skew.rehearse.incident.metrics.MetricNames.TIME;
 import static dev.skew.rehearse.incident.metrics.MetricNames.UNAME;
@@ -19,24 +13,53 @@ import static dev.skew.rehearse.incident.metrics.MetricNames.WRITE_TIME;
 import dev.skew.observe.telemetry.Labels;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * A recorded server and the simulated node that represents it.
- *
- * @param host its node_exporter, or {@link RecordedTarget#NONE}
- */
-record RecordedServer(String name, ServerRole role, RecordedTarget target, RecordedTarget host) {
+/** A recorded server and the simulated node that represents it. */
+public final class RecordedServer {
   private static final double RECOVERY_FACTOR = 5;
   private static final double NOTABLE_RETRANSMISSIONS = 0.02;
 
-  long intervalMillis() {
+  private final String name;
+  private final ServerRole role;
+  private final RecordedTarget target;
+  private final RecordedTarget host;
+
+  RecordedServer(String name, ServerRole role, RecordedTarget target, RecordedTarget host) {
+    this.name = name;
+    this.role = role;
+    this.target = target;
+    this.host = host;
+  }
+
+  /** The name of the simulated node. */
+  public String name() {
+    return name;
+  }
+
+  public RecordedTarget target() {
+    return target;
+  }
+
+  /** Its node_exporter, or {@link RecordedTarget#NONE}. */
+  RecordedTarget host() {
+    return host;
+  }
+
+  ServerRole role() {
+    return role;
+  }
+
+  public long intervalMillis() {
     return target.intervalMillis();
   }
 
   /** 1 at each successful scrape of the server, and 0 at the others. */
-  Curve availability() {
-    return target.scrapes().with(target.max(MYSQL_UP), (up, server) -> server == 0 ? 0 : up);
+  public Curve availability() {
+    return target
+        .scrapes()
+        .with(target.max(role.spec().upMetric), (up, server) -> server == 0 ? 0 : up);
   }
 
   /** The names by which users and other servers may refer to it. */
@@ -51,18 +74,23 @@ record RecordedServer(String name, ServerRole role, RecordedTarget target, Recor
         .toList();
   }
 
-  /** The target that measures its disk: etcd times its own syncs. */
+  /** Whether the server times its own disk syncs. */
+  boolean timesSyncs() {
+    return target.has(role.spec().syncMetric + SUM) && target.has(role.spec().syncMetric + COUNT);
+  }
+
   RecordedTarget diskTarget() {
-    return target.has(FSYNC + SUM) && target.has(FSYNC + COUNT) ? target : host;
+    return timesSyncs() ? target : host;
   }
 
   /** The total time spent on disk writes. */
   Curve diskTime() {
-    return diskTarget().sum(FSYNC + SUM).orElse(busiestDevice(WRITE_TIME));
+    return timesSyncs() ? target.sum(role.spec().syncMetric + SUM) : busiestDevice(WRITE_TIME);
   }
 
-  Curve diskWrites() {
-    return diskTarget().sum(FSYNC + COUNT).orElse(busiestDevice(WRITES));
+  /** The total number of disk writes. */
+  public Curve diskWrites() {
+    return timesSyncs() ? target.sum(role.spec().syncMetric + COUNT) : busiestDevice(WRITES);
   }
 
   Curve diskLatency() {
@@ -86,12 +114,12 @@ record RecordedServer(String name, ServerRole role, RecordedTarget target, Recor
   }
 
   /** The fraction of its machine's TCP segments that were retransmitted. */
-  Curve retransmissions() {
+  public Curve retransmissions() {
     return host.mean(host.sum(RETRANSMITS), host.sum(SEGMENTS));
   }
 
   /** The periods in which its machine retransmitted notably. */
-  List<Episode> packetLoss() {
+  public List<Episode> packetLoss() {
     return retransmissions().episodes(fraction -> fraction > NOTABLE_RETRANSMISSIONS).stream()
         .filter(each -> each.samples() > 1)
         .toList();
@@ -107,33 +135,22 @@ record RecordedServer(String name, ServerRole role, RecordedTarget target, Recor
     return latency.baseline() > RECOVERY_FACTOR * end.median() ? end.median() : latency.baseline();
   }
 
-  boolean losesPackets(Episode when) {
+  public boolean losesPackets(Episode when) {
     return packetLoss().stream().anyMatch(each -> each.overlaps(when, 0));
   }
 
-  /** The IDs by which other etcd members label it. */
-  List<String> memberIds() {
+  /** The median rate of a counter, or its mean rate if events are rare; 0 without samples. */
+  public double usualRate(Function<RecordedTarget, Curve> counter) {
+    Curve rates = counter.apply(target).rates(intervalMillis());
+    return rates.isEmpty() ? 0 : rates.median() > 0 ? rates.median() : rates.sum() / rates.size();
+  }
+
+  /** Empty if the metrics do not have it. */
+  public String version() {
     return Stream.concat(
-            target.values(SERVER_ID, "server_id").stream(),
-            target.values(ACTIVE_PEERS, "Local").stream())
-        .distinct()
-        .toList();
-  }
-
-  /** The mean round-trip time to another etcd member, at each probe. */
-  Curve roundTrip(RecordedServer peer) {
-    return target.mean(ROUND_TRIP, "To", peer.memberIds().toArray(String[]::new));
-  }
-
-  /** The mean latency of the reads that a store node coordinates, or else of its writes. */
-  Curve coordinatorLatency() {
-    return target
-        .mean(REQUEST_LATENCY, "clientrequest", "Read")
-        .orElse(target.mean(REQUEST_LATENCY, "clientrequest", "Write"));
-  }
-
-  /** The number of statements that changed data on a MySQL server. */
-  Curve writeStatements() {
-    return target.sum(COMMANDS, "command", "insert", "update", "replace", "delete");
+            target.values(role.spec().versionMetric, role.spec().versionLabel).stream(),
+            target.values(APP_INFO, "app_version").stream())
+        .findFirst()
+        .orElse("");
   }
 }

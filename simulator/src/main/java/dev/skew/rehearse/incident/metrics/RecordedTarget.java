@@ -14,13 +14,26 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The series of one scrape target. */
-final class RecordedTarget {
+public final class RecordedTarget {
   static final RecordedTarget NONE = new RecordedTarget(Map.of());
 
   private static final Pattern ADDRESS =
       Pattern.compile("(?:\\w+://)?(?:\\[(.*)]|(.*?))(?::(\\d+))?(?:/.*)?", Pattern.DOTALL);
+
+  private static final List<String> CLUSTER_LABELS =
+      Stream.concat(
+              Stream.of("job", "cluster", "namespace"),
+              ServerRole.SYSTEMS.stream().flatMap(role -> role.spec().clusterLabels.stream()))
+          .toList();
+
+  private static final List<String> CLOCKS =
+      Stream.concat(
+              Stream.of(MetricNames.TIME),
+              ServerRole.SYSTEMS.stream().map(role -> role.spec().uptimeMetric))
+          .toList();
 
   private final Map<String, Map<Labels, Curve>> byMetric = new TreeMap<>();
   private final Labels labels;
@@ -72,7 +85,7 @@ final class RecordedTarget {
 
   /** The labels that distinguish clusters. */
   static Labels group(Labels labels) {
-    return labels.keeping(List.of("job", "cluster", "namespace", "cassandra_cluster"));
+    return labels.keeping(CLUSTER_LABELS);
   }
 
   /** An address without its scheme, port and path. */
@@ -119,16 +132,16 @@ final class RecordedTarget {
     return intervalMillis > 0;
   }
 
-  long intervalMillis() {
+  public long intervalMillis() {
     return intervalMillis;
   }
 
   /** {@code up}, or 1 at every scrape if the data does not have that series. */
-  Curve scrapes() {
+  public Curve scrapes() {
     return scrapes;
   }
 
-  boolean has(String metric) {
+  public boolean has(String metric) {
     return byMetric.containsKey(metric);
   }
 
@@ -136,26 +149,26 @@ final class RecordedTarget {
     return byMetric.keySet().stream().anyMatch(name -> name.startsWith(prefix));
   }
 
-  Map<Labels, Curve> series(String metric) {
+  public Map<Labels, Curve> series(String metric) {
     return byMetric.getOrDefault(metric, Map.of());
   }
 
   /** The largest value of a metric's series at each scrape. */
-  Curve max(String metric) {
+  public Curve max(String metric) {
     return Curve.merge(series(metric).values(), Math::max);
   }
 
   /** The same for a metric with several names. */
-  Curve max(List<String> names) {
+  public Curve max(List<String> names) {
     return names.stream().map(this::max).reduce(Curve.EMPTY, Curve::orElse);
   }
 
-  Curve sum(String metric) {
+  public Curve sum(String metric) {
     return Curve.merge(series(metric).values(), Double::sum);
   }
 
   /** The sum of the series whose label has one of the values. */
-  Curve sum(String metric, String label, String... values) {
+  public Curve sum(String metric, String label, String... values) {
     return Curve.merge(
         series(metric).entrySet().stream()
             .filter(each -> List.of(values).contains(each.getKey().get(label)))
@@ -165,7 +178,7 @@ final class RecordedTarget {
   }
 
   /** The values of a label, in the order of their first samples. */
-  List<String> values(String metric, String label) {
+  public List<String> values(String metric, String label) {
     return series(metric).entrySet().stream()
         .sorted(Comparator.comparingLong(each -> each.getValue().time(0)))
         .map(each -> each.getKey().get(label))
@@ -181,7 +194,7 @@ final class RecordedTarget {
   }
 
   /** The mean of a histogram or summary, over the series with a label value. */
-  Curve mean(String family, String label, String... values) {
+  public Curve mean(String family, String label, String... values) {
     return mean(
         sum(family + MetricNames.SUM, label, values),
         sum(family + MetricNames.COUNT, label, values));
@@ -211,9 +224,7 @@ final class RecordedTarget {
 
   /** Clocks advance between scrapes. */
   private static double elapsed(Labels series, long millis) {
-    return List.of(MetricNames.TIME, MetricNames.UPTIME).contains(series.metric())
-        ? millis / 1000.0
-        : 0;
+    return CLOCKS.contains(series.metric()) ? millis / 1000.0 : 0;
   }
 
   void forEach(BiConsumer<Labels, Curve> action) {

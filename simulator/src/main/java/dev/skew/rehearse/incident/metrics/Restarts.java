@@ -1,17 +1,7 @@
 package dev.skew.rehearse.incident.metrics;
 
 import static dev.skew.rehearse.incident.metrics.MetricNames.BOOT_TIME;
-import static dev.skew.rehearse.incident.metrics.MetricNames.COMMANDS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.COUNT;
-import static dev.skew.rehearse.incident.metrics.MetricNames.CPU;
-import static dev.skew.rehearse.incident.metrics.MetricNames.FSYNC;
-import static dev.skew.rehearse.incident.metrics.MetricNames.GRPC_STARTED;
-import static dev.skew.rehearse.incident.metrics.MetricNames.RANGES;
-import static dev.skew.rehearse.incident.metrics.MetricNames.REQUEST_LATENCY;
-import static dev.skew.rehearse.incident.metrics.MetricNames.SEGMENTS;
 import static dev.skew.rehearse.incident.metrics.MetricNames.START_TIME;
-import static dev.skew.rehearse.incident.metrics.MetricNames.UPTIME;
-import static dev.skew.rehearse.incident.metrics.MetricNames.WRITES;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +10,6 @@ import java.util.List;
 final class Restarts {
   /** The start time derives from the boot time, which jitters by a second. */
   static final double START_TIME_JITTER_SECONDS = 2.5;
-
-  private static final List<String> COUNTERS =
-      List.of(CPU, FSYNC + COUNT, GRPC_STARTED, RANGES, REQUEST_LATENCY + COUNT);
 
   /**
    * A restart between two samples.
@@ -65,27 +52,18 @@ final class Restarts {
     return restarts;
   }
 
-  /**
-   * The start time in epoch seconds. MySQL uses its uptime, because mysqld_exporter's process
-   * metrics describe the exporter.
-   */
+  /** The start time in epoch seconds. */
   static Curve startTime(RecordedServer server) {
-    Curve uptime = server.target().max(UPTIME);
-    return switch (server.role()) {
-      case MYSQL -> uptime.compute(time -> time / 1000.0 - uptime.at(time, 0));
-      case HOST -> server.target().max(BOOT_TIME);
-      case ETCD, STORE -> server.target().max(START_TIME);
-    };
+    String uptimeMetric = server.role().spec().uptimeMetric;
+    if (uptimeMetric.isEmpty()) {
+      return server.target().max(server.role().isHost() ? BOOT_TIME : START_TIME);
+    }
+    Curve uptime = server.target().max(uptimeMetric);
+    return uptime.compute(time -> time / 1000.0 - uptime.at(time, 0));
   }
 
   private static List<Curve> counters(RecordedServer server) {
-    List<String> names =
-        switch (server.role()) {
-          case MYSQL -> List.of(COMMANDS);
-          case HOST -> List.of(WRITES, SEGMENTS);
-          case ETCD, STORE -> COUNTERS;
-        };
-    return names.stream()
+    return server.role().spec().counters.stream()
         .flatMap(name -> server.target().series(name).values().stream())
         .filter(counter -> counter.max() > 0)
         .toList();

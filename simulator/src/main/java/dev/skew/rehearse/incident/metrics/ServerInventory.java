@@ -1,10 +1,5 @@
 package dev.skew.rehearse.incident.metrics;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.ACTIVE_PEERS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.IO_RUNNING;
-import static dev.skew.rehearse.incident.metrics.MetricNames.LAG;
-import static dev.skew.rehearse.incident.metrics.MetricNames.READ_ONLY;
-import static dev.skew.rehearse.incident.metrics.MetricNames.RECEIVED;
 import static dev.skew.rehearse.incident.metrics.MetricNames.UNAME;
 
 import dev.skew.observe.telemetry.SeriesSource;
@@ -12,13 +7,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The servers in recorded metrics.
@@ -44,11 +37,11 @@ record ServerInventory(
             .toList();
     List<RecordedTarget> hosts = targets.stream().filter(ServerRole.HOST::exports).toList();
     List<RecordedServer> servers = new ArrayList<>();
-    for (ServerRole role : List.of(ServerRole.ETCD, ServerRole.MYSQL, ServerRole.STORE)) {
+    for (ServerRole role : ServerRole.BY_NAME) {
       List<RecordedTarget> members = members(metrics.source(), role, targets);
       for (int i = 0; i < members.size(); i++) {
         RecordedTarget each = members.get(i);
-        servers.add(new RecordedServer(role.label() + "-" + i, role, each, hostOf(each, hosts)));
+        servers.add(new RecordedServer(role.name() + "-" + i, role, each, hostOf(each, hosts)));
       }
     }
     if (servers.isEmpty()) {
@@ -57,21 +50,28 @@ record ServerInventory(
           each ->
               servers.add(
                   new RecordedServer(
-                      ServerRole.HOST.label() + "-" + servers.size(),
-                      ServerRole.HOST,
-                      each,
-                      each)));
+                      ServerRole.HOST.name() + "-" + servers.size(), ServerRole.HOST, each, each)));
     }
     if (servers.isEmpty()) {
-      throw new MetricsException(
-          metrics.source()
-              + ": no target has two scrapes of etcd, MySQL, Cassandra or node_exporter metrics in"
-              + " this period; include series such as etcd_server_has_leader or mysql_up");
+      throw noServers(metrics.source());
     }
     List<RecordedTarget> ignored = new ArrayList<>(hosts);
     servers.forEach(each -> ignored.remove(each.host()));
     return new ServerInventory(
         servers, isResampled, ignored.stream().map(RecordedTarget::instance).toList());
+  }
+
+  private static MetricsException noServers(String source) {
+    List<AnalysisSpec> specs = ServerRole.BY_NAME.stream().map(ServerRole::spec).toList();
+    return new MetricsException(
+        "%s: no target has two scrapes of %s or node_exporter metrics in this period; include series such as %s"
+            .formatted(
+                source,
+                specs.stream().map(spec -> spec.product).collect(Collectors.joining(", ")),
+                specs.stream()
+                    .flatMap(spec -> spec.metrics.stream().limit(1))
+                    .limit(2)
+                    .collect(Collectors.joining(" or "))));
   }
 
   /** Orders numbers by value, so that db10 follows db9. */
@@ -85,20 +85,9 @@ record ServerInventory(
       String source, ServerRole role, List<RecordedTarget> targets) {
     List<RecordedTarget> members = new ArrayList<>(targets.stream().filter(role::exports).toList());
     requireOneCluster(source, role, members);
-    requireWithinLimit(source, role.label() + " servers", members);
-    if (role == ServerRole.MYSQL) {
-      // The first MySQL node of a scenario starts as the primary.
-      members.sort(Comparator.comparing(ServerInventory::startsAsReplica));
-    }
+    requireWithinLimit(source, role.name() + " servers", members);
+    members.sort(Comparator.comparing(role.spec().startsAsReplica::test));
     return members;
-  }
-
-  private static boolean startsAsReplica(RecordedTarget target) {
-    long start = target.scrapes().time(0) + target.intervalMillis();
-    Curve readOnly = target.max(READ_ONLY);
-    return (!readOnly.isEmpty() && readOnly.value(0) == 1)
-        || Stream.of(IO_RUNNING, LAG, RECEIVED)
-            .anyMatch(metric -> target.max(metric).indexAt(start) >= 0);
   }
 
   private static void requireOneCluster(
@@ -109,20 +98,15 @@ record ServerInventory(
     if (clusters.size() > 1 && clusters.size() < members.size()) {
       throw new MetricsException(
           "%s: found %d %s clusters (%s); select one with --match LABEL=REGEX"
-              .formatted(source, clusters.size(), role.label(), String.join(", ", clusters)));
+              .formatted(source, clusters.size(), role.name(), String.join(", ", clusters)));
     }
     List<Set<String>> views =
-        members.stream().map(ServerInventory::knownMembers).filter(ids -> ids.size() > 1).toList();
+        members.stream().map(role.spec().knownMembers).filter(ids -> ids.size() > 1).toList();
     if (views.stream().anyMatch(ids -> Collections.disjoint(ids, views.get(0)))) {
       throw new MetricsException(
-          source + ": the etcd members form several clusters; select one with --match LABEL=REGEX");
+          "%s: the %s members form several clusters; select one with --match LABEL=REGEX"
+              .formatted(source, role.name()));
     }
-  }
-
-  private static Set<String> knownMembers(RecordedTarget target) {
-    Set<String> ids = new TreeSet<>(target.values(ACTIVE_PEERS, "Local"));
-    ids.addAll(target.values(ACTIVE_PEERS, "Remote"));
-    return ids;
   }
 
   private static void requireWithinLimit(String source, String noun, List<RecordedTarget> targets) {
@@ -151,29 +135,37 @@ record ServerInventory(
   }
 
   /** A host name without its domain. */
-  private static String shortName(String host) {
+  static String shortName(String host) {
     return IP_ADDRESS.matcher(host).matches() ? host : host.replaceFirst("\\..*", "");
   }
 
   List<RecordedServer> of(ServerRole role) {
-    return servers.stream().filter(each -> each.role() == role).toList();
+    return servers.stream().filter(each -> each.role().equals(role)).toList();
+  }
+
+  /** The roles that have servers, in the order of the servers. */
+  List<ServerRole> roles() {
+    return servers.stream().map(RecordedServer::role).distinct().toList();
+  }
+
+  RecordedCluster cluster(ServerRole role) {
+    return new RecordedCluster(of(role), firstMillis(), intervalMillis());
   }
 
   /** The other servers of the same system. */
   List<RecordedServer> peers(RecordedServer server) {
-    return of(server.role()).stream().filter(each -> !each.equals(server)).toList();
+    return cluster(server.role()).peers(server);
   }
 
-  /** The peer that an address in a label refers to, if exactly one matches. */
-  Optional<RecordedServer> peerAt(RecordedServer server, String address) {
-    String name = shortName(RecordedTarget.host(address));
-    List<RecordedServer> matches =
-        peers(server).stream()
-            .filter(
-                each ->
-                    each.aliases().stream().map(ServerInventory::shortName).anyMatch(name::equals))
-            .toList();
-    return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
+  /** Runs the detectors of a stage for each system that has servers. */
+  void detect(Detector.Stage stage, DetectorResults results) {
+    for (ServerRole role : ServerRole.SYSTEMS) {
+      if (!of(role).isEmpty()) {
+        role.spec().detectors.stream()
+            .filter(each -> each.getKey() == stage)
+            .forEach(each -> each.getValue().detect(cluster(role), results));
+      }
+    }
   }
 
   long firstMillis() {

@@ -1,25 +1,6 @@
 package dev.skew.rehearse.incident.metrics;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.ACTIVE_PEERS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.COMMANDS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.COMMITTED;
-import static dev.skew.rehearse.incident.metrics.MetricNames.COMPACTIONS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.CONNECTED;
-import static dev.skew.rehearse.incident.metrics.MetricNames.COUNT;
-import static dev.skew.rehearse.incident.metrics.MetricNames.DB_SIZE;
-import static dev.skew.rehearse.incident.metrics.MetricNames.DOWN_ENDPOINTS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.HAS_LEADER;
-import static dev.skew.rehearse.incident.metrics.MetricNames.HINTS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.IO_RUNNING;
-import static dev.skew.rehearse.incident.metrics.MetricNames.IS_LEADER;
-import static dev.skew.rehearse.incident.metrics.MetricNames.LAG;
-import static dev.skew.rehearse.incident.metrics.MetricNames.LEADER_CHANGES;
 import static dev.skew.rehearse.incident.metrics.MetricNames.MEMORY;
-import static dev.skew.rehearse.incident.metrics.MetricNames.PROPOSALS_FAILED;
-import static dev.skew.rehearse.incident.metrics.MetricNames.READ_ONLY;
-import static dev.skew.rehearse.incident.metrics.MetricNames.RECEIVED;
-import static dev.skew.rehearse.incident.metrics.MetricNames.REQUEST_LATENCY;
-import static dev.skew.rehearse.incident.metrics.MetricNames.SQL_RUNNING;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,68 +19,44 @@ public record Signal(String name, String node, String unit, double resolution, C
   static List<Signal> of(ServerInventory inventory, ToDoubleFunction<ServerRole> loadFactor) {
     List<Signal> signals = new ArrayList<>();
     for (RecordedServer each : inventory.servers()) {
-      Builder builder = new Builder(each, loadFactor.applyAsDouble(each.role()), signals);
+      Builder builder =
+          new Builder(each, inventory.peers(each), loadFactor.applyAsDouble(each.role()), signals);
       builder.add("up", "", 1, each.availability());
-      switch (each.role()) {
-        case ETCD -> builder.etcd(inventory.peers(each));
-        case MYSQL -> builder.mysql();
-        case STORE -> builder.store();
-        case HOST -> {}
-      }
+      each.role().spec().signals.accept(builder);
       builder.host(inventory.isResampled());
     }
     return signals;
   }
 
-  private record Builder(RecordedServer server, double loadFactor, List<Signal> signals) {
-    void etcd(List<RecordedServer> peers) {
-      RecordedTarget target = server.target();
-      add("has leader", "", 1, target.max(HAS_LEADER));
-      add("is leader", "", 1, target.max(IS_LEADER));
-      add("connected peers", "", 1, target.sum(ACTIVE_PEERS));
-      rate("committed proposals", target.max(COMMITTED));
-      rate("failed proposals", target.sum(PROPOSALS_FAILED));
-      add("leader changes", "", 4, target.max(LEADER_CHANGES).increases(server.intervalMillis()));
-      growth("database growth", target.max(DB_SIZE), 1e8);
-      for (RecordedServer peer : peers) {
-        // The phase of probes differs between runs, so a value holds until the next probe.
-        Curve probes = server.roundTrip(peer);
-        add(
-            "round trip to " + peer.name(),
-            "s",
-            LATENCY_RESOLUTION,
-            target.scrapes().compute(time -> probes.at(time, 30_000)));
-      }
+  /** Collects the signals of one server, and ignores those without samples. */
+  public static final class Builder {
+    private final RecordedServer server;
+    private final List<RecordedServer> peers;
+    private final double loadFactor;
+    private final List<Signal> signals;
+
+    private Builder(
+        RecordedServer server,
+        List<RecordedServer> peers,
+        double loadFactor,
+        List<Signal> signals) {
+      this.server = server;
+      this.peers = peers;
+      this.loadFactor = loadFactor;
+      this.signals = signals;
     }
 
-    void mysql() {
-      RecordedTarget target = server.target();
-      add("read-only", "", 1, target.max(READ_ONLY));
-      add("replication lag", "s", 5, target.max(LAG));
-      add("IO thread running", "", 1, target.max(IO_RUNNING));
-      add("SQL thread running", "", 1, target.max(SQL_RUNNING));
-      add(
-          "receiving from source",
-          "",
-          1,
-          target.max(RECEIVED).changes(server.intervalMillis()).map(change -> change == 0 ? 0 : 1));
-      rate("write statements", server.writeStatements());
-      rate("selects", target.sum(COMMANDS, "command", "select"));
-      growth("connection growth", target.max(CONNECTED), 100);
+    public RecordedServer server() {
+      return server;
     }
 
-    void store() {
-      RecordedTarget target = server.target();
-      add("peers down", "", 1, target.max(DOWN_ENDPOINTS));
-      add("coordinator latency", "s", LATENCY_RESOLUTION, server.coordinatorLatency());
-      rate("requests", target.sum(REQUEST_LATENCY + COUNT, "clientrequest", "Read", "Write"));
-      rate("hints", target.sum(HINTS));
-      growth("pending compaction growth", target.max(COMPACTIONS), 20);
+    public List<RecordedServer> peers() {
+      return peers;
     }
 
-    void host(boolean isResampled) {
+    private void host(boolean isResampled) {
       RecordedTarget host = server.host();
-      add(DISK_LATENCY, "s", LATENCY_RESOLUTION, server.diskLatency());
+      latency(DISK_LATENCY, server.diskLatency());
       add(
           "clock offset",
           "s",
@@ -110,18 +67,26 @@ public record Signal(String name, String node, String unit, double resolution, C
       add("available memory, relative", "", 1, memory.map(bytes -> bytes / memory.value(0)));
     }
 
-    /** The resolution covers the random variation in the number of arrivals per scrape. */
-    private void rate(String name, Curve counter) {
+    public void latency(String name, Curve seconds) {
+      add(name, "s", LATENCY_RESOLUTION, seconds);
+    }
+
+    /**
+     * A rate that follows the load. The resolution covers the random variation in the number of
+     * arrivals per scrape.
+     */
+    public void rate(String name, Curve counter) {
       Curve rates = counter.rates(server.intervalMillis()).map(rate -> rate * loadFactor);
       double events = Math.max(1, rates.isEmpty() ? 0 : rates.median()) * loadFactor;
       add(name, "/s", 10 * Math.sqrt(1000 * events / server.intervalMillis()), rates);
     }
 
-    private void growth(String name, Curve gauge, double resolution) {
+    /** The change of a gauge since its first sample. */
+    public void growth(String name, Curve gauge, double resolution) {
       add(name, "", resolution, gauge.map(value -> value - gauge.value(0)));
     }
 
-    void add(String name, String unit, double resolution, Curve curve) {
+    public void add(String name, String unit, double resolution, Curve curve) {
       if (!curve.isEmpty()) {
         signals.add(new Signal(name, server.name(), unit, resolution, curve));
       }

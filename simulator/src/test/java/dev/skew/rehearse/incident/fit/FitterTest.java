@@ -47,10 +47,7 @@ class FitterTest {
 
     Fit fit =
         Fitter.fit(
-            analysis,
-            found -> SimulatedIncident.scenario(analysis.scenarioYaml("none", List.of())),
-            1,
-            1);
+            analysis, found -> SimulatedIncident.draft(analysis, List.of()).scenario(), 1, 1);
 
     assertThat(fit.unexplained())
         .anyMatch(each -> each.contains("do not show the pause of etcd-1"))
@@ -65,9 +62,6 @@ class FitterTest {
 
   private static Fit fit(Analysis analysis, int runs) {
     return Fitter.fit(
-        analysis,
-        found -> SimulatedIncident.scenario(analysis.scenarioYaml("fit", found)),
-        1,
-        runs);
+        analysis, found -> SimulatedIncident.draft(analysis, found).scenario(), 1, runs);
   }
 }

@@ -56,7 +56,7 @@ class RealEtcdIncidentTest {
   @Test
   void theScenarioExportsTheRecordedLabels() {
     TimeSeriesStore simulated =
-        SimulatedIncident.run(ANALYSIS.scenarioYaml("real", ANALYSIS.findings()), 1);
+        SimulatedIncident.run(SimulatedIncident.draft(ANALYSIS, ANALYSIS.findings()).yaml(), 1);
 
     assertThat(Fitter.compare(ANALYSIS, simulated))
         .filteredOn(each -> each.name().equals("up"))
@@ -75,11 +75,7 @@ class RealEtcdIncidentTest {
   @Test
   void theFitReportsTheRoundTripTimesThatTheModelLacks() {
     Fit fit =
-        Fitter.fit(
-            ANALYSIS,
-            found -> SimulatedIncident.scenario(ANALYSIS.scenarioYaml("real", found)),
-            1,
-            3);
+        Fitter.fit(ANALYSIS, found -> SimulatedIncident.draft(ANALYSIS, found).scenario(), 1, 3);
 
     assertMatches(fit.findings().get(0), "kill", "start");
     assertMatches(fit.findings().get(1), "stop", "continue");

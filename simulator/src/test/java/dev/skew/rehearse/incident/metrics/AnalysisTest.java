@@ -55,7 +55,7 @@ class AnalysisTest {
     Analysis analysis = SimulatedIncident.analyze(dump);
 
     assertThat(analysis.findings()).extracting(Finding::summary).isEqualTo(SUMMARIES);
-    assertThat(SimulatedIncident.export(analysis.scenarioYaml("labels", List.of()), 1))
+    assertThat(SimulatedIncident.export(SimulatedIncident.draft(analysis, List.of()).yaml(), 1))
         .contains(
             "up{instance=\"10.0.0.2:2381\",job=\"kube-etcd\",pod=\"kv-2\",region=\"local\",team=\"a: '${node}\"}");
   }
@@ -125,7 +125,9 @@ class AnalysisTest {
     assertThat(analysis.findings())
         .extracting(Finding::summary)
         .containsExactly("clock step (-20s) on store-1");
-    assertThat(SimulatedIncident.export(analysis.scenarioYaml("hosts", analysis.findings()), 1))
+    assertThat(
+            SimulatedIncident.export(
+                SimulatedIncident.draft(analysis, analysis.findings()).yaml(), 1))
         .contains("node_time_seconds{instance=\"etcd-1:9100\"");
   }
 

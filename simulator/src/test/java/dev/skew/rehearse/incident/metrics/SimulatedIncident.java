@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.observe.telemetry.TimeSeriesStore;
-import dev.skew.rehearse.incident.metrics.Finding.Kind;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -23,7 +24,7 @@ public record SimulatedIncident(
     int seed,
     String cluster,
     String command,
-    Kind kind,
+    String kind,
     String node,
     int start,
     int length,
@@ -31,37 +32,37 @@ public record SimulatedIncident(
 
   public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-  private record Case(String role, Kind kind) {}
+  private record Case(String role, String kind) {}
 
   private static final List<Case> CASES =
       List.of(
-          new Case("etcd", Kind.CRASH),
-          new Case("etcd", Kind.PAUSE),
-          new Case("etcd", Kind.PARTITION),
-          new Case("etcd", Kind.CLOCK_STEP),
-          new Case("etcd", Kind.SLOW_DISK),
-          new Case("etcd", Kind.LINK_DELAY),
-          new Case("etcd", Kind.DISK_STALL),
-          new Case("mysql", Kind.CRASH),
-          new Case("mysql", Kind.PAUSE),
-          new Case("mysql", Kind.PARTITION),
-          new Case("mysql", Kind.CLOCK_STEP),
-          new Case("mysql", Kind.SLOW_DISK),
-          new Case("mysql", Kind.REPLICATION_DELAY),
-          new Case("mysql", Kind.REPLICATION_STOPPED),
-          new Case("store", Kind.CRASH),
-          new Case("store", Kind.PAUSE),
-          new Case("store", Kind.PARTITION),
-          new Case("store", Kind.CLOCK_STEP),
-          new Case("store", Kind.SLOW_DISK),
-          new Case("store", Kind.LINK_DELAY));
+          new Case("etcd", "crash"),
+          new Case("etcd", "pause"),
+          new Case("etcd", "partition"),
+          new Case("etcd", "clock step"),
+          new Case("etcd", "slow disk"),
+          new Case("etcd", "link delay"),
+          new Case("etcd", "disk stall"),
+          new Case("mysql", "crash"),
+          new Case("mysql", "pause"),
+          new Case("mysql", "partition"),
+          new Case("mysql", "clock step"),
+          new Case("mysql", "slow disk"),
+          new Case("mysql", "replication delay"),
+          new Case("mysql", "stopped replication"),
+          new Case("store", "crash"),
+          new Case("store", "pause"),
+          new Case("store", "partition"),
+          new Case("store", "clock step"),
+          new Case("store", "slow disk"),
+          new Case("store", "link delay"));
 
   /** Any 20 consecutive seeds cover every pair of system and kind. */
   static SimulatedIncident of(int seed) {
     Random random = new Random(new Random(seed).nextLong());
     Case chosen = CASES.get(seed % CASES.size());
     int count = 3 + random.nextInt(3);
-    boolean needsReplica = chosen.kind().name().startsWith("REPLICATION");
+    boolean needsReplica = chosen.kind().contains("replication");
     String node =
         chosen.role()
             + "-"
@@ -109,25 +110,25 @@ public record SimulatedIncident(
         .formatted(role, count, rate, load);
   }
 
-  private static String command(Kind kind, Random random) {
+  private static String command(String kind, Random random) {
     return switch (kind) {
-      case CRASH -> "node crash --kind " + (random.nextBoolean() ? "kill" : "power") + " --nodes";
-      case PAUSE -> "node pause --nodes";
-      case PARTITION -> "network partition --nodes";
-      case CLOCK_STEP ->
+      case "crash" -> "node crash --kind " + (random.nextBoolean() ? "kill" : "power") + " --nodes";
+      case "pause" -> "node pause --nodes";
+      case "partition" -> "network partition --nodes";
+      case "clock step" ->
           "time jump --by %s%ds --nodes"
               .formatted(random.nextBoolean() ? "+" : "-", 1 + random.nextInt(120));
-      case SLOW_DISK ->
+      case "slow disk" ->
           "node disk --fault slow --latency " + (20 + random.nextInt(300)) + "ms --nodes";
-      case DISK_STALL -> "node disk --fault stall --nodes";
-      case LINK_DELAY -> "network delay --latency " + (20 + random.nextInt(200)) + "ms --nodes";
-      case REPLICATION_DELAY ->
+      case "disk stall" -> "node disk --fault stall --nodes";
+      case "link delay" -> "network delay --latency " + (20 + random.nextInt(200)) + "ms --nodes";
+      case "replication delay" ->
           "throttle replication --latency " + (5 + random.nextInt(40)) + "s --replicas";
-      case REPLICATION_STOPPED ->
+      case "stopped replication" ->
           "replication stop --thread "
               + List.of("io", "sql", "both").get(random.nextInt(3))
               + " --nodes";
-      default -> throw new IllegalArgumentException(kind.name());
+      default -> throw new IllegalArgumentException(kind);
     };
   }
 
@@ -139,7 +140,7 @@ public record SimulatedIncident(
   /** Whether the findings are this fault and nothing else, within two scrapes of its start. */
   boolean isFoundIn(List<Finding> findings) {
     return findings.size() == 1
-        && findings.get(0).kind() == kind
+        && findings.get(0).kind().label().equals(kind)
         && findings.get(0).nodes().equals(List.of(node))
         && Math.abs(seconds(findings.get(0).start()) - start) <= 2 * interval;
   }
@@ -176,6 +177,11 @@ public record SimulatedIncident(
 
   public static Analysis analyze(String dump) {
     return Analysis.of(MetricsDump.read("dump.om", dump.getBytes(UTF_8)));
+  }
+
+  /** The draft that {@code skew import --metrics} writes without a timeline. */
+  public static Draft draft(Analysis analysis, List<Finding> findings) {
+    return Draft.of(new Timeline("", List.of())).withMetrics(analysis, findings);
   }
 
   static String describe(List<Finding> findings) {

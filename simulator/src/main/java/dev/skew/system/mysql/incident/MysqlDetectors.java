@@ -1,17 +1,26 @@
-package dev.skew.rehearse.incident.metrics;
+package dev.skew.system.mysql.incident;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.BINLOG_SIZE;
-import static dev.skew.rehearse.incident.metrics.MetricNames.IO_ERROR;
-import static dev.skew.rehearse.incident.metrics.MetricNames.IO_RUNNING;
-import static dev.skew.rehearse.incident.metrics.MetricNames.LAG;
-import static dev.skew.rehearse.incident.metrics.MetricNames.READ_ONLY;
-import static dev.skew.rehearse.incident.metrics.MetricNames.RECEIVED;
-import static dev.skew.rehearse.incident.metrics.MetricNames.SQL_DELAY;
-import static dev.skew.rehearse.incident.metrics.MetricNames.SQL_ERROR;
-import static dev.skew.rehearse.incident.metrics.MetricNames.SQL_RUNNING;
-import static dev.skew.rehearse.incident.metrics.MetricNames.WRITES;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.BINLOG_SIZE;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.IO_ERROR;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.IO_RUNNING;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.LAG;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.READ_ONLY;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.RECEIVED;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.SQL_DELAY;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.SQL_ERROR;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.SQL_RUNNING;
+import static dev.skew.system.mysql.incident.MysqlAnalysis.writeStatements;
 
+import dev.skew.rehearse.incident.metrics.Curve;
+import dev.skew.rehearse.incident.metrics.DetectedFault;
+import dev.skew.rehearse.incident.metrics.DetectorResults;
+import dev.skew.rehearse.incident.metrics.Episode;
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
+import dev.skew.rehearse.incident.metrics.LinkSymptoms;
+import dev.skew.rehearse.incident.metrics.RecordedCluster;
+import dev.skew.rehearse.incident.metrics.RecordedServer;
+import dev.skew.rehearse.incident.metrics.RecordedTarget;
+import dev.skew.rehearse.incident.metrics.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,19 +29,30 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Finds promotions, partitions, and stopped or delayed replication. */
-final class MysqlFaults {
+final class MysqlDetectors {
+  private static final Kind REPLICATION_DELAY =
+      Kind.fault(
+          "replication delay",
+          "chaos throttle replication --latency SIZE --replicas NODES",
+          "lag replication-stop");
+  private static final Kind REPLICATION_STOPPED =
+      Kind.fault(
+          "stopped replication", "chaos replication stop --nodes NODES", "lag replication-stop");
+  private static final Kind FAILOVER =
+      new Kind("promotion", "chaos replication promote --node NODES", "promote", true);
+
   /** The default of both replica_net_timeout and SOURCE_CONNECT_RETRY. */
   private static final long RECONNECT_MILLIS = 60_000;
 
   private static final double MIN_LAG_SECONDS = 3;
 
-  private final ServerInventory inventory;
+  private final RecordedCluster cluster;
   private final List<RecordedServer> servers;
   private final DetectorResults evidence;
 
-  MysqlFaults(ServerInventory inventory, DetectorResults evidence) {
-    this.inventory = inventory;
-    this.servers = inventory.of(ServerRole.MYSQL);
+  MysqlDetectors(RecordedCluster cluster, DetectorResults evidence) {
+    this.cluster = cluster;
+    this.servers = cluster.servers();
     this.evidence = evidence;
   }
 
@@ -46,7 +66,7 @@ final class MysqlFaults {
         }
       }
     }
-    for (LinkSymptoms.Cut cut : LinkSymptoms.cuts(servers, symptoms, inventory.intervalMillis())) {
+    for (LinkSymptoms.Cut cut : LinkSymptoms.cuts(servers, symptoms, cluster.intervalMillis())) {
       // Replicas do not talk to each other, so a single broken link is attributed to the replica.
       boolean isSource =
           symptoms.stream()
@@ -79,7 +99,7 @@ final class MysqlFaults {
         found.add(when);
       }
     }
-    for (Episode failing : target.max(IO_ERROR).episodes(MysqlFaults::isConnectionError)) {
+    for (Episode failing : target.max(IO_ERROR).episodes(MysqlDetectors::isConnectionError)) {
       if (found.stream().noneMatch(each -> each.overlaps(failing, 0))) {
         found.add(failing.startingIn(failing.before() - RECONNECT_MILLIS, failing.first()));
       }
@@ -102,7 +122,7 @@ final class MysqlFaults {
 
   /** Whether a server wrote in a scrape interval that lies within the period. */
   private static boolean hasWritten(RecordedServer source, long fromMillis, long toMillis) {
-    Curve written = source.target().max(BINLOG_SIZE).orElse(source.writeStatements());
+    Curve written = source.target().max(BINLOG_SIZE).orElse(writeStatements(source));
     return written
             .increases(source.intervalMillis())
             .between(fromMillis + source.intervalMillis(), toMillis)
@@ -111,7 +131,7 @@ final class MysqlFaults {
   }
 
   private boolean isCausedByOutage(Episode when, RecordedServer replica, RecordedServer source) {
-    long aftermathMillis = inventory.intervalMillis();
+    long aftermathMillis = cluster.intervalMillis();
     return LongStream.of(when.before() + 1, when.first(), when.first() + aftermathMillis)
             .anyMatch(
                 time ->
@@ -127,7 +147,7 @@ final class MysqlFaults {
         .flatMap(metric -> replica.target().series(metric).entrySet().stream())
         .filter(each -> !Double.isNaN(each.getValue().at(millis, replica.intervalMillis() - 1)))
         .map(each -> each.getKey().get("master_host") + each.getKey().get("source_host"))
-        .flatMap(address -> inventory.peerAt(replica, address).stream())
+        .flatMap(address -> cluster.peerAt(replica, address).stream())
         .findFirst()
         .orElseGet(() -> primaryAt(millis));
   }
@@ -142,7 +162,7 @@ final class MysqlFaults {
   void detectPromotions() {
     for (RecordedServer server : servers) {
       for (Episode writable : server.target().max(READ_ONLY).episodes(value -> value == 0)) {
-        RecordedServer former = primaryAt(writable.before() - inventory.intervalMillis());
+        RecordedServer former = primaryAt(writable.before() - cluster.intervalMillis());
         if (writable.before() < writable.first() && !former.equals(server)) {
           Episode when = Episode.startingBetween(writable.before(), writable.first());
           boolean isForced =
@@ -151,7 +171,7 @@ final class MysqlFaults {
                       each ->
                           each.when().overlaps(writable.endingIn(when.first(), when.first()), 0));
           evidence.add(
-              DetectedFault.of(Kind.FAILOVER, server, when, "It was read-only and became writable.")
+              DetectedFault.of(FAILOVER, server, when, "It was read-only and became writable.")
                   .withFlags(isForced ? "--force" : ""));
         }
       }
@@ -178,7 +198,7 @@ final class MysqlFaults {
       boolean isDisconnected =
           disconnections(replica).stream().anyMatch(other -> other.overlaps(each, -1))
               || evidence.isDown(
-                  sourceOf(replica, each.first()), each.first(), inventory.intervalMillis());
+                  sourceOf(replica, each.first()), each.first(), cluster.intervalMillis());
       if (!isDisconnected && applier.stream().noneMatch(other -> other.coincides(each, 0))) {
         addStop(replica, each, "io", IO_ERROR);
       }
@@ -188,8 +208,8 @@ final class MysqlFaults {
   private void addStop(RecordedServer replica, Episode when, String thread, String errorMetric) {
     double error = replica.target().max(errorMetric).between(when.first(), when.last()).max();
     boolean followsPromotion =
-        evidence.on(servers, Kind.FAILOVER).stream()
-            .anyMatch(each -> when.covers(each.when().first(), inventory.intervalMillis()));
+        evidence.on(servers, FAILOVER).stream()
+            .anyMatch(each -> when.covers(each.when().first(), cluster.intervalMillis()));
     boolean followsCrash =
         evidence.on(List.of(replica), Kind.CRASH).stream()
             .anyMatch(each -> each.when().covers(when.first(), replica.intervalMillis()));
@@ -207,8 +227,7 @@ final class MysqlFaults {
                 : "Its " + thread.toUpperCase(Locale.ROOT) + " thread was not running")
             + (error > 0 ? ", with error " + Math.round(error) + "." : ".");
     DetectedFault stop =
-        DetectedFault.of(Kind.REPLICATION_STOPPED, replica, when, text)
-            .withFlags("--thread " + thread);
+        DetectedFault.of(REPLICATION_STOPPED, replica, when, text).withFlags("--thread " + thread);
     // The exporter reports a thread that is connecting as not running. Only a position that
     // advanced until shortly before rules out a lost connection.
     Curve received = replica.target().max(RECEIVED).changes(replica.intervalMillis());
@@ -231,8 +250,7 @@ final class MysqlFaults {
               for (Episode each : delay.episodes(value -> value == seconds)) {
                 String text = "SOURCE_DELAY was " + Units.duration(seconds) + ".";
                 evidence.add(
-                    DetectedFault.of(Kind.REPLICATION_DELAY, replica, each, text)
-                        .withSize(seconds));
+                    DetectedFault.of(REPLICATION_DELAY, replica, each, text).withSize(seconds));
               }
             });
   }
@@ -243,9 +261,9 @@ final class MysqlFaults {
     double limit = Math.max(MIN_LAG_SECONDS, 3 * lag.baseline());
     for (Episode each : lag.episodes(seconds -> seconds >= limit)) {
       List<RecordedServer> ends = List.of(replica, sourceOf(replica, each.first()));
-      long marginMillis = 2 * inventory.intervalMillis();
+      long marginMillis = 2 * cluster.intervalMillis();
       boolean isExplained =
-          evidence.on(ends, Kind.values()).stream()
+          evidence.on(ends).stream()
               .filter(cause -> !cause.kind().isAction() || each.covers(cause.when().first(), 0))
               .anyMatch(
                   cause -> cause.when().covers(each.first(), marginMillis + RECONNECT_MILLIS));
@@ -255,15 +273,15 @@ final class MysqlFaults {
         String text = "Its lag reached %s, and the metrics show no cause.";
         DetectedFault fault =
             DetectedFault.of(
-                    Kind.REPLICATION_DELAY,
+                    REPLICATION_DELAY,
                     replica,
                     each.startingIn(Math.min(startMillis, each.before()) - 1000, startMillis),
                     text.formatted(Units.duration(during.max())))
-                .withSize(during.max());
+                .withEstimatedSize(during.max());
         evidence.add(
-            replica.host().has(WRITES)
-                ? fault.withAlternatives(Kind.OVERLOAD)
-                : fault.withAlternatives(Kind.OVERLOAD, Kind.SLOW_DISK));
+            replica.diskWrites().isEmpty()
+                ? fault.withAlternatives(Kind.OVERLOAD, Kind.SLOW_DISK)
+                : fault.withAlternatives(Kind.OVERLOAD));
       }
     }
   }

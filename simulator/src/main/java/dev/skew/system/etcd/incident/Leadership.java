@@ -1,8 +1,16 @@
-package dev.skew.rehearse.incident.metrics;
+package dev.skew.system.etcd.incident;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.IS_LEADER;
+import static dev.skew.system.etcd.incident.EtcdAnalysis.IS_LEADER;
 
+import dev.skew.rehearse.incident.metrics.Analysis;
+import dev.skew.rehearse.incident.metrics.Curve;
+import dev.skew.rehearse.incident.metrics.DetectedFault;
+import dev.skew.rehearse.incident.metrics.DetectorResults;
+import dev.skew.rehearse.incident.metrics.Episode;
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
+import dev.skew.rehearse.incident.metrics.RecordedCluster;
+import dev.skew.rehearse.incident.metrics.RecordedServer;
+import dev.skew.rehearse.incident.metrics.Units;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,12 +31,12 @@ final class Leadership {
 
   private record Term(RecordedServer leader, Episode when) {}
 
-  private final ServerInventory inventory;
+  private final RecordedCluster cluster;
   private final List<Term> terms = new ArrayList<>();
 
-  Leadership(ServerInventory inventory) {
-    this.inventory = inventory;
-    for (RecordedServer member : inventory.of(ServerRole.ETCD)) {
+  Leadership(RecordedCluster cluster) {
+    this.cluster = cluster;
+    for (RecordedServer member : cluster.servers()) {
       Curve isLeader = member.target().max(IS_LEADER);
       member
           .availability()
@@ -39,36 +47,36 @@ final class Leadership {
     terms.sort(Comparator.comparingLong(each -> each.when().first()));
   }
 
-  List<Analysis.Setup> transfers(long startMillis) {
+  List<Analysis.Setup> transfers(Instant start) {
     List<Analysis.Setup> transfers = new ArrayList<>();
     String current = "";
     for (Term term : terms) {
       String name = term.leader().name();
-      boolean isInitial =
-          term.when().first() <= inventory.firstMillis() + inventory.intervalMillis();
+      boolean isInitial = term.when().first() <= cluster.firstMillis() + cluster.intervalMillis();
       if (!name.equals(current) && (isInitial || term.when().samples() >= MIN_SCRAPES)) {
         boolean isFirst = isInitial && transfers.isEmpty();
         transfers.add(
             new Analysis.Setup(
                 Instant.ofEpochSecond(
-                    ((isFirst ? startMillis : term.when().first()) + ELECTION_MILLIS) / 1000),
+                    ((isFirst ? start.toEpochMilli() : term.when().first()) + ELECTION_MILLIS)
+                        / 1000),
                 "chaos raft move-leader --to " + name,
                 isFirst ? "the recorded initial leader" : "the recorded winner of an election"));
         current = name;
       }
     }
-    return inventory.of(ServerRole.ETCD).size() < 2
+    return cluster.servers().size() < 2
         ? List.of()
         : transfers.stream().limit(MAX_TRANSFERS).toList();
   }
 
   /** Notes the leader changes that no fault explains. */
   void noteUnexplained(DetectorResults evidence) {
-    List<DetectedFault> faults = evidence.on(inventory.of(ServerRole.ETCD), Kind.values());
+    List<DetectedFault> faults = evidence.on(cluster.servers());
     LongPredicate isExplained =
         DetectorResults.during(
-            faults.stream().filter(each -> each.kind() != Kind.CLOCK_STEP).toList(),
-            2 * inventory.intervalMillis() + ELECTION_MILLIS);
+            faults.stream().filter(each -> !each.kind().equals(Kind.CLOCK_STEP)).toList(),
+            2 * cluster.intervalMillis() + ELECTION_MILLIS);
     List<Term> unexplained =
         IntStream.range(1, terms.size())
             .filter(i -> !terms.get(i).leader().equals(terms.get(i - 1).leader()))

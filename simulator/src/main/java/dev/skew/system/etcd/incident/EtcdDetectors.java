@@ -1,9 +1,19 @@
-package dev.skew.rehearse.incident.metrics;
+package dev.skew.system.etcd.incident;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.ACTIVE_PEERS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.HAS_LEADER;
+import static dev.skew.system.etcd.incident.EtcdAnalysis.ACTIVE_PEERS;
+import static dev.skew.system.etcd.incident.EtcdAnalysis.HAS_LEADER;
+import static dev.skew.system.etcd.incident.EtcdAnalysis.memberIds;
+import static dev.skew.system.etcd.incident.EtcdAnalysis.roundTrip;
 
+import dev.skew.rehearse.incident.metrics.Curve;
+import dev.skew.rehearse.incident.metrics.DetectedFault;
+import dev.skew.rehearse.incident.metrics.DetectorResults;
+import dev.skew.rehearse.incident.metrics.Episode;
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
+import dev.skew.rehearse.incident.metrics.LinkSymptoms;
+import dev.skew.rehearse.incident.metrics.RecordedCluster;
+import dev.skew.rehearse.incident.metrics.RecordedServer;
+import dev.skew.rehearse.incident.metrics.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -11,7 +21,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /** Finds partitions and link delay between etcd members. */
-final class EtcdFaults {
+final class EtcdDetectors {
   /** etcd records the round-trip time to each peer at this interval. */
   private static final long PROBE_MILLIS = 30_000;
 
@@ -20,13 +30,13 @@ final class EtcdFaults {
 
   private static final double MIN_ADDED_ROUND_TRIP_SECONDS = 0.015;
 
-  private final ServerInventory inventory;
+  private final RecordedCluster cluster;
   private final List<RecordedServer> members;
   private final DetectorResults evidence;
 
-  EtcdFaults(ServerInventory inventory, DetectorResults evidence) {
-    this.inventory = inventory;
-    this.members = inventory.of(ServerRole.ETCD);
+  EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
+    this.cluster = cluster;
+    this.members = cluster.servers();
     this.evidence = evidence;
   }
 
@@ -57,7 +67,7 @@ final class EtcdFaults {
         .filter(loss -> loss.overlaps(cut.when(), 0))
         .anyMatch(
             loss ->
-                loss.first() + inventory.intervalMillis() / 2 < cut.when().before()
+                loss.first() + cluster.intervalMillis() / 2 < cut.when().before()
                     || all.stream().filter(each -> loss.overlaps(each.when(), 0)).count() > 2);
   }
 
@@ -71,7 +81,7 @@ final class EtcdFaults {
                   cut.nodes(),
                   cut.when(),
                   text.formatted(String.join(", ", cut.peers()), Units.duration(cut.size())))
-              .withSize(cut.size() / 2)
+              .withEstimatedSize(cut.size() / 2)
               .withAlternatives(isLossy ? new Kind[] {Kind.PACKET_LOSS} : new Kind[0])
               .withFlags(cut.flags()));
     }
@@ -81,16 +91,16 @@ final class EtcdFaults {
       BiFunction<RecordedServer, RecordedServer, List<LinkSymptoms.Symptom>> detector) {
     List<LinkSymptoms.Symptom> symptoms = new ArrayList<>();
     for (RecordedServer from : members) {
-      inventory.peers(from).forEach(to -> symptoms.addAll(detector.apply(from, to)));
+      cluster.peers(from).forEach(to -> symptoms.addAll(detector.apply(from, to)));
     }
-    return LinkSymptoms.cuts(members, symptoms, inventory.intervalMillis());
+    return LinkSymptoms.cuts(members, symptoms, cluster.intervalMillis());
   }
 
   private List<LinkSymptoms.Symptom> disconnections(RecordedServer from, RecordedServer to) {
 
     Curve active =
         from.target()
-            .sum(ACTIVE_PEERS, "Remote", to.memberIds().toArray(String[]::new))
+            .sum(ACTIVE_PEERS, "Remote", memberIds(to))
             .without(time -> isEitherDown(from, to, time, RECONNECT_MILLIS));
     return active.episodes(value -> value == 0).stream()
         .filter(each -> each.samples() > 1 || isSeenBy(to, from, each))
@@ -101,7 +111,7 @@ final class EtcdFaults {
 
   private static boolean isSeenBy(RecordedServer from, RecordedServer to, Episode when) {
     return from.target()
-            .sum(ACTIVE_PEERS, "Remote", to.memberIds().toArray(String[]::new))
+            .sum(ACTIVE_PEERS, "Remote", memberIds(to))
             .between(when.before(), when.after())
             .quantile(0)
         == 0;
@@ -122,7 +132,7 @@ final class EtcdFaults {
         own.compute(
             time -> {
               boolean othersHaveOne =
-                  inventory.peers(member).stream()
+                  cluster.peers(member).stream()
                       .anyMatch(
                           each ->
                               each.target().max(HAS_LEADER).at(time, each.intervalMillis()) == 1);
@@ -146,7 +156,7 @@ final class EtcdFaults {
     for (Episode each : roundTrip.episodes(value -> value > limit)) {
       boolean isConfirmed =
           each.samples() > 1 || reverse.between(each.before(), each.after()).max() > limit;
-      if (isConfirmed && !isDecaying(from.roundTrip(to), each, limit)) {
+      if (isConfirmed && !isDecaying(roundTrip(from, to), each, limit)) {
         // A probe precedes the scrape that reports it by up to one interval.
         Episode when =
             new Episode(
@@ -175,7 +185,7 @@ final class EtcdFaults {
   private Curve undisturbedRoundTrip(RecordedServer from, RecordedServer to) {
     LongPredicate isPartitioned =
         DetectorResults.during(evidence.on(List.of(from, to), Kind.PARTITION), PROBE_MILLIS);
-    return from.roundTrip(to)
+    return roundTrip(from, to)
         .without(time -> isEitherDown(from, to, time, PROBE_MILLIS) || isPartitioned.test(time));
   }
 }

@@ -1,9 +1,17 @@
-package dev.skew.rehearse.incident.metrics;
+package dev.skew.system.store.incident;
 
-import static dev.skew.rehearse.incident.metrics.MetricNames.DOWN_ENDPOINTS;
-import static dev.skew.rehearse.incident.metrics.MetricNames.PEER_TIMEOUTS;
+import static dev.skew.system.store.incident.StoreAnalysis.DOWN_ENDPOINTS;
+import static dev.skew.system.store.incident.StoreAnalysis.PEER_TIMEOUTS;
+import static dev.skew.system.store.incident.StoreAnalysis.coordinatorLatency;
 
+import dev.skew.rehearse.incident.metrics.Curve;
+import dev.skew.rehearse.incident.metrics.DetectedFault;
+import dev.skew.rehearse.incident.metrics.DetectorResults;
+import dev.skew.rehearse.incident.metrics.Episode;
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
+import dev.skew.rehearse.incident.metrics.RecordedCluster;
+import dev.skew.rehearse.incident.metrics.RecordedServer;
+import dev.skew.rehearse.incident.metrics.Units;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,7 +21,7 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /** Finds partitions and link delay between Cassandra nodes. */
-final class StoreFaults {
+final class StoreDetectors {
   /** How long the failure detector can take to mark a peer as down, or as up again. */
   private static final long DETECTION_MILLIS = 20_000;
 
@@ -23,13 +31,13 @@ final class StoreFaults {
   /** A node with less than this fraction of the largest delay only waits for the slowest. */
   private static final double SIMILAR_DELAY = 0.7;
 
-  private final ServerInventory inventory;
+  private final RecordedCluster cluster;
   private final List<RecordedServer> nodes;
   private final DetectorResults evidence;
 
-  StoreFaults(ServerInventory inventory, DetectorResults evidence) {
-    this.inventory = inventory;
-    this.nodes = inventory.of(ServerRole.STORE);
+  StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
+    this.cluster = cluster;
+    this.nodes = cluster.servers();
     this.evidence = evidence;
   }
 
@@ -57,7 +65,7 @@ final class StoreFaults {
             time ->
                 down.at(time, 0)
                     - permanentlyDown
-                    - inventory.peers(node).stream()
+                    - cluster.peers(node).stream()
                         .filter(peer -> evidence.isDown(peer, time, RECOVERY_MILLIS))
                         .count());
   }
@@ -102,7 +110,7 @@ final class StoreFaults {
     for (String address : first.target().values(PEER_TIMEOUTS, "connection")) {
       Curve timeouts = first.target().sum(PEER_TIMEOUTS, "connection", address);
       if (nearStart(timeouts.increases(first.intervalMillis()), when).max() > 0) {
-        inventory.peerAt(first, address).ifPresent(side::remove);
+        cluster.peerAt(first, address).ifPresent(side::remove);
       }
     }
     return nodes.size() == 2 ? List.of(first) : side;
@@ -123,8 +131,7 @@ final class StoreFaults {
   }
 
   private Curve nearStart(Curve curve, Episode when) {
-    return curve.between(
-        when.before() - DETECTION_MILLIS, when.first() + inventory.intervalMillis());
+    return curve.between(when.before() - DETECTION_MILLIS, when.first() + cluster.intervalMillis());
   }
 
   /** A distant node is slow in every request that it coordinates, and other nodes in only some. */
@@ -132,7 +139,7 @@ final class StoreFaults {
     List<DetectedFault> causes =
         evidence.on(nodes, Kind.CRASH, Kind.PAUSE, Kind.PARTITION, Kind.SLOW_DISK, Kind.DISK_STALL);
     LongPredicate isExplained =
-        DetectorResults.during(causes, inventory.intervalMillis() + RECOVERY_MILLIS);
+        DetectorResults.during(causes, cluster.intervalMillis() + RECOVERY_MILLIS);
     List<DetectedFault> candidates = new ArrayList<>();
     nodes.forEach(each -> candidates.addAll(slowPeriods(each, isExplained)));
     for (DetectedFault each : candidates) {
@@ -150,7 +157,7 @@ final class StoreFaults {
   }
 
   private static List<DetectedFault> slowPeriods(RecordedServer node, LongPredicate isExplained) {
-    Curve latency = node.coordinatorLatency().without(isExplained);
+    Curve latency = coordinatorLatency(node).without(isExplained);
     double baseline = latency.baseline();
     double limit = Math.max(2 * baseline, baseline + MIN_ADDED_LATENCY_SECONDS);
     List<DetectedFault> periods = new ArrayList<>();
@@ -165,7 +172,7 @@ final class StoreFaults {
                     node,
                     each.ofIntervals(node.intervalMillis()),
                     text.formatted(Units.duration(added)))
-                .withSize(added / 2);
+                .withEstimatedSize(added / 2);
         boolean mayLosePackets = node.retransmissions().isEmpty() || node.losesPackets(each);
         periods.add(
             mayLosePackets

@@ -1,0 +1,12 @@
+package dev.skew.rehearse.incident.metrics;
+
+import dev.skew.world.plugin.Plugin;
+import java.util.Optional;
+
+/** What a system contributes to the analysis of an incident's metrics. */
+public interface DetectionSupport extends Plugin {
+  /** Empty if the analysis ignores this system's servers. */
+  default Optional<AnalysisSpec> analysisSpec() {
+    return Optional.empty();
+  }
+}
