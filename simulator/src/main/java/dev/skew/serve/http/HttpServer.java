@@ -1,13 +1,12 @@
 package dev.skew.serve.http;
 
+import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.serve.http.content.DocsPage;
 import dev.skew.serve.http.content.GrafanaDashboardEndpoints;
-import dev.skew.serve.http.content.GrafanaDashboards;
 import dev.skew.serve.http.content.OperationsEndpoints;
 import dev.skew.serve.http.content.WebUi;
 import dev.skew.serve.http.job.DebtEndpoints;
-import dev.skew.serve.http.job.DecisionDirectory;
 import dev.skew.serve.http.job.SearchEndpoints;
 import dev.skew.serve.http.job.SweepEndpoints;
 import dev.skew.serve.http.job.TuningEndpoints;
@@ -91,7 +90,8 @@ public final class HttpServer {
     Executor blocking =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
     ClusterPeers peers = new ClusterPeers(system, url);
-    ScenarioDirectory scenarios = new ScenarioDirectory(settings.scenarios());
+    Catalog catalog = Catalog.served(settings.scenarios());
+    ScenarioDirectory scenarios = new ScenarioDirectory(catalog);
     SandboxFactory factory = new SandboxFactory(sandboxes, settings.limits(), budget);
     BudgetedRunner runner = new BudgetedRunner(budget);
     Database database = new Database(journal(system));
@@ -111,9 +111,7 @@ public final class HttpServer {
                 new CourseEndpoints(archiver, factory).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new SearchEndpoints(jobs, scenarios, factory).all(),
-                new DebtEndpoints(
-                        sweeps, new DecisionDirectory(settings.scenarios()), scenarios, factory)
-                    .all(),
+                new DebtEndpoints(sweeps, catalog, scenarios, factory).all(),
                 new RuleFileEndpoints(blocking).all(),
                 new TuningEndpoints(jobs, scenarios, factory, blocking).all(),
                 events.all(),
@@ -121,8 +119,7 @@ public final class HttpServer {
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
                 new TimelineEndpoints(sandboxes).all(),
                 new PrometheusEndpoints(sandboxes, settings.limits().queryTime()).all(),
-                new GrafanaDashboardEndpoints(GrafanaDashboards.read(getClass().getClassLoader()))
-                    .all(),
+                new GrafanaDashboardEndpoints(Catalog.bundled()).all(),
                 new RunbookEndpoints(sandboxes).all(),
                 new ShellEndpoints(pacer, drill, new FinalScores(archiver), sql).all(),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),

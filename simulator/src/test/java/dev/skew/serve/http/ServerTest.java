@@ -47,6 +47,22 @@ class ServerTest {
   }
 
   @Test
+  void grafanaDashboardsAreListedByName() {
+    assertThat(
+            server.get(crisis + "/grafana-dashboards").get("dashboards").findValuesAsText("name"))
+        .containsExactly("etcd", "hosts", "mysql");
+    assertThat(server.get(crisis + "/grafana-dashboards/hosts").get("panels")).isNotEmpty();
+  }
+
+  @Test
+  void scenariosAreListedWithTheirKind() {
+    assertThat(server.get("/api/scenarios").get("scenarios"))
+        .extracting(each -> each.get("name").asText() + " " + each.get("kind").asText())
+        .contains(
+            "truth-crisis drills", "multiple-leaders faults", "incidents/github-2018 incidents");
+  }
+
+  @Test
   void scenariosAreFoundByAnUnambiguousLastPart() {
     JsonNode created = server.post("/api/sandboxes", "{\"scenario\": \"loss-none\", \"speed\": 0}");
     server.send("DELETE", "/api/sandboxes/" + created.get("id").asText(), "", "");

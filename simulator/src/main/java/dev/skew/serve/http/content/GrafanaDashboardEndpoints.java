@@ -2,12 +2,16 @@ package dev.skew.serve.http.content;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -17,7 +21,9 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
  * The built-in Grafana dashboards. They are the same for all sandboxes, but are served below one
  * because an on-call token is valid nowhere else.
  */
-public record GrafanaDashboardEndpoints(GrafanaDashboards dashboards) {
+public record GrafanaDashboardEndpoints(Catalog catalog) {
+
+  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   public List<Endpoint> all() {
     String path = "/api/sandboxes/{id}/grafana-dashboards";
@@ -26,14 +32,21 @@ public record GrafanaDashboardEndpoints(GrafanaDashboards dashboards) {
         new Endpoint(GET, path + "/{name}", Access.ON_CALL, this::show));
   }
 
+  private List<Catalog.Entry> dashboards() {
+    return catalog.list(EntryKind.DASHBOARD).stream()
+        .sorted(Comparator.comparing(Catalog.Entry::fileName))
+        .toList();
+  }
+
   private HttpResponse list() {
     return Bodies.json(
         json -> {
           json.writeArrayFieldStart("dashboards");
-          for (GrafanaDashboards.File each : dashboards.files()) {
+          for (Catalog.Entry each : dashboards()) {
             json.writeStartObject();
             json.writeStringField("name", each.name());
-            json.writeStringField("title", each.title());
+            json.writeStringField(
+                "title", MAPPER.readTree(each.text()).path("title").asText(each.name()));
             json.writeEndObject();
           }
           json.writeEndArray();
@@ -42,12 +55,12 @@ public record GrafanaDashboardEndpoints(GrafanaDashboards dashboards) {
 
   private CompletionStage<HttpResponse> show(Call call) {
     String name = call.variable("name");
-    for (GrafanaDashboards.File each : dashboards.files()) {
+    for (Catalog.Entry each : dashboards()) {
       if (each.name().equals(name)) {
-        return Responses.text("application/json", each.json());
+        return Responses.text("application/json", each.text());
       }
     }
-    List<String> names = dashboards.files().stream().map(GrafanaDashboards.File::name).toList();
+    List<String> names = dashboards().stream().map(Catalog.Entry::name).toList();
     throw new HttpProblem(
         StatusCodes.NOT_FOUND,
         "unknown dashboard '" + name + "'; expected one of: " + String.join(", ", names));

@@ -7,6 +7,9 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.ledger.Decision;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.routing.Bodies;
@@ -21,17 +24,16 @@ import dev.skew.serve.job.Sweeps;
 import dev.skew.serve.job.TradeOff;
 import dev.skew.serve.job.Workload;
 import dev.skew.serve.sandbox.MonitoringNotes;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints of the truth debt ledger, which prices a decision by sweeps with and without it. */
 public record DebtEndpoints(
-    Sweeps sweeps,
-    DecisionDirectory decisions,
-    ScenarioDirectory scenarios,
-    SandboxFactory factory) {
+    Sweeps sweeps, Catalog catalog, ScenarioDirectory scenarios, SandboxFactory factory) {
 
   private static final long MAX_SEEDS = 1000;
 
@@ -48,10 +50,10 @@ public record DebtEndpoints(
         Bodies.json(
             json -> {
               json.writeArrayFieldStart("decisions");
-              for (String name : decisions.names()) {
-                Decision decision = read(name, decisions.text(name));
+              for (Catalog.Entry entry : catalog.list(EntryKind.DECISION)) {
+                Decision decision = read(entry.name(), entry.text());
                 json.writeStartObject();
-                json.writeStringField("name", name);
+                json.writeStringField("name", entry.name());
                 json.writeStringField("decision", decision.name());
                 json.writeStringField("principal", decision.principal());
                 json.writeEndObject();
@@ -97,11 +99,11 @@ public record DebtEndpoints(
             request.decision(), "decision", "a name or the contents of a decision file");
     boolean isName = given.indexOf('\n') < 0;
     String file = isName ? given : "decision";
-    Decision decision = read(file, isName ? decisions.text(given) : given);
+    Decision decision = read(file, isName ? decisionText(given) : given);
     ScenarioDirectory.ScenarioSource source =
         scenarios.resolve(
             request.scenario() == null
-                ? TextNode.valueOf(DecisionDirectory.scenarioName(decision.scenario()))
+                ? TextNode.valueOf(scenarioName(decision.scenario()))
                 : request.scenario());
     Scenario scenario = factory.read(source.withModel(request.model()));
     int model = scenario.model().number();
@@ -118,6 +120,21 @@ public record DebtEndpoints(
     }
     factory.read(new ScenarioDirectory.ScenarioSource(with.file(), with.text(), scenario.model()));
     return new TradeOff(decision, scenario.duration(), without, with);
+  }
+
+  private String decisionText(String name) {
+    Optional<Catalog.Entry> entry = catalog.find(EntryKind.DECISION, name);
+    if (entry.isEmpty()) {
+      String hint = Suggestions.hint(name, catalog.names(EntryKind.DECISION));
+      throw HttpProblem.badRequest("unknown decision '" + name + "'" + hint);
+    }
+    return entry.get().text();
+  }
+
+  /** Resolves a decision's scenario file to a scenario name, such as {@code debt/carts}. */
+  private static String scenarioName(String file) {
+    Path path = Path.of(EntryKind.DECISION.directory()).resolve(file).normalize();
+    return path.toString().replace('\\', '/').replaceFirst("\\.ya?ml$", "");
   }
 
   private static Decision read(String file, String text) {

@@ -56,11 +56,8 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
 
   /** The built-in rule files, to be stored with a sandbox that has no rules of its own. */
   static List<SandboxDefinition.RuleText> builtInRules(Scenario scenario) {
-    return scenario.model().rulePacks().stream()
-        .map(
-            pack ->
-                new SandboxDefinition.RuleText(pack.fileName(), scenario.model().ruleText(pack))
-                    .adaptedTo(scenario))
+    return scenario.model().ruleFiles().stream()
+        .map(file -> new SandboxDefinition.RuleText(file.name(), file.text()).adaptedTo(scenario))
         .toList();
   }
 

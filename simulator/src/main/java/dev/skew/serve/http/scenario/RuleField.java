@@ -3,8 +3,10 @@ package dev.skew.serve.http.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.RuleRedaction;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.SandboxDefinition;
@@ -75,11 +77,12 @@ public final class RuleField {
 
   /** Whether both name and text are those of a built-in file. */
   static boolean isBuiltIn(SandboxDefinition.RuleText file) {
-    return Stream.of(RulePack.values())
-        .filter(pack -> pack.fileName().equals(file.file()))
+    return Catalog.bundled().list(EntryKind.RULES).stream()
+        .filter(entry -> entry.fileName().equals(file.file()))
         .anyMatch(
-            pack ->
-                Stream.of(Model.values()).anyMatch(model -> file.text().equals(text(pack, model))));
+            entry ->
+                Stream.of(Model.values())
+                    .anyMatch(model -> file.text().equals(text(entry, model))));
   }
 
   private static boolean isName(JsonNode value) {
@@ -106,19 +109,24 @@ public final class RuleField {
       throw invalid(location + " is empty; send the contents of a rule file or a built-in name");
     }
     List<String> names = new ArrayList<>();
-    for (RulePack pack : RulePack.values()) {
-      if (pack.fileName().equals(name) || pack.fileName().equals(name + ".yml")) {
-        return new SandboxDefinition.RuleText(pack.fileName(), text(pack, model));
+    for (Catalog.Entry entry : Catalog.bundled().list(EntryKind.RULES)) {
+      if (entry.fileName().equals(name) || entry.name().equals(name)) {
+        return new SandboxDefinition.RuleText(entry.fileName(), text(entry, model));
       }
-      names.add(pack.fileName().replace(".yml", ""));
+      names.add(entry.name());
     }
     throw invalid(
         "%s: unknown built-in rules '%s'; send the contents of a file, or one of %s"
             .formatted(location, name, String.join(", ", names)));
   }
 
-  private static String text(RulePack pack, Model model) {
-    return model.rulePacks().contains(pack) ? model.ruleText(pack) : pack.text();
+  /** The model's version of a file, or the current one if the model lacks it. */
+  private static String text(Catalog.Entry entry, Model model) {
+    return model.ruleFiles().stream()
+        .filter(file -> file.name().equals(entry.fileName()))
+        .findFirst()
+        .map(RuleSource::text)
+        .orElseGet(entry::text);
   }
 
   private static HttpProblem invalid(String problem) {

@@ -3,9 +3,10 @@ package dev.skew.serve.http.scenario;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.lint.RuleLint;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
@@ -17,7 +18,6 @@ import dev.skew.serve.result.CheckedRules;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The built-in rule files, and the analysis of {@code skew check}. */
@@ -37,8 +37,8 @@ public record RuleFileEndpoints(Executor blocking) {
 
   private static HttpResponse builtIn() {
     List<RuleSource> files =
-        Stream.of(RulePack.values())
-            .map(pack -> new RuleSource(pack.fileName(), pack.text()))
+        Catalog.bundled().list(EntryKind.RULES).stream()
+            .map(entry -> new RuleSource(entry.fileName(), entry.text()))
             .toList();
     return Bodies.json(
         json -> {

@@ -2,16 +2,14 @@ package dev.skew.serve.http.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.routing.HttpProblem;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The directory of scenarios that requests can select by name. */
@@ -20,44 +18,25 @@ public final class ScenarioDirectory {
   /** The name of a scenario that is sent in the request. */
   public static final String INLINE = "scenario";
 
-  private static final String EXTENSION = ".yaml";
+  private final Catalog catalog;
 
-  private final Path directory;
-
-  public ScenarioDirectory(Path directory) {
-    this.directory = directory.toAbsolutePath().normalize();
-  }
-
-  /** All names, such as {@code truth-crisis} and {@code incidents/github-2018}. */
-  List<String> names() {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.walk(directory, 2)) {
-      return files
-          .filter(file -> file.toString().endsWith(EXTENSION))
-          .map(file -> directory.relativize(file).toString().replace('\\', '/'))
-          .filter(name -> !name.startsWith("rules/") && !name.startsWith("target/"))
-          .map(name -> name.substring(0, name.length() - EXTENSION.length()))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  public ScenarioDirectory(Catalog catalog) {
+    this.catalog = catalog;
   }
 
   /**
-   * The category of a scenario, which is its subdirectory. A top-level scenario is in {@code
+   * The category of each scenario, which is its subdirectory. A top-level scenario is in {@code
    * drills} if it has a reference script and no drill variant of the same name.
    */
-  String kind(String name) {
-    int slash = name.indexOf('/');
-    if (slash >= 0) {
-      return name.substring(0, slash);
-    }
-    Path drills = directory.resolve("drills");
-    boolean hasScript = Files.exists(drills.resolve(name + ".drill"));
-    return hasScript && !Files.exists(drills.resolve(name + EXTENSION)) ? "drills" : "faults";
+  UnaryOperator<String> kinds() {
+    List<String> scripts = catalog.names(EntryKind.SCRIPT);
+    List<String> scenarios = catalog.names(EntryKind.SCENARIO);
+    return name -> {
+      if (name.contains("/")) {
+        return name.substring(0, name.indexOf('/'));
+      }
+      return scripts.contains(name) && !scenarios.contains("drills/" + name) ? "drills" : "faults";
+    };
   }
 
   /**
@@ -109,35 +88,33 @@ public final class ScenarioDirectory {
   }
 
   private ScenarioSource load(String name) {
-    String found =
-        find(name)
-            .orElseThrow(
-                () -> HttpProblem.badRequest("unknown scenario '" + name + "'" + hint(name)));
-    return new ScenarioSource(found, read(found));
+    return entry(name)
+        .map(ScenarioDirectory::source)
+        .orElseThrow(() -> HttpProblem.badRequest("unknown scenario '" + name + "'" + hint(name)));
   }
 
   /**
-   * The full name of a scenario, given that name or its last part. Only listed names are returned,
-   * so a request cannot read other files.
+   * The full name of a scenario, given that name or its last part.
    *
    * @throws HttpProblem if several scenarios have this last part
    */
   public Optional<String> find(String name) {
-    List<String> names = names();
-    if (names.contains(name)) {
-      return Optional.of(name);
-    }
-    List<String> matches = names.stream().filter(each -> each.endsWith("/" + name)).toList();
+    return entry(name).map(Catalog.Entry::name);
+  }
+
+  private Optional<Catalog.Entry> entry(String name) {
+    List<Catalog.Entry> matches = catalog.matching(EntryKind.SCENARIO, name);
     if (matches.size() > 1) {
+      List<String> names = matches.stream().map(Catalog.Entry::name).toList();
       throw HttpProblem.badRequest(
-          "ambiguous scenario '" + name + "'; use " + String.join(" or ", matches));
+          "ambiguous scenario '" + name + "'; use " + String.join(" or ", names));
     }
     return matches.stream().findFirst();
   }
 
   /** Suggests a correction for a mistyped name or last part. */
   public String hint(String name) {
-    List<String> names = names();
+    List<String> names = catalog.names(EntryKind.SCENARIO);
     List<String> lastParts =
         names.stream().map(each -> each.substring(each.lastIndexOf('/') + 1)).toList();
     return Suggestions.hint(
@@ -146,15 +123,11 @@ public final class ScenarioDirectory {
 
   /** All scenarios, sorted by name. */
   List<ScenarioSource> all() {
-    return names().stream().map(name -> new ScenarioSource(name, read(name))).toList();
+    return catalog.list(EntryKind.SCENARIO).stream().map(ScenarioDirectory::source).toList();
   }
 
-  private String read(String name) {
-    try {
-      return Files.readString(directory.resolve(name + EXTENSION));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static ScenarioSource source(Catalog.Entry entry) {
+    return new ScenarioSource(entry.name(), entry.text());
   }
 
   /** The model that a request's field {@code model} selects; null if the field is absent. */

@@ -35,11 +35,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public final class ScenarioEndpoints {
 
   private final ScenarioDirectory scenarios;
-  private final ScenarioCatalog catalog;
+  private final ScenarioSummaries summaries;
 
   public ScenarioEndpoints(ScenarioDirectory scenarios) {
     this.scenarios = scenarios;
-    this.catalog = new ScenarioCatalog(scenarios);
+    this.summaries = new ScenarioSummaries(scenarios);
   }
 
   public List<Endpoint> all() {
@@ -52,7 +52,7 @@ public final class ScenarioEndpoints {
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
-    return Responses.completed(Bodies.json(catalog::writeTo));
+    return Responses.completed(Bodies.json(summaries::writeTo));
   }
 
   private CompletionStage<HttpResponse> text(Call call) {

@@ -11,16 +11,17 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /** Lists the available scenarios with the metadata from their files. */
-final class ScenarioCatalog {
+final class ScenarioSummaries {
 
   private final ScenarioDirectory directory;
 
   /** Keyed by file contents, so that an edited file is parsed again. */
   private final Map<String, Entry> cache = new ConcurrentHashMap<>();
 
-  ScenarioCatalog(ScenarioDirectory directory) {
+  ScenarioSummaries(ScenarioDirectory directory) {
     this.directory = directory;
   }
 
@@ -39,13 +40,14 @@ final class ScenarioCatalog {
       String problem) {}
 
   void writeTo(JsonGenerator json) throws IOException {
+    UnaryOperator<String> kinds = directory.kinds();
     json.writeArrayFieldStart("scenarios");
     for (ScenarioDirectory.ScenarioSource each : directory.all()) {
       String name = each.file();
       Entry entry = cache.computeIfAbsent(each.text(), text -> read(name, text));
       json.writeStartObject();
       json.writeStringField("name", name);
-      json.writeStringField("kind", directory.kind(name));
+      json.writeStringField("kind", kinds.apply(name));
       json.writeStringField("teaches", entry.teaches());
       json.writeStringField("description", entry.description());
       json.writeNumberField("durationSeconds", entry.durationSeconds());
