@@ -30,6 +30,7 @@ final class Minimizer {
   private final SearchProperty property;
   private final PropertyViolation violation;
   private final BatchExecutor executor;
+  private final Schedule failing;
   private Schedule smallest;
   private boolean hasShrunk;
 
@@ -43,6 +44,7 @@ final class Minimizer {
     this.property = property;
     this.violation = violation;
     this.executor = executor;
+    this.failing = failing;
     this.smallest = failing;
   }
 
@@ -162,11 +164,16 @@ final class Minimizer {
 
   /** Runs a schedule; empty unless it violates the property. */
   Optional<SearchTrial> reproduce(Schedule schedule) {
-    return runner
-        .run(schedule, List.of(violation.expectation()))
-        .filter(
-            trial ->
-                property.violations(trial).stream()
-                    .anyMatch(each -> each.expectation().equals(violation.expectation())));
+    List<String> expectations = List.of(violation.expectation());
+    boolean isResized =
+        schedule.seconds() != failing.seconds() || !schedule.template().equals(failing.template());
+    Optional<SearchTrial> run =
+        isResized
+            ? runner.runResized(schedule, expectations)
+            : Optional.of(runner.run(schedule, expectations));
+    return run.filter(
+        trial ->
+            property.violations(trial).stream()
+                .anyMatch(each -> each.expectation().equals(violation.expectation())));
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.rehearse.simulation.Alarm;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,11 @@ record PagingProperty(Duration grace, Set<String> noise) implements SearchProper
     String limit = ScheduledFault.seconds(Math.toIntExact(grace.toSeconds()));
     return new PropertyViolation(
         "the SLO is violated for more than %s without a page".formatted(limit),
-        "{ measure: longest-unpaged-outage, comparator: at-most, value: %s }".formatted(limit));
+        new YamlFlow()
+            .put("measure", "longest-unpaged-outage")
+            .put("comparator", "at-most")
+            .put("value", limit)
+            .toString());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.search;
 
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import java.util.ArrayList;
@@ -25,7 +26,8 @@ record SafetyProperty(List<String> expectations, Set<String> invariants) impleme
     for (ViolationReport each : trial.report().violations()) {
       PropertyViolation violation =
           new PropertyViolation(
-              meaning(each.invariant()), "{ invariant: %s }".formatted(each.invariant()));
+              meaning(each.invariant()),
+              new YamlFlow().put("invariant", each.invariant()).toString());
       if (invariants.contains(each.invariant()) && !violations.contains(violation)) {
         violations.add(violation);
       }

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.scenario.Model;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,21 +103,27 @@ final class ScenarioTemplate {
 
   /** Renders a scenario with the given timeline entries and expectations. */
   String scenario(String name, int seconds, List<String> timeline, List<String> expect) {
-    StringBuilder scenario = new StringBuilder("name: ").append(name);
-    scenario.append("\nmodel: ").append(model.number());
-    scenario.append("\nduration: ").append(ScheduledFault.seconds(seconds)).append('\n');
-    kept.forEach(each -> scenario.append(each).append('\n'));
-    appendList(scenario, "timeline", timeline);
-    appendList(scenario, "expect", expect);
-    return scenario.toString();
+    YamlWriter yaml =
+        new YamlWriter()
+            .put("name", name)
+            .put("model", model.number())
+            .put("duration", ScheduledFault.seconds(seconds));
+    kept.forEach(yaml::source);
+    writeList(yaml, "timeline", timeline);
+    writeList(yaml, "expect", expect);
+    return yaml.toString();
   }
 
-  private static void appendList(StringBuilder scenario, String key, List<String> items) {
+  private static void writeList(YamlWriter yaml, String key, List<String> items) {
     if (!items.isEmpty()) {
-      scenario.append(key).append(":\n");
-      items.forEach(
-          each -> scenario.append("  - ").append(each.replace("\n", "\n    ")).append('\n'));
+      yaml.begin(key);
+      items.forEach(each -> yaml.beginItem().source(each).end());
+      yaml.end();
     }
+  }
+
+  static boolean isWellFormed(String text) {
+    return YamlTree.read(text, KIND, new Problems("")) != null;
   }
 
   /** The explicit {@code count} of each node group, by group index. */

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.search;
 
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 
@@ -32,10 +33,11 @@ record ScheduledFault(
    * @param endSeconds the run's length; a fault that lasts until then has no {@code for}
    */
   String entry(int endSeconds) {
-    String until =
-        atSeconds + durationSeconds < endSeconds ? "for: " + seconds(durationSeconds) + ", " : "";
-    return "{ at: %s, %sfault: %s }"
-        .formatted(seconds(atSeconds), until, kind.line(strength, target));
+    YamlFlow entry = new YamlFlow().put("at", seconds(atSeconds));
+    if (atSeconds + durationSeconds < endSeconds) {
+      entry.put("for", seconds(durationSeconds));
+    }
+    return entry.put("fault", kind.line(strength, target)).toString();
   }
 
   static String seconds(int seconds) {

@@ -119,7 +119,7 @@ public final class Search {
     List<Supplier<SearchTrial>> tasks = new ArrayList<>();
     for (int i = 0; i < BASELINE_SEEDS; i++) {
       Schedule baseline = new Schedule(template, request.seed() + i, seconds, List.of());
-      tasks.add(() -> runner.run(baseline, expectations).orElseThrow());
+      tasks.add(() -> runner.run(baseline, expectations));
     }
     List<SearchTrial> trials = executor.runAll(tasks);
     for (SearchTrial trial : trials) {
@@ -180,7 +180,7 @@ public final class Search {
       List<Supplier<SearchTrial>> tasks = new ArrayList<>();
       for (int i = completedRuns; i < Math.min(completedRuns + BATCH_SIZE, request.runs()); i++) {
         Schedule schedule = next(i);
-        tasks.add(() -> runner.run(schedule, expectations).orElseThrow());
+        tasks.add(() -> runner.run(schedule, expectations));
       }
       for (SearchTrial trial : executor.runAll(tasks)) {
         completedRuns++;

@@ -32,14 +32,35 @@ import org.jspecify.annotations.Nullable;
  */
 record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringProfile profile) {
 
-  /** Empty if the scenario is invalid, for example because a group has become too small. */
-  Optional<SearchTrial> run(Schedule schedule, List<String> expectations) {
-    Scenario scenario;
+  SearchTrial run(Schedule schedule, List<String> expectations) {
     try {
-      scenario = ScenarioReader.read("search", schedule.scenario("search", expectations));
+      return run(schedule, expectations, schedule.scenario("search", expectations));
     } catch (ScenarioException e) {
+      throw internalError(e);
+    }
+  }
+
+  /** Empty if a fault or an expectation needs more nodes or time than the schedule has left. */
+  Optional<SearchTrial> runResized(Schedule schedule, List<String> expectations) {
+    String text = schedule.scenario("search", expectations);
+    try {
+      return Optional.of(run(schedule, expectations, text));
+    } catch (ScenarioException e) {
+      if (!ScenarioTemplate.isWellFormed(text)) {
+        throw internalError(e);
+      }
       return Optional.empty();
     }
+  }
+
+  private static IllegalStateException internalError(ScenarioException cause) {
+    return new IllegalStateException(
+        "the search wrote an invalid scenario: " + cause.getMessage(), cause);
+  }
+
+  private SearchTrial run(Schedule schedule, List<String> expectations, String text)
+      throws ScenarioException {
+    Scenario scenario = ScenarioReader.read("search", text);
     RunRequest request = RunRequest.of(scenario.withMonitoring(profile), schedule.seed());
     TrialListener listener = new TrialListener(request, alerting);
     Report report = runner.run(request, listener);
@@ -48,14 +69,13 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
       expected.put(expectations.get(i), report.expectations().get(i));
     }
     AlertHistory alerts = listener.alerts(report);
-    return Optional.of(
-        new SearchTrial(
-            schedule,
-            report,
-            expected,
-            listener.outages.get(),
-            alerts,
-            listener.paging(alerts, report)));
+    return new SearchTrial(
+        schedule,
+        report,
+        expected,
+        listener.outages.get(),
+        alerts,
+        listener.paging(alerts, report));
   }
 
   /** Collects outages, alerts and pages. */

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.promql.Durations;
 import java.util.Optional;
 
@@ -27,17 +27,17 @@ public record PlannedFault(
     return new PlannedFault(name, description, command, false, Optional.of(every));
   }
 
-  String timelineEntry(PlanTiming timing) {
-    String period = isSustained ? "    for: " + Durations.format(timing.faultMillis()) + "\n" : "";
-    String until = Durations.format(timing.warmUpMillis() + timing.faultMillis());
-    return "  - id: "
-        + name
-        + "\n"
-        + ("    comment: " + YamlText.blockValue(description) + "\n")
-        + ("    at: " + Durations.format(timing.warmUpMillis()) + "\n")
-        + every
-            .map(interval -> "    every: " + interval + "\n    until: " + until + "\n")
-            .orElse(period)
-        + ("    fault: " + command + "\n");
+  void writeEntry(YamlWriter yaml, PlanTiming timing) {
+    yaml.beginItem()
+        .put("id", name)
+        .put("comment", description)
+        .put("at", Durations.format(timing.warmUpMillis()));
+    if (every.isPresent()) {
+      yaml.put("every", every.get())
+          .put("until", Durations.format(timing.warmUpMillis() + timing.faultMillis()));
+    } else if (isSustained) {
+      yaml.put("for", Durations.format(timing.faultMillis()));
+    }
+    yaml.put("fault", command).end();
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.scenario.Model;
 import java.util.List;
@@ -22,14 +23,16 @@ public record PlannedScenario(
 
   /** The scenario file. */
   public String text() {
-    StringBuilder text = new StringBuilder();
+    YamlWriter yaml = new YamlWriter();
     if (faults.size() > 1) {
-      text.append("# For skew tune --per-entry, which injects these faults one at a time.\n");
+      yaml.comment("For skew tune --per-entry, which injects these faults one at a time.");
     }
-    text.append("name: ").append(name).append("\nmodel: ").append(model.number());
-    text.append("\nduration: ").append(Durations.format(timing.durationMillis()));
-    text.append('\n').append(topology).append("timeline:\n");
-    faults.forEach(fault -> text.append(fault.timelineEntry(timing)));
-    return text.toString();
+    yaml.put("name", name)
+        .put("model", model.number())
+        .put("duration", Durations.format(timing.durationMillis()))
+        .source(topology)
+        .begin("timeline");
+    faults.forEach(fault -> fault.writeEntry(yaml, timing));
+    return yaml.end().toString();
   }
 }

@@ -32,7 +32,7 @@ final class HostNames {
           the a an this that our their its of to in into on for from and or no all full normal each
           every any which whole entire same other another new old affected degraded restored customer
           restart restarts restarted restarting stop stops stopped start starts started restore
-          restores restoring resumed systemd ntp ntpd chrony chronyd time store client partial self
+          restores restoring resumed systemd ntp ntpd chrony chronyd time client partial self
           is was when after before but as by with at then
           """);
 
@@ -83,7 +83,7 @@ final class HostNames {
     return token.is(RowToken.SERVICE)
         || (word.matches("[a-z]{2,30}")
             && !NOT_SERVICES.contains(word)
-            && systemOf(word).isEmpty()
+            && systemInHostName(word).isEmpty()
             && !word.endsWith("ed"));
   }
 
@@ -92,15 +92,16 @@ final class HostNames {
     return SystemTerms.find(each -> each.isCalled(word)).map(SystemTerms::role);
   }
 
+  private static Optional<SystemTerms> systemInHostName(String part) {
+    return SystemTerms.find(
+        each -> each.isCalled(part) || each.words(Setting.HOST_NAMES).contains(part));
+  }
+
   /** The role or service that a host's name implies. */
   static Optional<String> groupOf(String host) {
     List<String> parts = List.of(PARTS.split(host));
     return parts.stream()
-        .flatMap(
-            part ->
-                SystemTerms.find(
-                    each -> each.isCalled(part) || each.words(Setting.HOST_NAMES).contains(part))
-                    .stream())
+        .flatMap(part -> systemInHostName(part).stream())
         .min(Comparator.comparing(each -> each.has(Setting.WEAK_HOST_NAMES)))
         .map(SystemTerms::role)
         .or(() -> parts.stream().filter(TIERS::contains).findFirst());

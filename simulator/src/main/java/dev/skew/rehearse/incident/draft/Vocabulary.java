@@ -63,6 +63,8 @@ final class Vocabulary {
           List<String> words = List.of(definition.group(2).split(" +"));
           if (name.startsWith("$")) {
             sets.computeIfAbsent(name, absent -> new ArrayList<>()).addAll(words);
+          } else if (name.equals("workload") && words.size() != 2) {
+            throw new IllegalArgumentException("expected a target and an operation");
           } else {
             settings.put(Setting.valueOf(constant(name)), words);
           }

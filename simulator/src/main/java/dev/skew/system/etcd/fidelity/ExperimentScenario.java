@@ -1,15 +1,20 @@
 package dev.skew.system.etcd.fidelity;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.YamlFlow;
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.scenario.NodeSettings.Profile;
 import dev.skew.rehearse.scenario.NodeSettings.SharedHost;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.system.etcd.fidelity.Experiment.Cluster;
+import dev.skew.world.fault.NetworkFault;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -56,46 +61,44 @@ record ExperimentScenario(
    * of packet loss. A profile without a gateway gets that time on its client links.
    */
   private String text() {
-    return String.format(
-        Locale.ROOT,
-        """
-        name: experiment
-        duration: 24h
-        topology:
-          nodes:
-            - { role: etcd, count: %d, version: 3.4.23 }
-            - { role: client, count: 2 }
-        consensus: { preVote: %b }
-        nodes:
-          profile: %s
-        %s\
-        links:
-          congestionControl: bbr
-          default: { latency: %s, fifo: true }
-          clients: { latency: %s }
-        %s%s""",
-        cluster.nodes(),
-        cluster.preVote(),
-        machines.label(),
-        machineSettings(),
-        peerLatency(),
-        machines == Profile.LAB ? "25us" : "300us",
-        slowLinks.map(this::rules).orElse(""),
-        isLossy() ? lossyNetwork() : "");
+    YamlWriter yaml = new YamlWriter().put("name", "experiment").put("duration", "24h");
+    yaml.begin("topology")
+        .begin("nodes")
+        .item(
+            new YamlFlow()
+                .put("role", "etcd")
+                .put("count", cluster.nodes())
+                .put("version", "3.4.23"))
+        .item(new YamlFlow().put("role", "client").put("count", 2))
+        .end()
+        .end();
+    yaml.put("consensus", new YamlFlow().put("preVote", cluster.preVote()));
+    writeMachines(yaml);
+    yaml.begin("links")
+        .put("congestionControl", "bbr")
+        .put("default", new YamlFlow().put("latency", peerLatency()).put("fifo", true))
+        .put("clients", new YamlFlow().put("latency", machines == Profile.LAB ? "25us" : "300us"));
+    slowLinks.filter(any -> cluster.nodes() > 1).ifPresent(slow -> writeLinks(yaml, slow));
+    yaml.end();
+    if (isLossy()) {
+      writeLoss(yaml);
+    }
+    return yaml.toString();
   }
 
-  private String machineSettings() {
-    String host =
-        machines == Profile.LAB
-            ? "  sharedHost: { loadAverage: " + decimal(loadAverage) + " }\n"
-            : "";
-    String tmpfs =
-        "  default: { disk: { fsync: { mean: 4us, jitter: 1us, distribution: lognormal } } }\n";
-    return cluster.ramDisk() ? host + tmpfs : host;
+  private void writeMachines(YamlWriter yaml) {
+    yaml.begin("nodes").put("profile", machines.label());
+    if (machines == Profile.LAB) {
+      yaml.put("sharedHost", new YamlFlow().put("loadAverage", decimal(loadAverage)));
+    }
+    if (cluster.ramDisk()) {
+      yaml.put("default", new YamlFlow().put("disk", new YamlFlow().put("fsync", lognormal(4, 1))));
+    }
+    yaml.end();
   }
 
   /** A virtual Ethernet pair, or the packet switch, whose timer releases delayed packets late. */
-  private String peerLatency() {
+  private YamlFlow peerLatency() {
     if (!cluster.emulated()) {
       return lognormal(40, 20);
     }
@@ -106,30 +109,43 @@ record ExperimentScenario(
     return lognormal((isLossy() ? 0 : delayMicros()) + 370 + wait, StrictMath.hypot(150, wait));
   }
 
-  private String rules(SlowLinks slow) {
-    StringBuilder rules = new StringBuilder("  betweenNodes:\n");
+  private void writeLinks(YamlWriter yaml, SlowLinks slow) {
+    YamlFlow latency = new YamlFlow().put("mean", "100ms").put("jitter", "50ms");
+    yaml.begin("betweenNodes");
     for (int other = 0; other < cluster.nodes(); other++) {
       if (other != slow.member()) {
-        rules.append(
-            "    - { from: %s, to: %s, latency: { mean: 100ms, jitter: 50ms }, fifo: %b }\n"
-                .formatted(nameOf(slow.member()), nameOf(other), !slow.reorder()));
+        yaml.item(
+            new YamlFlow()
+                .put("from", nameOf(slow.member()))
+                .put("to", nameOf(other))
+                .put("latency", latency)
+                .put("fifo", !slow.reorder()));
       }
     }
-    return cluster.nodes() > 1 ? rules.toString() : "";
+    yaml.end();
   }
 
   /**
    * The recorded members connected before delay and loss were switched on. That matters under loss,
    * because TCP's recovery depends on the shortest round trip that a connection has seen.
    */
-  private String lossyNetwork() {
-    String entry =
-        "  - at: "
-            + NETWORK_READY_NANOS / SimTime.SECOND
-            + "s\n    fault: chaos network %s --nodes role:etcd --peers role:etcd\n";
-    return "timeline:\n"
-        + entry.formatted("loss --probability " + decimal(cluster.lossRatio()))
-        + (delayMicros() > 0 ? entry.formatted("delay --latency " + delayMicros() + "us") : "");
+  private void writeLoss(YamlWriter yaml) {
+    yaml.begin("timeline");
+    writeEntry(
+        yaml,
+        chaos(NetworkFault.Loss.class)
+            .with("probability", decimal(cluster.lossRatio()).toPlainString()));
+    if (delayMicros() > 0) {
+      writeEntry(yaml, chaos(NetworkFault.Delay.class).with("latency", delayMicros() + "us"));
+    }
+    yaml.end();
+  }
+
+  private static void writeEntry(YamlWriter yaml, ChaosLine fault) {
+    yaml.beginItem()
+        .put("at", NETWORK_READY_NANOS / SimTime.SECOND + "s")
+        .put("fault", fault.on("role:etcd").with("peers", "role:etcd").toString())
+        .end();
   }
 
   private boolean isLossy() {
@@ -140,12 +156,14 @@ record ExperimentScenario(
     return Math.round(cluster.oneWayMillis() * 1_000);
   }
 
-  private static String lognormal(double meanMicros, double deviationMicros) {
-    return "{ mean: %sus, jitter: %sus, distribution: lognormal }"
-        .formatted(Math.round(meanMicros), Math.round(deviationMicros));
+  private static YamlFlow lognormal(double meanMicros, double deviationMicros) {
+    return new YamlFlow()
+        .put("mean", Math.round(meanMicros) + "us")
+        .put("jitter", Math.round(deviationMicros) + "us")
+        .put("distribution", "lognormal");
   }
 
-  private static String decimal(double value) {
-    return BigDecimal.valueOf(value).setScale(9, RoundingMode.HALF_UP).toPlainString();
+  private static BigDecimal decimal(double value) {
+    return BigDecimal.valueOf(value).setScale(9, RoundingMode.HALF_UP);
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VocabularyTest {
 
@@ -76,6 +78,41 @@ class VocabularyTest {
     assertThat(Vocabulary.STANDARD.rules())
         .filteredOn(rule -> !rule.template().isEmpty())
         .allSatisfy(rule -> assertThat(template.fill(rule)).as(rule.template()).isPresent());
+  }
+
+  private record Source(String name, String vocabulary) implements VocabularySource {}
+
+  @Test
+  void aSystemAddsSettingsWordsAndRulesByPriority() {
+    Vocabulary vocabulary =
+        new Vocabulary(
+            List.of(
+                new Source(
+                    "queue",
+                    """
+                    workload = queues read
+                    $system = broker
+                    priority 999
+                    fault late server:
+                      broker crashed
+                    priority 1
+                    fault early server:
+                      $node crashed
+                    """)));
+
+    assertThat(vocabulary.systems()).extracting(SystemTerms::role).containsExactly("queue");
+    assertThat(vocabulary.find(Clause.split("The broker crashed").get(0)))
+        .extracting(mention -> mention.rule().topic())
+        .containsExactly("early", "crash", "late");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"worklaod = a b", "workload = a", "priority high", "fault a etcd:", "  a phrase"})
+  void anInvalidLineNamesItsSystem(String line) {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> new Vocabulary(List.of(new Source("queue", line))))
+        .withMessage("invalid vocabulary of queue: " + line);
   }
 
   private static Draft draft(List<String> lines) {
