@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.time.Instant;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that each ban of {@link ArchitectureTest} detects a deliberate violation. */
@@ -20,20 +21,31 @@ class ArchitectureBansTest {
 
   @Test
   void detectsWallClockReads() {
-    assertThat(violations(VIOLATING, ArchitectureTest.WALL_CLOCK)).isEqualTo(2);
-    assertThat(violations(COMPLIANT, ArchitectureTest.WALL_CLOCK)).isZero();
+    assertThat(violations(VIOLATING, BannedCalls.WALL_CLOCK)).isEqualTo(2);
+    assertThat(violations(COMPLIANT, BannedCalls.WALL_CLOCK)).isZero();
   }
 
   @Test
   void detectsUnseededRandomness() {
-    assertThat(violations(VIOLATING, ArchitectureTest.UNSEEDED_RANDOMNESS)).isEqualTo(4);
-    assertThat(violations(COMPLIANT, ArchitectureTest.UNSEEDED_RANDOMNESS)).isZero();
+    assertThat(violations(VIOLATING, BannedCalls.UNSEEDED_RANDOMNESS)).isEqualTo(4);
+    assertThat(violations(COMPLIANT, BannedCalls.UNSEEDED_RANDOMNESS)).isZero();
   }
 
   @Test
   void detectsArithmeticThatMayDifferBetweenJvms() {
-    assertThat(violations(VIOLATING, ArchitectureTest.NON_STRICT_MATH)).isEqualTo(1);
-    assertThat(violations(COMPLIANT, ArchitectureTest.NON_STRICT_MATH)).isZero();
+    assertThat(violations(VIOLATING, BannedCalls.NON_STRICT_MATH)).isEqualTo(1);
+    assertThat(violations(COMPLIANT, BannedCalls.NON_STRICT_MATH)).isZero();
+  }
+
+  @Test
+  void detectsSystemNamesInStringsAndEnumConstants() {
+    assertThat(
+            SystemNames.inStrings(
+                "f('\"', \"mysqld\", \"\"\"\n ssh store-0\"\"\", \"role:service\");"))
+        .containsExactly("mysql", "service", "store");
+    assertThat(SystemNames.inStrings("/* \"etcd\" */ etcd(\"store the service\"); // \"mysql\""))
+        .isEmpty();
+    assertThat(SystemNames.inConstants(Stream.of("ETCD_QUOTA", "RESTORE"))).containsExactly("etcd");
   }
 
   private static long violations(JavaClass type, DescribedPredicate<JavaAccess<?>> ban) {

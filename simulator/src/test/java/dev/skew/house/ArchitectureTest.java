@@ -6,11 +6,15 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static dev.skew.house.BannedCalls.ASK;
+import static dev.skew.house.BannedCalls.NON_STRICT_MATH;
+import static dev.skew.house.BannedCalls.UNSEEDED_RANDOMNESS;
+import static dev.skew.house.BannedCalls.WALL_CLOCK;
+import static dev.skew.house.BannedCalls.callTo;
+import static dev.skew.house.BannedCalls.isMember;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.AccessTarget;
-import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -20,6 +24,7 @@ import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -226,62 +231,6 @@ class ArchitectureTest {
           // The cost ledger prices the store's conflicts.
           "rehearse.ledger.ConflictCounter");
 
-  static final DescribedPredicate<JavaAccess<?>> WALL_CLOCK =
-      callTo(
-          "the wall clock",
-          target ->
-              isMember(target, System.class, "currentTimeMillis", "nanoTime")
-                  || (target.getOwner().getPackageName().equals("java.time")
-                      && (target.getName().equals("now")
-                          || target.getName().startsWith("system"))));
-
-  static final DescribedPredicate<JavaAccess<?>> UNSEEDED_RANDOMNESS =
-      callTo(
-          "unseeded randomness",
-          target ->
-              isMember(target, Math.class, "random")
-                  || isMember(target, java.util.UUID.class, "randomUUID")
-                  || isMember(target, java.util.Collections.class, "shuffle")
-                  || isMember(target, System.class, "identityHashCode")
-                  || target.getOwner().isAssignableTo(java.util.Random.class)
-                  || target.getOwner().getName().startsWith("java.util.SplittableRandom"));
-
-  /**
-   * The {@link Math} functions whose results may differ between JVMs, unlike those of StrictMath.
-   */
-  static final DescribedPredicate<JavaAccess<?>> NON_STRICT_MATH =
-      callTo(
-          "arithmetic that may differ between JVMs (use StrictMath)",
-          target ->
-              isMember(
-                  target,
-                  Math.class,
-                  "exp",
-                  "expm1",
-                  "log",
-                  "log10",
-                  "log1p",
-                  "pow",
-                  "sin",
-                  "cos",
-                  "tan",
-                  "asin",
-                  "acos",
-                  "atan",
-                  "atan2",
-                  "sinh",
-                  "cosh",
-                  "tanh",
-                  "cbrt",
-                  "hypot"));
-
-  static final DescribedPredicate<JavaAccess<?>> ASK =
-      callTo(
-          "ask, which completes on another pool (use messages and timers)",
-          target ->
-              target.getName().startsWith("ask")
-                  && target.getOwner().getPackageName().startsWith("org.apache.pekko"));
-
   @ArchTest
   static void packagesUseOnlyEarlierPackages(JavaClasses classes) {
     for (int i = 0; i < ORDER.size() - 1; i++) {
@@ -346,6 +295,26 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + "." + protocol)
                 .check(classes));
+  }
+
+  @ArchTest
+  static void onlyItsOwnCodeNamesASystem(JavaClasses classes) throws IOException {
+    Set<String> uses = SystemNames.uses(classes, PROTOCOLS);
+    Set<String> exceptions = SystemNames.exceptions();
+
+    assertSoftly(
+        softly -> {
+          softly
+              .assertThat(uses)
+              .as("system names in strings and enum constants; move them to the system")
+              .filteredOn(use -> !exceptions.contains(use))
+              .isEmpty();
+          softly
+              .assertThat(exceptions)
+              .as("exceptions that are no longer needed; delete them from system-names.txt")
+              .filteredOn(exception -> !uses.contains(exception))
+              .isEmpty();
+        });
   }
 
   /** These fail for systems from other jars. They remain for the Java API. */
@@ -495,14 +464,5 @@ class ArchitectureTest {
 
   private static String[] packages(String... names) {
     return Stream.of(names).map(name -> ROOT + "." + name).toArray(String[]::new);
-  }
-
-  private static boolean isMember(AccessTarget target, Class<?> owner, String... names) {
-    return target.getOwner().isEquivalentTo(owner) && List.of(names).contains(target.getName());
-  }
-
-  private static DescribedPredicate<JavaAccess<?>> callTo(
-      String description, java.util.function.Predicate<AccessTarget> predicate) {
-    return describe(description, access -> predicate.test(access.getTarget()));
   }
 }
