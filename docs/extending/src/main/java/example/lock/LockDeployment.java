@@ -33,6 +33,9 @@ final class LockDeployment extends Deployment {
 
   private static final Metric LEASES = Metric.gauge("lock_leases", "Number of held locks.");
 
+  private static final Metric EXPIRED =
+      Metric.counter("lock_expired_leases_total", "Number of leases that expired.");
+
   private final Set<NodeId> stalled = new TreeSet<>();
 
   LockDeployment(LockSystem system, Cluster cluster) {
@@ -69,6 +72,7 @@ final class LockDeployment extends Deployment {
     return sink -> {
       if (cluster.process(host.id()) instanceof LockServer server) {
         sink.sample(LEASES, Labels.EMPTY, server.keys().size());
+        sink.sample(EXPIRED, Labels.EMPTY, server.expired());
       }
     };
   }

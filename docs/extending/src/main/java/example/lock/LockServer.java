@@ -26,6 +26,8 @@ final class LockServer implements NodeProcess {
   /** By the monotonic clock of this node. A restart forgets all leases. */
   private final Map<String, Long> deadlines = new TreeMap<>();
 
+  private int expired;
+
   private record LeaseExpired(String key) implements TraceEvent {
     @Override
     public String kind() {
@@ -54,6 +56,7 @@ final class LockServer implements NodeProcess {
     if (!isStalled.getAsBoolean()) {
       for (String key : expiredFor(0)) {
         deadlines.remove(key);
+        expired++;
         context.trace(new LeaseExpired(key));
       }
     }
@@ -77,6 +80,10 @@ final class LockServer implements NodeProcess {
   @Override
   public void onTerminate() {
     context.exit();
+  }
+
+  int expired() {
+    return expired;
   }
 
   List<String> keys() {

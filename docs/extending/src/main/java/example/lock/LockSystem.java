@@ -1,6 +1,7 @@
 package example.lock;
 
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
@@ -69,8 +70,14 @@ public final class LockSystem implements SimulatedSystem {
   }
 
   @Override
+  public Optional<AnalysisSpec> analysisSpec() {
+    return Optional.of(LockAnalysis.spec());
+  }
+
+  @Override
   public List<Labels> exportedSeries() {
-    return List.of(Labels.of(Labels.NAME, "lock_leases"));
+    return List.of(
+        Labels.of(Labels.NAME, "lock_leases"), Labels.of(Labels.NAME, "lock_expired_leases_total"));
   }
 
   @Override
