@@ -2,6 +2,7 @@ package dev.skew.rehearse.shell;
 
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.util.function.Function;
@@ -30,6 +31,14 @@ public final class Acts {
         line,
         outcome ->
             outcome.isDone() ? Turn.print(success) : Turn.fail(1, errorPrefix + outcome.said()));
+  }
+
+  public static Turn of(ChaosLine line, Function<Outcome, Turn> then) {
+    return of(line.toString(), then);
+  }
+
+  public static Turn of(ChaosLine line, String success, String errorPrefix) {
+    return of(line.toString(), success, errorPrefix);
   }
 
   public static Turn of(FaultScript script, Function<Outcome, Turn> then) {

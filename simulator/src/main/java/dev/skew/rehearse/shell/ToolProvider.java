@@ -1,7 +1,10 @@
 package dev.skew.rehearse.shell;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.scenario.UnitNamed;
+import dev.skew.world.fault.UnitAct;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -42,7 +45,7 @@ public interface ToolProvider extends UnitNamed, Toolbox {
 
   /** The fault command for {@code kill -TERM 1} in a pod. */
   default String terminateCommand(Machine pod) {
-    return "chaos unit restart --nodes " + pod.id();
+    return chaos(new UnitAct.Restart()).on(pod.id()).toString();
   }
 
   /** The fault command for {@code kubectl drain}; empty if the disruption budget forbids it. */

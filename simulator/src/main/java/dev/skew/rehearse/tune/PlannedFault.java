@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.promql.Durations;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.Optional;
 
 /**
@@ -18,13 +19,26 @@ public record PlannedFault(
     return new PlannedFault(name, description, command, true, Optional.empty());
   }
 
+  public static PlannedFault sustained(String name, String description, ChaosLine command) {
+    return sustained(name, description, command.toString());
+  }
+
   public static PlannedFault once(String name, String description, String command) {
     return new PlannedFault(name, description, command, false, Optional.empty());
+  }
+
+  public static PlannedFault once(String name, String description, ChaosLine command) {
+    return once(name, description, command.toString());
   }
 
   public static PlannedFault repeated(
       String name, String description, String command, String every) {
     return new PlannedFault(name, description, command, false, Optional.of(every));
+  }
+
+  public static PlannedFault repeated(
+      String name, String description, ChaosLine command, String every) {
+    return repeated(name, description, command.toString(), every);
   }
 
   void writeEntry(YamlWriter yaml, PlanTiming timing) {

@@ -1,12 +1,17 @@
 package dev.skew.rehearse.tune;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Topology.Node;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.plugin.Plugins;
 import java.time.Duration;
@@ -104,13 +109,15 @@ public final class RoutineScript {
 
   /** Restarts the process, or reboots the host, which loses unsynced writes. */
   public long restart(long at, long down, Node node, boolean reboots) {
-    String command = reboots ? "crash --duration" : "restart --down";
-    return add(at, down, "chaos node %s %ds --nodes %s".formatted(command, down, node.id()));
+    Duration time = Duration.ofSeconds(down);
+    ChaosLine command =
+        reboots ? chaos(NodeFault.Crash.class).lasting(time) : chaos(new NodeFault.Restart(time));
+    return add(at, down, command.on(node.id()));
   }
 
   private void pause(List<Node> group) {
     String node = system(group).pauseTarget(this, group);
-    add(0, 3, "chaos node pause --duration %dms --nodes %s".formatted(size(200, 3_000), node));
+    add(0, 3, chaos(new NodeFault.Pause()).on(node).lasting(Duration.ofMillis(size(200, 3_000))));
   }
 
   private void swingTraffic() {
@@ -118,18 +125,17 @@ public final class RoutineScript {
       long at = 0;
       for (long percent : List.of(100 + size(10, 50), 100 - size(10, 50))) {
         long durationSeconds = size(120, 360);
-        at =
-            1
-                + add(
-                    at,
-                    durationSeconds,
-                    "chaos workload --factor %s --duration %ds"
-                        .formatted(percent / 100.0, durationSeconds));
+        ChaosLine swing = chaos(new Fault.Workload("", percent / 100.0));
+        at = 1 + add(at, durationSeconds, swing.lasting(Duration.ofSeconds(durationSeconds)));
       }
     }
   }
 
   /** Adds a command and returns the second at which it ends. */
+  public long add(long at, long durationSeconds, ChaosLine command) {
+    return add(at, durationSeconds, command.toString());
+  }
+
   public long add(long at, long durationSeconds, String command) {
     Duration start = Duration.ofSeconds(at);
     try {

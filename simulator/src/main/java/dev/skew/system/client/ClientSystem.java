@@ -1,6 +1,8 @@
 package dev.skew.system.client;
 
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
+import static dev.skew.world.fault.NodeSelector.Group.ALL;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.lint.MetricFacts;
@@ -11,6 +13,9 @@ import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.TuningSupport;
+import dev.skew.world.fault.NodeFault.Crash;
+import dev.skew.world.fault.ServiceFault.Fail;
+import dev.skew.world.fault.ServiceFault.Slow;
 import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.FaultType;
 import java.util.List;
@@ -55,16 +60,13 @@ public final class ClientSystem
             sustained(
                 "client-errors",
                 "the server fails 30% of all attempts",
-                "chaos service fail --service api-gw --share 30%"),
-            sustained("client-outage", "all servers are down", "chaos node crash --nodes all"),
+                chaos(Fail.class).with("service", "api-gw").with("share", "30%")),
+            sustained("client-outage", "all servers are down", chaos(Crash.class).on(ALL)),
             sustained(
                 "client-latency",
                 "responses take 1.5s instead of 25ms",
-                "chaos service slow --service api-gw --factor 60"),
-            sustained(
-                "client-timeouts",
-                "all requests time out",
-                "chaos service slow --service api-gw --factor 400")));
+                chaos(new Slow("api-gw", 60))),
+            sustained("client-timeouts", "all requests time out", chaos(new Slow("api-gw", 400)))));
   }
 
   @Override

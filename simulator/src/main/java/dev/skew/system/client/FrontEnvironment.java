@@ -1,9 +1,12 @@
 package dev.skew.system.client;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.RunbookAct;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,15 +39,13 @@ record FrontEnvironment(Cluster cluster) {
               .formatted(KubernetesApi.FRONT, name, String.join(", ", values().keySet())));
     }
     String scope = value == null ? "off" : value;
+    ChaosLine command =
+        scope.equals("off")
+            ? chaos(RunbookAct.ResumeWrites.class)
+            : chaos(RunbookAct.FreezeWrites.class).with("scope", scope);
     return named.stream()
         .filter(each -> !frozen(each).equals(scope))
-        .map(
-            each ->
-                (scope.equals("off")
-                        ? "chaos writes resume"
-                        : "chaos writes freeze --scope " + scope)
-                    + " --of "
-                    + each.label())
+        .map(each -> command.with("of", each).toString())
         .toList();
   }
 

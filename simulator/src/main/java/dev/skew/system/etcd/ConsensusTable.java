@@ -10,17 +10,12 @@ import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shape;
 import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
+import dev.skew.system.etcd.etcdctl.EtcdAction;
 import java.time.Duration;
 import java.util.List;
 
 /** The fields of {@code consensus}. */
 final class ConsensusTable {
-
-  static final long MIN_QUOTA_BYTES = 64L << 10;
-  static final long MAX_QUOTA_BYTES = 64L << 30;
-  static final int MAX_WATCHERS = 1_000_000;
-  static final Duration MAX_RETENTION = Duration.ofDays(365);
-  static final Duration MAX_VALIDITY = Duration.ofDays(3_650);
 
   private static final Shape<Duration> TIMER =
       Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1));
@@ -72,17 +67,17 @@ final class ConsensusTable {
               "backend", ConsensusSettings.Backend.DEFAULT, "The database of each etcd member.")
           .field(
               "quota",
-              Scalars.size(MIN_QUOTA_BYTES, MAX_QUOTA_BYTES),
+              Scalars.size(EtcdAction.MIN_QUOTA_BYTES, EtcdAction.MAX_QUOTA_BYTES),
               ConsensusSettings.Backend::quotaBytes,
               "File size at which a member raises NOSPACE (--quota-backend-bytes).")
           .field(
               "autoCompaction",
-              Scalars.duration(Duration.ZERO, MAX_RETENTION),
+              Scalars.duration(Duration.ZERO, EtcdAction.MAX_RETENTION),
               ConsensusSettings.Backend::autoCompaction,
               "History that periodic compaction retains; 0s turns it off.")
           .field(
               "initialData",
-              Scalars.size(0, MAX_QUOTA_BYTES),
+              Scalars.size(0, EtcdAction.MAX_QUOTA_BYTES),
               ConsensusSettings.Backend::initialBytes,
               "Live data at the start, besides the keys of workloads.")
           .makeRecord();
@@ -134,13 +129,13 @@ final class ConsensusTable {
   private static final Field<ConsensusSettings, Integer> WATCHERS =
       Field.of(
           "watchers",
-          Scalars.count(0, MAX_WATCHERS),
+          Scalars.count(0, EtcdAction.MAX_WATCHERS),
           ConsensusSettings::watchers,
           "Clients that watch all keys, spread over the members.");
   private static final Field<ConsensusSettings, Duration> CERTIFICATE_EXPIRY =
       Field.of(
           "certificateExpiry",
-          Scalars.duration(Duration.ZERO, MAX_VALIDITY),
+          Scalars.duration(Duration.ZERO, EtcdAction.MAX_VALIDITY),
           ConsensusSettings::certificateExpiry,
           "Time until the members' TLS certificates expire; 0s means no TLS.");
   private static final Field<ConsensusSettings, Boolean> CONFIG_FILE =

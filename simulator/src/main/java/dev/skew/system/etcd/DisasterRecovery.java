@@ -2,6 +2,7 @@ package dev.skew.system.etcd;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.etcd.etcdctl.EtcdAction;
 import dev.skew.system.etcd.etcdctl.SnapshotFile;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.system.etcd.server.Bootstrap;

@@ -1,6 +1,7 @@
 package dev.skew.system.etcd;
 
 import dev.skew.rehearse.scenario.ConsensusSettings;
+import dev.skew.system.etcd.etcdctl.EtcdAction;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.node.ConfigFile;
 import dev.skew.world.topology.NodeId;

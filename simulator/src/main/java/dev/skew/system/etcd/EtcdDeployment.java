@@ -1,5 +1,7 @@
 package dev.skew.system.etcd;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.Checks;
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.SimTime;
@@ -21,6 +23,7 @@ import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.etcd.etcdctl.DataOwner;
+import dev.skew.system.etcd.etcdctl.EtcdAction;
 import dev.skew.system.etcd.etcdctl.EtcdSite;
 import dev.skew.system.etcd.etcdctl.SnapshotFile;
 import dev.skew.system.etcd.server.Bootstrap;
@@ -164,7 +167,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
 
   @Override
   public String stopCommand(String name) {
-    return "chaos etcd stop-clients --name " + name;
+    return chaos(new EtcdAction.StopClients(name)).toString();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.skew.system.etcd;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.log.LogLine;
@@ -31,6 +33,7 @@ import dev.skew.system.etcd.server.MemberId;
 import dev.skew.system.etcd.server.ServerEvent;
 import dev.skew.system.etcd.server.VoteEvent;
 import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.RaftAct;
 import dev.skew.world.fault.Untruth;
 import dev.skew.world.fault.spi.ByzantineSystem;
 import dev.skew.world.fault.spi.Choices;
@@ -269,7 +272,7 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   @Override
   public String terminateCommand(Machine pod) {
     return pod.process() instanceof EtcdServer server && server.state().isLeader()
-        ? "chaos raft step-down --nodes " + pod.id()
+        ? chaos(RaftAct.StepDown.class).on(pod.id()).toString()
         : SimulatedSystem.super.terminateCommand(pod);
   }
 }

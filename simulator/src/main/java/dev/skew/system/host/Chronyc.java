@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
@@ -12,6 +14,9 @@ import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.clock.Tracking;
+import dev.skew.world.fault.TimeAct;
+import dev.skew.world.fault.TimeFault.NtpState;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
@@ -155,7 +160,8 @@ record Chronyc(Hosts hosts) implements Tool {
     if (words.size() > 1) {
       return unsupported("makestep with a threshold and limit", List.of("makestep"));
     }
-    return runChaos(daemon.isChrony() ? "makestep" : "ntp --state sync", host);
+    return runChaos(
+        daemon.isChrony() ? chaos(new TimeAct.MakeStep()) : HostTools.ntp(NtpState.SYNC), host);
   }
 
   private static Turn add(List<String> words, TimeDaemon daemon, NodeId host) {
@@ -169,7 +175,7 @@ record Chronyc(Hosts hosts) implements Tool {
     }
     return daemon.polls(words.get(2))
         ? Turn.fail(1, "511 Source already present")
-        : runChaos("add-source --temporary --name " + words.get(2), host);
+        : runChaos(chaos(new TimeAct.AddSource(words.get(2), true)), host);
   }
 
   private static Turn delete(List<String> words, TimeDaemon daemon, NodeId host) {
@@ -177,12 +183,12 @@ record Chronyc(Hosts hosts) implements Tool {
       return Turn.fail(1, "Invalid syntax for delete command");
     }
     return daemon.polls(words.get(1))
-        ? runChaos("remove-source --temporary --name " + words.get(1), host)
+        ? runChaos(chaos(new TimeAct.RemoveSource(words.get(1), true)), host)
         : Turn.fail(1, "503 No such source");
   }
 
-  private static Turn runChaos(String command, NodeId host) {
-    return Acts.of("chaos time " + command + " --nodes " + host, OK, "chronyc: ");
+  private static Turn runChaos(ChaosLine command, NodeId host) {
+    return Acts.of(command.on(host), OK, "chronyc: ");
   }
 
   private static Turn unsupported(String feature, List<String> supported) {

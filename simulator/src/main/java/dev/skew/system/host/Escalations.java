@@ -2,6 +2,7 @@ package dev.skew.system.host;
 
 import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.host.tools.HostAction.Escalate;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.Quantities;
@@ -29,13 +30,6 @@ import java.util.stream.Stream;
 final class Escalations {
 
   private static final int MAX_EVIDENCE = 2000;
-
-  record Escalate(Team team, String evidence) implements Fault {
-    @Override
-    public boolean isRemedy() {
-      return true;
-    }
-  }
 
   /** An active fault that the team could fix. */
   private record Candidate(ActiveFault<Fault> active, Defect defect, List<NodeId> nodes) {}

@@ -1,5 +1,6 @@
 package dev.skew.system.host;
 
+import dev.skew.system.host.tools.HostAction;
 import dev.skew.world.fault.Cause;
 import dev.skew.world.fault.Direction;
 import dev.skew.world.fault.Fault;
@@ -38,7 +39,7 @@ final class FirewallCommand {
       if (words.hasNext()) {
         throw new IllegalArgumentException(USAGE);
       }
-      return List.of(new NetworkActions.Flush(NetworkActions.Chains.ALL));
+      return List.of(new HostAction.Flush(HostAction.Chains.ALL));
     }
     FirewallCommand command = new FirewallCommand(words);
     while (words.hasNext()) {

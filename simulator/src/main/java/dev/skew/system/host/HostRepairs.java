@@ -1,6 +1,11 @@
 package dev.skew.system.host;
 
 import dev.skew.kernel.Reason;
+import dev.skew.system.host.tools.HostAction.FreeDisk;
+import dev.skew.system.host.tools.HostAction.Remove;
+import dev.skew.system.host.tools.HostAction.Restart;
+import dev.skew.system.host.tools.HostAction.Stop;
+import dev.skew.system.host.tools.HostAction.Truncate;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultType;
@@ -17,23 +22,6 @@ import java.util.function.BiPredicate;
 
 /** The {@code chaos host} actions with which an operator removes the cause of a host fault. */
 final class HostRepairs {
-
-  private interface Repair extends Fault {
-    @Override
-    default boolean isRemedy() {
-      return true;
-    }
-  }
-
-  record Stop(String process) implements Repair {}
-
-  record Restart(String process) implements Repair {}
-
-  record Remove(String path) implements Repair {}
-
-  record Truncate(String path) implements Repair {}
-
-  record FreeDisk() implements Repair {}
 
   private static final Flag<String> PROCESS =
       Flag.name("process", "name of the process").withDefault(null);

@@ -2,6 +2,7 @@ package dev.skew.system.host;
 
 import static dev.skew.rehearse.tune.PlannedFault.repeated;
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.exporter.MachineClock;
@@ -28,9 +29,19 @@ import dev.skew.system.host.exporter.ResourceExporter;
 import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.clock.TimeSources;
 import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NodeFault.Crash;
+import dev.skew.world.fault.NodeSelector.Count;
 import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Words;
+import dev.skew.world.host.HostFault.ConnectionFlood;
+import dev.skew.world.host.HostFault.CpuHog;
+import dev.skew.world.host.HostFault.DescriptorLeak;
+import dev.skew.world.host.HostFault.InodeLeak;
+import dev.skew.world.host.HostFault.IoHog;
+import dev.skew.world.host.HostFault.LogGrowth;
+import dev.skew.world.host.HostFault.MemoryLeak;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +83,7 @@ public final class HostSystem
             HostRepairs.ALL,
             NetworkActions.ALL,
             UnitActions.ALL,
-            List.of(WriteFile.TYPE, Escalations.TYPE),
+            List.of(FileWrites.TYPE, Escalations.TYPE),
             TimeFaults.ALL)
         .flatMap(List::stream)
         .toList();
@@ -151,47 +162,54 @@ public final class HostSystem
         PlannedSystem.of(
             Subject.HOSTS,
             ScrapeJob.NODE,
-            sustained("host-down", "one of three hosts is down", "chaos node crash --nodes 1"),
+            sustained(
+                "host-down", "one of three hosts is down", chaos(Crash.class).on(new Count(1))),
             repeated(
                 "host-reboot-loop",
                 "one host is down for 45s every 2m",
-                "chaos node crash --nodes api-gw-0 --duration 45s",
+                chaos(Crash.class).on("api-gw-0").lasting(Duration.ofSeconds(45)),
                 "2m"),
             sustained(
                 "host-cpu-saturated",
                 "a runaway process keeps all CPUs of one host busy",
-                "chaos host cpu-hog --nodes 1"),
+                chaos(CpuHog.class).on(new Count(1))),
             sustained(
                 "host-disk-saturated",
                 "a backup saturates the disk of one host",
-                "chaos host io-hog --nodes 1"),
+                chaos(IoHog.class).on(new Count(1))),
             sustained(
                 "host-memory-exhausted",
                 "a process holds almost all memory of one host",
-                "chaos host memory-leak --rate 100MiB/s --limit 15800MiB --nodes 1"),
+                chaos(MemoryLeak.class)
+                    .with("rate", "100MiB/s")
+                    .with("limit", "15800MiB")
+                    .on(new Count(1))),
             sustained(
                 "host-oom-loop",
                 "one server leaks memory and is killed about every minute",
-                "chaos host memory-leak --process server --rate 1GiB/s --nodes 1"),
+                chaos(MemoryLeak.class)
+                    .with("process", "server")
+                    .with("rate", "1GiB/s")
+                    .on(new Count(1))),
             sustained(
                 "host-disk-filling",
                 "a log fills the disk of one host",
-                "chaos host log-growth --rate 400MiB/s --nodes 1"),
+                chaos(LogGrowth.class).with("rate", "400MiB/s").on(new Count(1))),
             sustained(
                 "host-inodes-exhausted",
                 "small files use up the inodes of one host",
-                "chaos host inode-leak --rate 30000/s --nodes 1"),
+                chaos(InodeLeak.class).with("rate", "30000/s").on(new Count(1))),
             sustained(
                 "host-files-exhausted",
                 "a process uses up the file descriptors of one host",
-                "chaos host fd-leak --rate 5000/s --nodes 1"),
+                chaos(DescriptorLeak.class).with("rate", "5000/s").on(new Count(1))),
             sustained(
                 "host-conntrack-full",
                 "short connections fill the tracking table of one host",
-                "chaos host connection-flood --rate 3000/s --nodes 1"),
+                chaos(ConnectionFlood.class).with("rate", "3000/s").on(new Count(1))),
             sustained(
                 "host-nic-errors",
                 "the interface of one host loses 5% of its frames",
-                "chaos host nic-errors --nodes 1")));
+                chaos(NicFaults.Errors.class).on(new Count(1)))));
   }
 }

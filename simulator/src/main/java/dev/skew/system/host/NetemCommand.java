@@ -1,6 +1,7 @@
 package dev.skew.system.host;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.system.host.tools.HostAction;
 import dev.skew.world.fault.Direction;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.NetworkFault;
@@ -60,7 +61,7 @@ final class NetemCommand {
     boolean root = words.skip("root");
     boolean netem = words.skip("netem");
     if (verb.equals("del") && root) {
-      return List.of(new NetworkActions.DeleteQdisc());
+      return List.of(new HostAction.DeleteQdisc());
     }
     if (!verb.equals("add") || !root || !netem) {
       throw new IllegalArgumentException(USAGE);

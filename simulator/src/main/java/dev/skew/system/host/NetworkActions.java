@@ -1,12 +1,13 @@
 package dev.skew.system.host;
 
 import dev.skew.kernel.Reason;
-import dev.skew.kernel.text.Keyword;
-import dev.skew.world.fault.Fault;
+import dev.skew.system.host.tools.HostAction.AddRule;
+import dev.skew.system.host.tools.HostAction.Chains;
+import dev.skew.system.host.tools.HostAction.DeleteQdisc;
+import dev.skew.system.host.tools.HostAction.DeleteRule;
+import dev.skew.system.host.tools.HostAction.Flush;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets;
-import dev.skew.world.fault.NetworkFault;
-import dev.skew.world.fault.Reach;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultClass;
@@ -22,68 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class NetworkActions {
 
   private static final int MAX_RULES = 1000;
-
-  /**
-   * Installs a firewall rule. An empty address matches any.
-   *
-   * @param position its number in the chain; 0 appends it
-   */
-  record AddRule(
-      Firewall.Chain chain,
-      String source,
-      String destination,
-      double probability,
-      Firewall.Target target,
-      int position)
-      implements Fault {
-
-    AddRule {
-      if (target == Firewall.Target.ACCEPT && probability != 1) {
-        throw new IllegalArgumentException("--probability requires --target drop");
-      }
-    }
-
-    @Override
-    public boolean isRemedy() {
-      return target == Firewall.Target.ACCEPT;
-    }
-
-    NetworkFault effect() {
-      return probability == 1
-          ? new NetworkFault.Partition(Reach.BOTH_WAYS)
-          : new NetworkFault.Loss(probability, 0, 1, Reach.BOTH_WAYS);
-    }
-  }
-
-  private interface Repair extends Fault {
-    @Override
-    default boolean isRemedy() {
-      return true;
-    }
-  }
-
-  record DeleteRule(Firewall.Chain chain, int number) implements Repair {}
-
-  /** The chains to flush. */
-  enum Chains implements Keyword {
-    ALL,
-    INPUT,
-    OUTPUT
-  }
-
-  record Flush(Chains chains) implements Repair {
-    @Override
-    public Fault withoutCause() {
-      return new NetworkFault.Heal();
-    }
-  }
-
-  record DeleteQdisc() implements Repair {
-    @Override
-    public Fault withoutCause() {
-      return new NetworkFault.Heal();
-    }
-  }
 
   private static final Flag<Firewall.Chain> CHAIN =
       Flag.choice("chain", Firewall.Chain.values(), null, "chain of the rule");

@@ -1,6 +1,7 @@
 package dev.skew.system.host;
 
 import dev.skew.kernel.Reason;
+import dev.skew.system.host.tools.HostAction;
 import dev.skew.world.fault.Cause;
 import dev.skew.world.fault.Direction;
 import dev.skew.world.fault.Fault;
@@ -224,8 +225,7 @@ final class NetworkFaults {
   /** A fault that also applies to other nodes continues on those. */
   private static void heal(ActiveFault<Heal> heal) {
     for (ActiveFault<Fault> fault : heal.active(Fault.class)) {
-      if (!(fault.fault() instanceof NetworkFault
-          || fault.fault() instanceof NetworkActions.AddRule)) {
+      if (!(fault.fault() instanceof NetworkFault || fault.fault() instanceof HostAction.AddRule)) {
         continue;
       }
       List<NodeId> rest = fault.nodesExcept(heal.nodes());

@@ -1,6 +1,7 @@
 package dev.skew.system.host;
 
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.host.tools.HostAction.ResetNic;
 import dev.skew.world.fault.Direction;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultTargets;
@@ -27,13 +28,6 @@ final class NicFaults {
     }
   }
 
-  record Reset() implements Fault {
-    @Override
-    public boolean isRemedy() {
-      return true;
-    }
-  }
-
   private static final Flag<Double> PROBABILITY =
       Flag.probability("probability", 0.05, "share of frames that are lost");
 
@@ -48,9 +42,9 @@ final class NicFaults {
               .apply(NicFaults::apply)
               .undo(NicFaults::updateCounting)
               .drill(FaultClass.LOSS),
-          FaultType.of("host", "reset-nic", Reset.class)
+          FaultType.of("host", "reset-nic", ResetNic.class)
               .atOnce()
-              .make("reset the network interface, which ends its errors", args -> new Reset())
+              .make("reset the network interface, which ends its errors", args -> new ResetNic())
               .refuse(NodeFaults::refuseClients)
               .apply(NicFaults::reset));
 
@@ -86,7 +80,7 @@ final class NicFaults {
     HostFaults.host(active, node).network().setErrorRatio(1 - passing);
   }
 
-  private static void reset(ActiveFault<Reset> reset) {
+  private static void reset(ActiveFault<ResetNic> reset) {
     for (ActiveFault<Errors> fault : reset.active(Errors.class)) {
       List<NodeId> rest = fault.nodesExcept(reset.nodes());
       if (rest.isEmpty()) {

@@ -10,6 +10,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.clock.NodeSources;
 import dev.skew.world.clock.NtpServer;
+import dev.skew.world.fault.TimeFault.NtpState;
 import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -83,7 +84,7 @@ record Ntpdate(Hosts hosts) implements Tool {
     boolean hasNoResponse = daemon != null && querySource(daemon, server).isEmpty();
     long beforeNanos = skewNanos(host);
     return Acts.of(
-        "chaos time ntp --state sync" + (isPlain ? "" : " --source " + server) + " --nodes " + host,
+        HostTools.ntp(NtpState.SYNC).withOptional("source", isPlain ? "" : server).on(host),
         outcome -> {
           if (hasNoResponse) {
             return noServer(host);

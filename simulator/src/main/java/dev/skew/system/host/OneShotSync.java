@@ -12,6 +12,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.clock.NodeSources;
 import dev.skew.world.clock.NtpServer;
+import dev.skew.world.fault.TimeFault.NtpState;
 import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -80,7 +81,7 @@ record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
     return isQueryOnly
         ? report
         : Acts.of(
-            "chaos time ntp --state sync --source " + server + " --nodes " + host,
+            HostTools.ntp(NtpState.SYNC).with("source", server).on(host),
             outcome -> outcome.isDone() ? report : Turn.fail(1, outcome.said()));
   }
 

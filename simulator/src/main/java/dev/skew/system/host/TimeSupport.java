@@ -2,13 +2,19 @@ package dev.skew.system.host;
 
 import static dev.skew.rehearse.tune.PlannedFault.once;
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.PlannedSystem.Subject;
 import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NodeSelector.Count;
+import dev.skew.world.fault.TimeFault.Drift;
+import dev.skew.world.fault.TimeFault.Jump;
+import dev.skew.world.fault.TimeSourceFault;
 import dev.skew.world.fault.spi.Words;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,18 +79,21 @@ final class TimeSupport {
         sustained(
             "clock-drift",
             "one clock gains 50ms per minute, more than NTP can slew",
-            "chaos time drift --rate +50ms/min --nodes 1"),
+            chaos(Drift.class).with("rate", "+50ms/min").on(new Count(1))),
         once(
             "clock-step",
             "one clock jumps 5m ahead, until NTP corrects it",
-            "chaos time jump --by +5m --nodes 1"),
+            chaos(new Jump(Duration.ofMinutes(5))).on(new Count(1))),
         once(
             "clock-unsynchronized",
             "one clock jumps 30m ahead, which makes ntpd exit",
-            "chaos time jump --by +30m --nodes 1"),
+            chaos(new Jump(Duration.ofMinutes(30))).on(new Count(1))),
         sustained(
             "time-source-wrong",
             "the only NTP server is 30s ahead, and all clocks follow it",
-            "chaos time source --name pool.ntp.org --state wrong --error +30s"));
+            chaos(TimeSourceFault.class)
+                .with("name", "pool.ntp.org")
+                .with("state", "wrong")
+                .with("error", "+30s")));
   }
 }

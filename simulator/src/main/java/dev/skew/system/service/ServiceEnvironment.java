@@ -1,6 +1,10 @@
 package dev.skew.system.service;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.ServiceFault;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.service.EdgeName;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.LoadShedding;
@@ -13,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one service as the environment variables of its deployment. */
@@ -22,7 +25,7 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
   /**
    * One variable.
    *
-   * @param target the flag that names its edge or service in a command
+   * @param target names its edge or service in a command
    * @param read its value in a call graph
    * @param command sets it to a value
    */
@@ -30,9 +33,17 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
       String prefix,
       String name,
       ServiceSetting setting,
-      String target,
+      Target target,
       Function<ServiceGraph, String> read,
-      UnaryOperator<String> command) {}
+      Function<String, ChaosLine> command) {}
+
+  private record Target(String flag, String name) {
+    static final Target GRAPH = new Target("", "");
+
+    String addTo(ChaosLine command) {
+      return (flag.isEmpty() ? command : command.with(flag, name)).toString();
+    }
+  }
 
   Map<String, String> values() {
     Map<String, String> values = new LinkedHashMap<>();
@@ -60,7 +71,9 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
   /** The reset comes first, so that a return to the configured value leaves nothing active. */
   private List<String> commands(Variable variable, @Nullable String value) {
     String reset =
-        "chaos service reset --setting " + variable.setting().label() + variable.target();
+        variable
+            .target()
+            .addTo(chaos(RolloutFaults.Reset.class).with("setting", variable.setting()));
     String configured = variable.read().apply(deployment.configured());
     String wanted = value == null ? configured : value;
     boolean othersAreUnchanged =
@@ -77,7 +90,7 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
                         .equals(each.read().apply(deployment.configured())));
     return wanted.equals(configured) && othersAreUnchanged
         ? List.of(reset)
-        : List.of(reset, "chaos service " + variable.command().apply(wanted) + variable.target());
+        : List.of(reset, variable.target().addTo(variable.command().apply(wanted)));
   }
 
   private List<Variable> variables() {
@@ -88,17 +101,17 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
               "",
               "ADMIT",
               ServiceSetting.ADMIT,
-              "",
+              Target.GRAPH,
               graph -> Quantities.share(graph.admitted()),
-              value -> "admit --share " + value));
+              value -> chaos(ServiceFault.Admit.class).with("share", value)));
       all.add(
           new Variable(
               "",
               "DEADLINE_PROPAGATION",
               ServiceSetting.DEADLINE_PROPAGATION,
-              "",
+              Target.GRAPH,
               graph -> onOff(graph.propagation().deadlines()),
-              value -> "deadlines --state " + value));
+              value -> chaos(ServiceFault.Deadlines.class).with("state", value)));
     }
     deployment
         .configured()
@@ -108,7 +121,7 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
   }
 
   private List<Variable> serviceVariables() {
-    String target = " --service " + service;
+    Target target = new Target("service", service);
     Function<ServiceGraph, ServiceSettings> settings =
         graph -> graph.serviceOf(graph.instancesOf(service).get(0));
     LoadShedding now = settings.apply(deployment.current()).shedding();
@@ -119,26 +132,26 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
             ServiceSetting.LOAD_SHEDDING,
             target,
             settings.andThen(each -> policy(each.shedding())),
-            value -> "shed --by " + value + " --limit " + now.limit()),
+            value -> chaos(ServiceFault.Shed.class).with("by", value).with("limit", now.limit())),
         new Variable(
             "",
             "LOAD_SHEDDING_LIMIT",
             ServiceSetting.LOAD_SHEDDING,
             target,
             settings.andThen(each -> String.valueOf(each.shedding().limit())),
-            value -> "shed --by " + policy(now) + " --limit " + value),
+            value -> chaos(ServiceFault.Shed.class).with("by", policy(now)).with("limit", value)),
         new Variable(
             "",
             "IDEMPOTENCY",
             ServiceSetting.IDEMPOTENCY,
             target,
             settings.andThen(each -> onOff(each.idempotent())),
-            value -> "idempotency --state " + value));
+            value -> chaos(ServiceFault.Idempotency.class).with("state", value)));
   }
 
   private List<Variable> edgeVariables(EdgeName name) {
     String prefix = name.to().toUpperCase(Locale.ROOT).replace('-', '_') + "_";
-    String target = " --edge " + name;
+    Target target = new Target("edge", name.toString());
     Function<ServiceGraph, EdgeSettings> edge =
         graph ->
             graph.edges().stream()
@@ -153,14 +166,17 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
             ServiceSetting.TIMEOUT,
             target,
             edge.andThen(ServiceEnvironment::timeout),
-            value -> "timeout --to " + (value.equals("none") ? "0s --force" : value)),
+            value ->
+                chaos(ServiceFault.Timeout.class)
+                    .with("to", value.equals("none") ? "0s" : value)
+                    .with("force", value.equals("none"))),
         new Variable(
             prefix,
             "RETRIES",
             ServiceSetting.RETRIES,
             target,
             edge.andThen(each -> String.valueOf(each.retry().retries())),
-            value -> "retries --count " + value),
+            value -> chaos(ServiceFault.Retries.class).with("count", value)),
         new Variable(
             prefix,
             "RETRY_BUDGET",
@@ -168,28 +184,30 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
             target,
             edge.andThen(
                 each -> each.budget().enabled() ? Quantities.share(each.budget().share()) : "off"),
-            value -> "budget --share " + value),
+            value -> chaos(ServiceFault.Budget.class).with("share", value)),
         new Variable(
             prefix,
             "CIRCUIT_BREAKER",
             ServiceSetting.CIRCUIT_BREAKER,
             target,
             edge.andThen(ServiceEnvironment::breaker),
-            value -> "breaker --state " + value),
+            value -> chaos(ServiceFault.Breaker.class).with("state", value)),
         new Variable(
             prefix,
             "CACHE",
             ServiceSetting.CACHE,
             target,
             edge.andThen(ServiceEnvironment::cache),
-            value -> "cache --mode " + value + " --on-error " + onError(now)),
+            value ->
+                chaos(ServiceFault.Cache.class).with("mode", value).with("on-error", onError(now))),
         new Variable(
             prefix,
             "CACHE_ON_ERROR",
             ServiceSetting.CACHE,
             target,
             edge.andThen(ServiceEnvironment::onError),
-            value -> "cache --mode " + cache(now) + " --on-error " + value));
+            value ->
+                chaos(ServiceFault.Cache.class).with("mode", cache(now)).with("on-error", value)));
   }
 
   private static String onOff(boolean isOn) {

@@ -1,5 +1,7 @@
 package dev.skew.system.service;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.text.BundledText;
@@ -177,7 +179,7 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   @Override
   public Optional<String> deployCommand(Hosts hosts, String workload, Version version) {
     return version.equals(deployment(hosts).firstVersion(workload))
-        ? Optional.of("chaos service rollback --service " + workload)
+        ? Optional.of(chaos(new RolloutFaults.Rollback(workload)).toString())
         : Optional.empty();
   }
 

@@ -2,12 +2,24 @@ package dev.skew.system.service;
 
 import static dev.skew.rehearse.tune.PlannedFault.repeated;
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
+import static dev.skew.world.fault.NodeFault.CrashKind.KILL;
+import static dev.skew.world.fault.NodeFault.DiskTrouble.FULL;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.TuningSupport;
+import dev.skew.world.fault.Mitigation;
+import dev.skew.world.fault.NetworkFault.Partition;
+import dev.skew.world.fault.NodeFault.Crash;
+import dev.skew.world.fault.NodeFault.Disk;
+import dev.skew.world.fault.NodeFault.Pause;
+import dev.skew.world.fault.ServiceFault.Fail;
+import dev.skew.world.fault.ServiceFault.Slow;
+import dev.skew.world.host.HostFault.MemoryLeak;
+import java.time.Duration;
 import java.util.List;
 
 /** How {@code skew tune} exercises services. */
@@ -22,27 +34,27 @@ interface ServiceTuning extends TuningSupport {
             sustained(
                 "service-replica-down",
                 "one of two replicas of a service is down",
-                "chaos node crash --nodes svc-order-0"),
+                chaos(Crash.class).on("svc-order-0")),
             sustained(
                 "service-errors",
                 "a backend fails 20% of its requests",
-                "chaos service fail --service database --share 20%"),
+                chaos(Fail.class).with("service", "database").with("share", "20%")),
             sustained(
                 "service-outage",
                 "a backend fails all requests",
-                "chaos service fail --service database"),
+                chaos(Fail.class).with("service", "database")),
             sustained(
                 "service-slow",
                 "a backend takes 1.5s instead of 25ms",
-                "chaos service slow --service database --factor 60"),
+                chaos(new Slow("database", 60))),
             sustained(
                 "service-timeouts",
                 "a backend takes 5s, and its callers time out",
-                "chaos service slow --service database --factor 200"),
+                chaos(new Slow("database", 200))),
             sustained(
                 "service-partition",
                 "one backend replica is unreachable",
-                "chaos network partition --nodes database-0")),
+                chaos(Partition.class).on("database-0"))),
         kubernetesPlan());
   }
 
@@ -57,27 +69,30 @@ interface ServiceTuning extends TuningSupport {
             sustained(
                 "pod-crash-loop",
                 "a pod runs out of memory again after each restart",
-                "chaos host memory-leak --process server --rate 1GiB/s --nodes api-gw-0"),
+                chaos(MemoryLeak.class)
+                    .with("process", "server")
+                    .with("rate", "1GiB/s")
+                    .on("api-gw-0")),
             sustained(
                 "pod-not-ready",
                 "a pod of a stateful set is frozen",
-                "chaos node pause --nodes store-0"),
+                chaos(new Pause()).on("store-0")),
             sustained(
                 "deployment-down",
                 "all pods of a deployment are down",
-                "chaos node crash --kind kill --nodes api-gw-0,api-gw-1,api-gw-2"),
+                chaos(new Crash(KILL)).on("api-gw-0,api-gw-1,api-gw-2")),
             sustained(
                 "node-not-ready",
                 "the node of a deployment's pod is down",
-                "chaos node crash --nodes api-gw-0"),
+                chaos(Crash.class).on("api-gw-0")),
             sustained(
                 "node-disk-pressure",
                 "the disk of a node is full",
-                "chaos node disk --fault full --nodes store-0"),
+                chaos(new Disk(FULL, Duration.ZERO)).on("store-0")),
             repeated(
                 "node-flapping",
                 "a node is down for 90s every 4m",
-                "chaos node crash --nodes api-gw-0 --duration 90s",
+                chaos(Crash.class).on("api-gw-0").with("duration", "90s"),
                 "4m")));
   }
 
@@ -101,7 +116,7 @@ interface ServiceTuning extends TuningSupport {
     script.add(
         at,
         down + 10,
-        "chaos node cordon --duration %ds --nodes %s".formatted(down + 10, node.id()));
+        chaos(new Mitigation.Cordon()).on(node.id()).lasting(Duration.ofSeconds(down + 10)));
     return script.restart(at + 5, down, node, reboots);
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.system.store;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.rehearse.shell.Acts;
@@ -8,6 +10,9 @@ import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.QuarantineAct;
+import dev.skew.world.fault.RunbookAct;
 import dev.skew.world.quorum.RepairEvent;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
@@ -32,26 +37,25 @@ record NodetoolChanges(NodetoolSession session) {
           case "flush" -> flush();
           case "drain" ->
               change(
-                  "drain", () -> session.node().storage().isFlushing(), NodetoolChanges::noOutput);
+                  new StorageFault.Drain(),
+                  () -> session.node().storage().isFlushing(),
+                  NodetoolChanges::noOutput);
           case "compact" ->
               change(
-                  "compact" + keyspaceFlag(),
+                  new StorageFault.Compact(keyspace()),
                   () -> session.node().storage().isCompacting(),
                   NodetoolChanges::noOutput);
-          case "enableautocompaction" -> forAllKeyspaces("enable-compaction");
-          case "disableautocompaction" -> forAllKeyspaces("disable-compaction");
+          case "enableautocompaction" -> forAllKeyspaces(new StorageFault.EnableCompaction());
+          case "disableautocompaction" -> forAllKeyspaces(new StorageFault.DisableCompaction());
           case "setcompactionthroughput" ->
-              change("set-throughput --throughput " + number(1, 0, 999_999) + "MiB");
+              change(new StorageFault.SetThroughput((long) number(1, 0, 999_999) << 20));
           case "enablehandoff" -> enableHandoff();
-          case "disablehandoff" -> change("handoff --off");
+          case "disablehandoff" -> change(new StorageFault.Handoff(false));
           case "settimeout" ->
               change(
-                  "set-timeout"
-                      + (StorageReports.isWrite(args) ? " --write" : "")
-                      + " --to "
-                      + number(2, 1, 3_599_999)
-                      + "ms");
-          case "decommission" -> quarantine(session.id(), args.has("-f") ? " --force" : "");
+                  new StorageFault.SetTimeout(
+                      StorageReports.isWrite(args), Duration.ofMillis(number(2, 1, 3_599_999))));
+          case "decommission" -> quarantine(session.id(), new QuarantineAct(false, args.has("-f")));
           case "removenode" -> remove(args.operand(1));
           case "join" -> join();
           case "mergesiblings" -> merge(args);
@@ -75,18 +79,21 @@ record NodetoolChanges(NodetoolSession session) {
     return Integer.parseInt(text);
   }
 
-  private String keyspaceFlag() throws OptionException {
+  private String keyspace() throws OptionException {
     String first = session.keyspace(session.keyspaces().get(0));
-    return session.args().operand(1).isEmpty() ? "" : " --keyspace " + first;
+    return session.args().operand(1).isEmpty() ? "" : first;
   }
 
   /** A node has one commit log, so it flushes all keyspaces together. */
   private Turn flush() throws OptionException {
     session.keyspaces();
-    return change("flush", () -> session.node().storage().isFlushing(), NodetoolChanges::noOutput);
+    return change(
+        new StorageFault.Flush(),
+        () -> session.node().storage().isFlushing(),
+        NodetoolChanges::noOutput);
   }
 
-  private Turn forAllKeyspaces(String command) throws OptionException {
+  private Turn forAllKeyspaces(StorageFault command) throws OptionException {
     if (session.keyspaces().size() < session.settings().keyspaces().size()) {
       throw session
           .args()
@@ -103,16 +110,16 @@ record NodetoolChanges(NodetoolSession session) {
           .error(
               "the scenario has no hinted handoff, so enabling it is not supported in the simulation");
     }
-    return change("handoff");
+    return change(new StorageFault.Handoff(true));
   }
 
-  private Turn change(String command) {
+  private Turn change(StorageFault command) {
     return change(command, () -> false, NodetoolChanges::noOutput);
   }
 
-  private Turn change(String command, BooleanSupplier isBusy, Supplier<Turn> result) {
+  private Turn change(StorageFault command, BooleanSupplier isBusy, Supplier<Turn> result) {
     return Acts.of(
-        "chaos store " + command + " --nodes " + session.id(),
+        chaos(command).on(session.id()),
         outcome ->
             outcome.isDone()
                 ? await(isBusy, result, session.nowNanos() + MAX_WAIT_NANOS)
@@ -138,7 +145,7 @@ record NodetoolChanges(NodetoolSession session) {
 
   private Turn repair() throws OptionException {
     List<Integer> keyspaces = session.keyspaces();
-    String scope = keyspaceFlag() + (session.args().has("-pr") ? " --primary-range" : "");
+    StorageFault repair = new StorageFault.Repair(keyspace(), session.args().has("-pr"));
     long startNanos = session.nowNanos();
     String started =
         keyspaces.stream()
@@ -149,7 +156,7 @@ record NodetoolChanges(NodetoolSession session) {
                             .formatted(session.keyspace(each), session.args().has("-pr"))))
             .collect(Collectors.joining());
     return change(
-            "repair" + scope,
+            repair,
             () -> session.node().status().isRepairing(),
             () -> repairResult(keyspaces, startNanos))
         .andThen(result -> Turn.done(ShellAnswer.of(started).then(result)));
@@ -183,8 +190,8 @@ record NodetoolChanges(NodetoolSession session) {
     return "[" + time.replace('T', ' ').replace('.', ',').replace("Z", "") + "] " + line + "\n";
   }
 
-  private static Turn quarantine(NodeId node, String flags) {
-    return Acts.of("chaos node quarantine --node " + node + flags, "", "nodetool: ");
+  private static Turn quarantine(NodeId node, QuarantineAct action) {
+    return Acts.of(chaos(action).on(node), "", "nodetool: ");
   }
 
   private Turn remove(String hostId) throws OptionException {
@@ -202,14 +209,14 @@ record NodetoolChanges(NodetoolSession session) {
                   + KubeNode.address(node)
                   + " is alive and owns this ID. Use decommission command to remove it from the ring");
     }
-    return quarantine(node, "");
+    return quarantine(node, new QuarantineAct(false, false));
   }
 
   private Turn join() throws OptionException {
     if (!session.deployment().store().isQuarantined(session.id())) {
       throw session.args().error("This node has already joined the ring.");
     }
-    return quarantine(session.id(), " --lift");
+    return quarantine(session.id(), new QuarantineAct(true, false));
   }
 
   private static Turn merge(Arguments args) throws OptionException {
@@ -220,9 +227,7 @@ record NodetoolChanges(NodetoolSession session) {
       throw args.error(
           "expected [--keep POLICY] [KEYSPACE [KEY]], such as --keep union carts carts:7");
     }
-    String scope =
-        (args.operand(1).isEmpty() ? "" : " --keyspace " + args.operand(1))
-            + (args.operand(2).isEmpty() ? "" : " --key " + args.operand(2));
-    return Acts.of("chaos store merge --keep " + keep + scope, "", "nodetool: ");
+    Fault merge = new RunbookAct.Merge(args.operand(1), args.operand(2), keep);
+    return Acts.of(chaos(merge), "", "nodetool: ");
   }
 }

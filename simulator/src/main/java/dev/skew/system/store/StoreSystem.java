@@ -1,5 +1,7 @@
 package dev.skew.system.store;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.log.LogLine;
@@ -26,8 +28,10 @@ import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.system.store.incident.StoreAnalysis;
+import dev.skew.world.fault.DeployFault;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.QuarantineAct;
 import dev.skew.world.fault.Untruth;
 import dev.skew.world.fault.spi.ByzantineSystem;
 import dev.skew.world.fault.spi.Choices;
@@ -260,12 +264,12 @@ public final class StoreSystem
 
   @Override
   public Optional<String> evictCommand(NodeId node, boolean isForced) {
-    return Optional.of("chaos node quarantine --node " + node + (isForced ? " --force" : ""));
+    return Optional.of(chaos(QuarantineAct.class).on(node).with("force", isForced).toString());
   }
 
   @Override
   public Optional<String> rollbackCommand() {
-    return Optional.of("chaos deploy --rollback");
+    return Optional.of(chaos(DeployFault.class).with("rollback", true).toString());
   }
 
   @Override
@@ -301,19 +305,19 @@ public final class StoreSystem
 
   @Override
   public Optional<String> deployCommand(Hosts hosts, String workload, Version version) {
-    return Optional.of("chaos deploy --version " + version);
+    return Optional.of(chaos(DeployFault.class).with("version", version.toString()).toString());
   }
 
   @Override
   public Optional<String> readmitCommand(Hosts hosts, NodeId node) {
     return deployment(hosts).store().isQuarantined(node)
-        ? Optional.of("chaos node quarantine --lift --node " + node)
+        ? Optional.of(chaos(new QuarantineAct(true, false)).on(node).toString())
         : Optional.empty();
   }
 
   @Override
   public Optional<String> deleteVolumeCommand(NodeId node) {
-    return Optional.of("chaos store delete-volume --nodes " + node);
+    return Optional.of(chaos(new StorageFault.DeleteVolume()).on(node).toString());
   }
 
   @Override

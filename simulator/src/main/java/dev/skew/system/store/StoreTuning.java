@@ -2,12 +2,26 @@ package dev.skew.system.store;
 
 import static dev.skew.rehearse.tune.PlannedFault.once;
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
+import static dev.skew.world.fault.NodeFault.DiskTrouble.SLOW;
+import static dev.skew.world.fault.NodeSelector.Group.MAJORITY;
+import static dev.skew.world.fault.NodeSelector.Group.MINORITY;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.TuningSupport;
+import dev.skew.system.store.StorageFault.DisableCompaction;
+import dev.skew.system.store.StorageFault.ThrottleCompaction;
+import dev.skew.world.fault.DeployFault;
+import dev.skew.world.fault.NetworkFault.Loss;
+import dev.skew.world.fault.NetworkFault.Partition;
+import dev.skew.world.fault.NodeFault.Crash;
+import dev.skew.world.fault.NodeFault.Disk;
+import dev.skew.world.fault.NodeFault.Lie;
+import dev.skew.world.fault.NodeSelector.Count;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -20,36 +34,42 @@ interface StoreTuning extends TuningSupport {
         PlannedSystem.ofServers(
             this,
             "store",
-            sustained("store-node-down", "one of five nodes is down", "chaos node crash --nodes 1"),
+            sustained(
+                "store-node-down",
+                "one of five nodes is down",
+                chaos(Crash.class).on(new Count(1))),
             sustained(
                 "store-quorum-loss",
                 "three of five nodes are down",
-                "chaos node crash --nodes majority"),
+                chaos(Crash.class).on(MAJORITY)),
             sustained(
                 "store-partition",
                 "two nodes cannot reach the other three",
-                "chaos network partition --nodes minority"),
+                chaos(Partition.class).on(MINORITY)),
             sustained(
                 "store-slow-disk",
                 "fsync takes 400ms on three nodes",
-                "chaos node disk --fault slow --latency 400ms --nodes majority"),
+                chaos(new Disk(SLOW, Duration.ofMillis(400))).on(MAJORITY)),
             sustained(
                 "store-packet-loss",
                 "20% packet loss on the links of two nodes",
-                "chaos network loss --probability 20% --nodes minority"),
+                chaos(Loss.class).with("probability", "20%").on(MINORITY)),
             sustained(
                 "store-byzantine",
                 "one node falsifies half of its responses",
-                "chaos node lie --probability 50% --nodes 1"),
+                chaos(Lie.class).with("probability", "50%").on(new Count(1))),
             sustained(
                 "store-compaction-throttled",
                 "compaction is throttled to 16 B/s on one node",
-                "chaos store throttle-compaction --throughput 16B --nodes 1"),
+                chaos(new ThrottleCompaction(16)).on(new Count(1))),
             sustained(
                 "store-compaction-disabled",
                 "automatic compaction is off on one node",
-                "chaos store disable-compaction --nodes 1"),
-            once("store-version-skew", "a rollout stops halfway", "chaos deploy --version mixed")));
+                chaos(new DisableCompaction()).on(new Count(1))),
+            once(
+                "store-version-skew",
+                "a rollout stops halfway",
+                chaos(DeployFault.class).with("version", "mixed"))));
   }
 
   @Override
@@ -72,6 +92,8 @@ interface StoreTuning extends TuningSupport {
                 script.add(
                     0,
                     group.size() * (pace + 10),
-                    "chaos deploy --version %s --pace %ds".formatted(next, pace)));
+                    chaos(DeployFault.class)
+                        .with("version", next.toString())
+                        .with("pace", Duration.ofSeconds(pace))));
   }
 }

@@ -1,5 +1,15 @@
 package dev.skew.rehearse.incident.metrics;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
+import dev.skew.world.fault.NetworkFault.Delay;
+import dev.skew.world.fault.NetworkFault.Partition;
+import dev.skew.world.fault.NodeFault.Crash;
+import dev.skew.world.fault.NodeFault.Disk;
+import dev.skew.world.fault.NodeFault.DiskTrouble;
+import dev.skew.world.fault.NodeFault.Pause;
+import dev.skew.world.fault.TimeFault.Jump;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,34 +53,42 @@ public record Finding(
    * @param isAction whether an operator or automation does this in response to a fault
    */
   public record Kind(String label, String template, String topics, boolean isAction) {
+    public static final String SIZE = "SIZE";
+    private static final String NODES = "NODES";
+
     public static final Kind CRASH =
-        fault(
-            "crash",
-            "chaos node crash --nodes NODES",
-            "crash restart reboot stop memory data-loss");
-    public static final Kind PAUSE = fault("pause", "chaos node pause --nodes NODES", "pause");
+        fault("crash", chaos(Crash.class), "crash restart reboot stop memory data-loss");
+    public static final Kind PAUSE = fault("pause", chaos(Pause.class), "pause");
     public static final Kind PARTITION =
-        fault("partition", "chaos network partition --nodes NODES", "partition certificate");
+        fault("partition", chaos(Partition.class), "partition certificate");
     public static final Kind CLOCK_STEP =
         fault(
             "clock step",
-            "chaos time jump --by SIZE --nodes NODES",
+            chaos(Jump.class).with("by", SIZE),
             "clock drift time-source sync-clock leap");
     public static final Kind SLOW_DISK =
-        fault("slow disk", "chaos node disk --fault slow --latency SIZE --nodes NODES", "disk io");
-    public static final Kind DISK_STALL =
-        fault("disk stall", "chaos node disk --fault stall --nodes NODES", "disk io");
-    public static final Kind LINK_DELAY =
         fault(
-            "link delay",
-            "chaos network delay --latency SIZE --nodes NODES",
-            "delay bandwidth loss");
+            "slow disk",
+            chaos(Disk.class).with("fault", DiskTrouble.SLOW).with("latency", SIZE),
+            "disk io");
+    public static final Kind DISK_STALL =
+        fault("disk stall", chaos(Disk.class).with("fault", DiskTrouble.STALL), "disk io");
+    public static final Kind LINK_DELAY =
+        fault("link delay", chaos(Delay.class).with("latency", SIZE), "delay bandwidth loss");
     public static final Kind OVERLOAD = fault("overload", "", "none");
     public static final Kind PACKET_LOSS = fault("packet loss", "", "none");
     public static final Kind SCRAPE_FAILURE = fault("scrape failure", "", "none");
 
     public static Kind fault(String label, String template, String topics) {
       return new Kind(label, template, topics, false);
+    }
+
+    public static Kind fault(String label, ChaosLine command, String topics) {
+      return fault(label, command.on(NODES).toString(), topics);
+    }
+
+    public static Kind action(String label, ChaosLine command, String topics) {
+      return new Kind(label, command.on(NODES).toString(), topics, true);
     }
   }
 
@@ -103,7 +121,7 @@ public record Finding(
   public String command() {
     String amount = (kind.equals(Kind.CLOCK_STEP) && size > 0 ? "+" : "") + Units.duration(size);
     String command =
-        kind.template.replace("SIZE", amount).replace("NODES", String.join(",", nodes));
+        kind.template.replace(Kind.SIZE, amount).replace(Kind.NODES, String.join(",", nodes));
     return flags.isEmpty() ? command : command + " " + flags;
   }
 

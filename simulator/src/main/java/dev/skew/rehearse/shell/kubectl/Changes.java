@@ -1,5 +1,7 @@
 package dev.skew.rehearse.shell.kubectl;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.shell.Acts;
@@ -7,6 +9,10 @@ import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.fault.Mitigation;
+import dev.skew.world.fault.RunbookAct;
+import dev.skew.world.fault.UnitAct;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +48,14 @@ record Changes(Request request) {
 
   static Turn change(String line, String success) {
     return Acts.of(line, success, "error: ");
+  }
+
+  static Turn change(ChaosLine line, String success) {
+    return change(line.toString(), success);
+  }
+
+  private static ChaosLine cordonCommand(Resource node, boolean isCordoned) {
+    return chaos(isCordoned ? new Mitigation.Cordon() : new Mitigation.Uncordon()).on(node.name());
   }
 
   /** The nodes of {@code NAME...} or of the selector. */
@@ -97,9 +111,7 @@ record Changes(Request request) {
     boolean isCordoned = request.hosts().premises().isCordoned(request.machine(node).id());
     return isCordoned == command.equals("cordon")
         ? Turn.print(node.reference() + " already " + command + "ed")
-        : change(
-            "chaos node " + command + " --nodes " + node.name(),
-            node.reference() + " " + command + "ed");
+        : change(cordonCommand(node, !isCordoned), node.reference() + " " + command + "ed");
   }
 
   /** Runs the second step if the first succeeds. */
@@ -177,7 +189,7 @@ record Changes(Request request) {
                           + " is unreachable, so the pod is not replaced until the node returns")));
     }
     return then(
-        change("chaos unit restart --nodes " + pod.name(), success),
+        change(chaos(new UnitAct.Restart()).on(pod.name()), success),
         () -> new Turn.Sleep(Duration.ofSeconds(1), () -> Turn.print("")));
   }
 
@@ -200,9 +212,7 @@ record Changes(Request request) {
     }
     return request.hosts().premises().isCordoned(request.machine(node).id()) == isUnschedulable
         ? Turn.print(node.reference() + " patched (no change)")
-        : change(
-            "chaos node " + (isUnschedulable ? "cordon" : "uncordon") + " --nodes " + node.name(),
-            node.reference() + " patched");
+        : change(cordonCommand(node, isUnschedulable), node.reference() + " patched");
   }
 
   /**
@@ -231,7 +241,9 @@ record Changes(Request request) {
     if (workload.name().equals(KubernetesApi.FRONT)) {
       return current > 0 && count > 0
           ? Turn.print(success)
-          : change(count == 0 ? "chaos writes freeze" : "chaos writes resume", success);
+          : change(
+              chaos(count == 0 ? RunbookAct.FreezeWrites.class : RunbookAct.ResumeWrites.class),
+              success);
     }
     if (count == current) {
       return Turn.print(success);

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.shell.kubectl;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.monitor.KubePod;
@@ -9,6 +11,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.UnitAct;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
@@ -212,8 +215,9 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
         ? Turn.print(success)
         : Changes.change(
             pods.stream()
-                .map(pod -> "chaos unit restart --nodes " + pod.id())
-                .collect(Collectors.joining(" && sleep 10s && ")),
+                .map(pod -> chaos(new UnitAct.Restart()).on(pod.id()))
+                .reduce((first, next) -> first.then(Duration.ofSeconds(10), next))
+                .orElseThrow(),
             success);
   }
 

@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.etcdctl;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
@@ -46,6 +48,6 @@ record Chown(EtcdCluster cluster) implements Tool {
   }
 
   static Turn change(NodeId host, DataOwner owner) {
-    return Acts.of("chaos etcd chown --nodes " + host + " --owner " + owner.label(), "", "chown: ");
+    return Acts.of(chaos(new EtcdAction.Chown(owner)).on(host), "", "chown: ");
   }
 }

@@ -1,15 +1,19 @@
 package dev.skew.system.etcd.etcdctl;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.node.DiskUsage;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +77,10 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
     if (!path.equals(DIRECTORY) && !path.equals(MEMBER)) {
       return Optional.empty();
     }
-    String line = "chaos etcd wipe --nodes " + call.host();
+    NodeId host = Objects.requireNonNull(call.host());
+    ChaosLine line = chaos(new EtcdAction.Wipe()).on(host);
     if (path.equals(DIRECTORY) && cluster.site().hasConfigFiles()) {
-      line += " && chaos etcd chown --owner none --nodes " + call.host();
+      line = line.then(chaos(new EtcdAction.Chown(DataOwner.NONE)).on(host));
     }
     return Optional.of(Acts.of(line, "", call.tool() + ": "));
   }

@@ -14,6 +14,7 @@ import dev.skew.system.etcd.etcdctl.EtcdctlText.Format;
 import dev.skew.system.etcd.server.Certificates;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.GrpcCode;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.topology.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -156,12 +157,12 @@ record EtcdClient(
     }
   }
 
-  /** Records {@code chaos etcd COMMAND} as a request to a member. */
-  Turn send(EtcdServer member, String words, Supplier<Turn> success) {
-    return perform("chaos etcd " + words + " --via " + member.state().self(), success);
+  /** Records a command as a request to a member. */
+  Turn send(EtcdServer member, ChaosLine request, Supplier<Turn> success) {
+    return perform(request.with("via", member.state().self().name()), success);
   }
 
-  Turn perform(String line, Supplier<Turn> success) {
+  Turn perform(ChaosLine line, Supplier<Turn> success) {
     return Acts.of(line, outcome -> outcome.isDone() ? success.get() : rejected(outcome.said()));
   }
 

@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.etcdctl;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
@@ -65,7 +67,7 @@ record EtcdDaemon(EtcdCluster cluster) implements Tool {
           .turn();
     }
     return Acts.of(
-        "chaos etcd force-new-cluster --offline --node " + host,
+        chaos(new EtcdAction.ForceNewCluster(true)).on(host),
         outcome ->
             outcome.isDone()
                 ? Turn.fail(

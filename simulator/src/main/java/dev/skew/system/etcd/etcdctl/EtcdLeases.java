@@ -1,6 +1,7 @@
 package dev.skew.system.etcd.etcdctl;
 
 import static dev.skew.system.etcd.etcdctl.CommandError.require;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 import static java.util.stream.Collectors.joining;
 
 import dev.skew.kernel.SimTime;
@@ -8,6 +9,7 @@ import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.MemberId;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -96,8 +98,8 @@ record EtcdLeases(EtcdClient client) {
                   member.memberId(self),
                   client.hosts().premises().dateNanos(self),
                   member.appliedIndex());
-          return change(
-              member, "grant", hex(id) + " --ttl " + seconds + "s", () -> granted(member, id));
+          Fault grant = new EtcdAction.GrantLease(self.name(), id, Duration.ofSeconds(seconds));
+          return change(grant, "grant", () -> granted(member, id));
         });
   }
 
@@ -117,9 +119,8 @@ record EtcdLeases(EtcdClient client) {
         (member, leader) ->
             leader.leases().containsKey(id)
                 ? change(
-                    member,
+                    new EtcdAction.RevokeLease(member.state().self().name(), id),
                     "revoke",
-                    hex(id),
                     () ->
                         client.print(
                             "lease " + hex(id) + " revoked",
@@ -128,10 +129,9 @@ record EtcdLeases(EtcdClient client) {
                 : failed("revoke", "etcdserver: requested lease not found"));
   }
 
-  private Turn change(EtcdServer member, String verb, String flags, Supplier<Turn> success) {
+  private Turn change(Fault request, String verb, Supplier<Turn> success) {
     return Acts.of(
-        "chaos etcd lease-%s --via %s --lease %s".formatted(verb, member.state().self(), flags),
-        outcome -> outcome.isDone() ? success.get() : failed(verb, outcome.said()));
+        chaos(request), outcome -> outcome.isDone() ? success.get() : failed(verb, outcome.said()));
   }
 
   private Turn failed(String verb, String error) {

@@ -1,5 +1,6 @@
 package dev.skew.system.etcd.etcdctl;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 import static java.util.stream.Collectors.joining;
 
 import dev.skew.rehearse.shell.Acts;
@@ -7,7 +8,6 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.KvStore;
-import dev.skew.world.fault.Quantities;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,7 +32,9 @@ record EtcdMaintenance(EtcdClient client) {
                           .map(id -> "{\"memberID\":" + id + ",\"alarm\":1}")
                           .collect(joining(",", "{\"alarms\":[", "]}")),
                   fields);
-          return disarms && !ids.isEmpty() ? client.send(member, "disarm", () -> listed) : listed;
+          return disarms && !ids.isEmpty()
+              ? client.send(member, chaos(EtcdAction.Disarm.class), () -> listed)
+              : listed;
         });
   }
 
@@ -53,7 +55,7 @@ record EtcdMaintenance(EtcdClient client) {
           }
           return revision > leader.revision()
               ? client.rejectedBy(member, KvStore.FUTURE_REVISION)
-              : client.send(member, "compact --revision " + revision, () -> compacted);
+              : client.send(member, chaos(new EtcdAction.Compact(revision, "")), () -> compacted);
         });
   }
 
@@ -81,8 +83,7 @@ record EtcdMaintenance(EtcdClient client) {
       return failed.apply(EtcdClient.LEARNER);
     }
     return Acts.of(
-        "chaos etcd defrag --nodes %s --timeout %s"
-            .formatted(server.get().state().self(), Quantities.duration(client.timeout())),
+        chaos(new EtcdAction.Defragment(client.timeout())).on(server.get().state().self()),
         outcome ->
             outcome.isDone()
                 ? new Turn.Output(

@@ -1,11 +1,15 @@
 package dev.skew.system.etcd.etcdctl;
 
 import static dev.skew.system.etcd.etcdctl.CommandError.require;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 import static java.util.stream.Collectors.joining;
 
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.etcd.etcdctl.EtcdAction.RemoveMember;
 import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.RaftAct;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -56,12 +60,11 @@ record EtcdMembers(EtcdClient client) {
           NodeId added = requireSpare(server, node);
           Supplier<Turn> success = () -> added(server, added, url);
           boolean isLearner = client.args().has("--learner");
-          String flags =
-              (isLearner ? " --learner" : "")
-                  + (client.cluster().site().hasConfigFiles() ? " --manual" : "");
+          Fault add =
+              new EtcdAction.AddMember("", isLearner, client.cluster().site().hasConfigFiles());
           return server.options().raftOnly() && !isLearner
-              ? client.perform("chaos raft add-member --node " + added, success)
-              : client.send(server, "member-add --node " + added + flags, success);
+              ? client.perform(chaos(new RaftAct.AddMember()).on(added), success)
+              : client.send(server, chaos(add).on(added), success);
         });
   }
 
@@ -126,12 +129,13 @@ record EtcdMembers(EtcdClient client) {
           Supplier<Turn> success =
               () -> changed(server, message(server, member, "removed from"), "");
           if (server.options().raftOnly()) {
-            return client.perform("chaos raft remove-member --node " + member.node(), success);
+            return client.perform(chaos(new RaftAct.RemoveMember()).on(member.node()), success);
           }
           EtcdServer via = survivor(server, leader, member);
           return ReconfigCheck.refuseRemoval(via, member.node())
               .map(error -> client.rejectedBy(via, error))
-              .orElseGet(() -> client.send(via, "member-remove --node " + member.node(), success));
+              .orElseGet(
+                  () -> client.send(via, chaos(RemoveMember.class).on(member.node()), success));
         });
   }
 
@@ -156,7 +160,7 @@ record EtcdMembers(EtcdClient client) {
         (server, leader, member) ->
             client.send(
                 leader,
-                "member-promote --node " + member.node(),
+                chaos(EtcdAction.PromoteMember.class).on(member.node()),
                 () -> changed(server, message(server, member, "promoted in"), "")));
   }
 
@@ -208,8 +212,8 @@ record EtcdMembers(EtcdClient client) {
             .flatMap(each -> client.cluster().server(each.id()).stream())
             .anyMatch(each -> each.state().isLeader() && !each.equals(leader));
     return hasOtherLeader && !leader.options().raftOnly()
-        ? client.send(leader, "move-leader --node " + to.node(), () -> success)
-        : client.perform("chaos raft move-leader --to " + to.node(), () -> success);
+        ? client.send(leader, chaos(EtcdAction.MoveLeader.class).on(to.node()), () -> success)
+        : client.perform(chaos(new RaftAct.MoveLeader()).on(to.node()), () -> success);
   }
 
   @FunctionalInterface

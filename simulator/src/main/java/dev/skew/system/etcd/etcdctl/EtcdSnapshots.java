@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.etcdctl;
 
 import static dev.skew.system.etcd.etcdctl.CommandError.require;
-import static java.util.stream.Collectors.joining;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Dates;
@@ -9,11 +9,15 @@ import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.rehearse.shell.VirtualFiles;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 
 /** {@code snapshot} of etcdctl and etcdutl. */
 record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
@@ -48,18 +52,13 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
     }
     // etcdctl applies a timeout to this command only if one is given.
     String timeout =
-        client.args().has("--command-timeout")
-            ? " --timeout " + Quantities.duration(client.timeout())
-            : "";
+        client.args().has("--command-timeout") ? Quantities.duration(client.timeout()) : "";
+    ChaosLine save =
+        chaos(EtcdAction.SaveSnapshot.class).with("file", name).withOptional("timeout", timeout);
     return client.withMember(
         member ->
             client.perform(
-                "chaos etcd snapshot-save --nodes "
-                    + member.state().self()
-                    + " --file "
-                    + name
-                    + timeout,
-                () -> Turn.print("Snapshot saved at " + file)));
+                save.on(member.state().self()), () -> Turn.print("Snapshot saved at " + file)));
   }
 
   Turn status() {
@@ -86,13 +85,12 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
     if (!name.equals(host.name())) {
       throw CommandError.unsupported("restoring another member than this one; use --name " + host);
     }
-    String command =
-        "chaos etcd snapshot-restore --offline --nodes %s --members %s --file %s --bump-revision %d"
-            .formatted(host, nodes.stream().sorted().collect(joining(",")), open("open"), bump());
+    NodeSelector peers = NodeSelector.named(nodes.stream().sorted().toArray(String[]::new));
+    Fault restore = new EtcdAction.RestoreSnapshot(open("open"), Optional.of(peers), bump(), true);
     Turn done = Turn.fail(0, restored());
     boolean isOwnedByRoot = client.cluster().site().checksDataOwner() && client.call().isRoot();
     return client.perform(
-        command,
+        chaos(restore).on(host),
         () -> isOwnedByRoot ? Chown.change(host, DataOwner.ROOT).andThen(changed -> done) : done);
   }
 

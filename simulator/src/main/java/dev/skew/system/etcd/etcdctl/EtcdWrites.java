@@ -1,14 +1,15 @@
 package dev.skew.system.etcd.etcdctl;
 
 import static dev.skew.system.etcd.etcdctl.CommandError.require;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
-import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.KeyRange;
 import dev.skew.system.etcd.server.KeyValue;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,7 @@ record EtcdWrites(EtcdClient client) {
     }
     long lease = EtcdLeases.id(client.args().value("--lease", "0"));
     client.rejectTable();
-    String command =
-        "put" + flag("key", key) + flag("value", value) + " --lease " + Long.toHexString(lease);
+    ChaosLine command = chaos(new EtcdAction.Put("", storable(key), storable(value), lease));
     return client.withQuorum(
         (member, leader) -> {
           List<Map.Entry<String, KeyValue>> before = previous(matching(leader, KeyRange.of(key)));
@@ -57,7 +57,7 @@ record EtcdWrites(EtcdClient client) {
     KeyRange range = new EtcdKeys(client).range("del");
     client.rejectTable();
     String from = range.from().isEmpty() ? KeyRange.OPEN : range.from();
-    String command = "del" + flag("key", from) + flag("end", range.end());
+    ChaosLine command = chaos(new EtcdAction.Delete("", storable(from), storable(range.end())));
     return client.withQuorum(
         (member, leader) -> {
           List<Map.Entry<String, KeyValue>> deleted = matching(leader, range);
@@ -85,15 +85,15 @@ record EtcdWrites(EtcdClient client) {
   /** Makes the initial copy. The real command then follows changes until it is interrupted. */
   Turn mirror() {
     require(client.operands().size() == 1, "make-mirror takes one destination argument");
-    String prefix = flag("prefix", client.args().value("--prefix", ""));
+    String prefix = storable(client.args().value("--prefix", ""));
     EtcdClient destination = client.at(client.operands());
     return client.withQuorum(
         (member, source) ->
             destination.withQuorum(
                 (target, leader) ->
                     Acts.of(
-                        "chaos etcd mirror --node %s --via %s%s"
-                            .formatted(source.state().self(), target.state().self(), prefix),
+                        chaos(new EtcdAction.Mirror(target.state().self().name(), prefix))
+                            .on(source.state().self()),
                         outcome ->
                             outcome.isDone()
                                 ? mirrored(source, outcome.said())
@@ -131,10 +131,10 @@ record EtcdWrites(EtcdClient client) {
     return new KeyPrinter(client.args().has("--hex"), false, false);
   }
 
-  private static String flag(String name, String text) {
+  private static String storable(String text) {
     if (!KeyText.fits(text)) {
       throw CommandError.unsupported("a key or value this long; 600 bytes always fit");
     }
-    return text.isEmpty() ? "" : " --" + name + " " + PercentEncoding.encode(text);
+    return text;
   }
 }

@@ -1,11 +1,13 @@
 package dev.skew.system.etcd.etcdctl;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.etcd.server.EtcdRpc;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.GrpcCode;
-import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.Fault;
 import java.time.Duration;
 import java.util.Map;
 
@@ -41,13 +43,7 @@ final class FailedCalls {
     if (method == null || !member.options().isDetailed()) {
       return answer;
     }
-    return Acts.of(
-        "chaos etcd failed-call --node %s --method %s --code %s --took %s"
-            .formatted(
-                member.state().self(),
-                method.label(),
-                GrpcCode.of(error).label(),
-                Quantities.duration(took)),
-        outcome -> answer);
+    Fault call = new EtcdAction.FailedCall(method, GrpcCode.of(error), took);
+    return Acts.of(chaos(call).on(member.state().self()), outcome -> answer);
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.system.etcd.etcdctl;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 import static java.util.stream.Collectors.joining;
 
 import dev.skew.rehearse.shell.Acts;
@@ -88,7 +89,7 @@ record Kubeadm(EtcdCluster cluster) implements Tool {
               + "; use all, etcd-server, etcd-peer or etcd-healthcheck-client");
     }
     return Acts.of(
-        "chaos etcd renew-certificate --nodes " + host,
+        chaos(EtcdAction.RenewCertificate.class).on(host),
         PURPOSES.stream()
             .map(each -> "certificate for " + each.getValue() + " renewed\n")
             .collect(joining()),

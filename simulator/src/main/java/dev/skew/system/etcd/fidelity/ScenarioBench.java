@@ -1,6 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
 import static dev.skew.system.etcd.fidelity.ExperimentScenario.nameOf;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
@@ -14,7 +15,12 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.system.etcd.server.EtcdLogged;
 import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.NetworkFault;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
@@ -26,7 +32,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,31 +115,30 @@ final class ScenarioBench implements Bench, AutoCloseable {
 
   @Override
   public void crash(int member) {
-    chaos("node crash --kind kill --nodes " + nameOf(member));
+    perform(chaos(new NodeFault.Crash(NodeFault.CrashKind.KILL)).on(nameOf(member)));
   }
 
   @Override
   public void pause(int member) {
-    chaos("node pause --nodes " + nameOf(member));
+    perform(chaos(new NodeFault.Pause()).on(nameOf(member)));
   }
 
   @Override
   public void partition(Collection<Integer> isolated) {
-    chaos(
-        "network partition --nodes "
-            + isolated.stream().map(ExperimentScenario::nameOf).collect(Collectors.joining(",")));
+    List<String> names = isolated.stream().map(ExperimentScenario::nameOf).toList();
+    perform(chaos(NetworkFault.Partition.class).on(new NodeSelector.Named(names)));
   }
 
   @Override
   public void clearFaults() {
-    chaos("clear");
+    perform(chaos(new Fault.Clear()));
   }
 
-  private void chaos(String command) {
+  private void perform(ChaosLine command) {
     try {
-      run.perform("chaos " + command);
+      run.perform(command.toString());
     } catch (FaultSyntaxException e) {
-      throw new IllegalStateException("invalid command: chaos " + command, e);
+      throw new IllegalStateException("invalid command: " + command, e);
     }
   }
 

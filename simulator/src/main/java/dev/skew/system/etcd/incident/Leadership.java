@@ -1,6 +1,7 @@
 package dev.skew.system.etcd.incident;
 
 import static dev.skew.system.etcd.incident.EtcdAnalysis.IS_LEADER;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Curve;
@@ -11,6 +12,7 @@ import dev.skew.rehearse.incident.metrics.Finding.Kind;
 import dev.skew.rehearse.incident.metrics.RecordedCluster;
 import dev.skew.rehearse.incident.metrics.RecordedServer;
 import dev.skew.rehearse.incident.metrics.Units;
+import dev.skew.world.fault.RaftAct;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +62,7 @@ final class Leadership {
                 Instant.ofEpochSecond(
                     ((isFirst ? start.toEpochMilli() : term.when().first()) + ELECTION_MILLIS)
                         / 1000),
-                "chaos raft move-leader --to " + name,
+                chaos(new RaftAct.MoveLeader()).on(name).toString(),
                 isFirst ? "the recorded initial leader" : "the recorded winner of an election"));
         current = name;
       }

@@ -1,5 +1,7 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.FileException;
@@ -39,8 +41,7 @@ public record ConfigFiles(Hosts hosts) implements FileSource {
       throw new FileException("Permission denied");
     }
     String content = (isAppend ? file.text() : "") + text;
-    String encoded = PercentEncoding.encode(content);
-    if (encoded.length() > MAX_ENCODED_LENGTH) {
+    if (PercentEncoding.encode(content).length() > MAX_ENCODED_LENGTH) {
       throw new FileException(
           "File too large (Skew keeps about 2,500 characters; delete the lines that are not needed)");
     }
@@ -48,11 +49,11 @@ public record ConfigFiles(Hosts hosts) implements FileSource {
     if (unsupported.isPresent()) {
       throw new FileException("Operation not supported (" + unsupported.get() + ")");
     }
-    String command = "host write-file --path " + path + (content.isEmpty() ? "" : " --text ");
+
     return Optional.of(
         content.equals(file.text())
             ? Turn.print("")
-            : new Node(hosts, host, call).runChaos(command + encoded));
+            : new Node(hosts, host, call).run(chaos(new HostAction.WriteFile(path, content))));
   }
 
   private List<ConfigFile> of(@Nullable NodeId host) {

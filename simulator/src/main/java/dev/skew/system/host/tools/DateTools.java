@@ -1,5 +1,7 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Dates;
@@ -10,6 +12,8 @@ import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.clock.Timex;
 import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.TimeFault;
+import dev.skew.world.fault.TimeFault.NtpState;
 import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
@@ -77,7 +81,9 @@ final class DateTools {
         ? HostTools.notOnBastion(call)
         : new Node(hosts, host, call)
             .hostCommand(
-                "chaos time jump --by " + Quantities.signedDuration(Duration.ofNanos(date - now)))
+                chaos(TimeFault.Jump.class)
+                    .with("by", Quantities.signedDuration(Duration.ofNanos(date - now)))
+                    .toString())
             .andThen(answer -> answer.exitCode() == 0 ? Turn.print(out) : Turn.done(answer));
   }
 
@@ -166,8 +172,9 @@ final class DateTools {
         }
         yield daemon == null
             ? Turn.fail(1, "Failed to set ntp: NTP not supported")
-            : node.runChaos(
-                "time ntp --state " + (args.operand(1).matches("true|yes|on|1") ? "on" : "off"));
+            : node.run(
+                HostTools.ntp(
+                    args.operand(1).matches("true|yes|on|1") ? NtpState.ON : NtpState.OFF));
       }
       default ->
           throw args.error(args.operand(0) + " is not supported; expected status, show or set-ntp");

@@ -1,5 +1,7 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
@@ -64,7 +66,7 @@ record Escalate(Hosts hosts) {
     }
     String kept = evidence.substring(0, Math.min(MAX_EVIDENCE, evidence.length()));
     return Acts.of(
-        "chaos escalate --team " + team + "  --evidence \"" + kept + "\" --nodes " + nodes,
+        chaos(HostAction.Escalate.class).with("team", team).with("evidence", kept).on(nodes),
         outcome ->
             outcome.isDone()
                 ? Turn.print(

@@ -1,5 +1,7 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.FileSource;
@@ -93,9 +95,7 @@ record HostFiles(Hosts hosts) implements FileSource {
       if (!isFiller(node.os(), path) && !path.endsWith(".log")) {
         throw new FileException("Is a directory");
       }
-      return Optional.of(
-          node.runChaos(
-              isFiller(node.os(), path) ? "host free-disk" : "host truncate --path " + path));
+      return Optional.of(freeSpace(node, path, new HostAction.Truncate(path)));
     }
     Filesystem filesystem = DiskTools.filesystemOf(node.os(), path);
     if (!text.isEmpty()
@@ -114,8 +114,11 @@ record HostFiles(Hosts hosts) implements FileSource {
       return Optional.empty();
     }
     Node node = new Node(hosts, host, call);
-    return Optional.of(
-        node.runChaos(isFiller(node.os(), path) ? "host free-disk" : "host remove --path " + path));
+    return Optional.of(freeSpace(node, path, new HostAction.Remove(path)));
+  }
+
+  private static Turn freeSpace(Node node, String path, HostAction action) {
+    return node.run(chaos(isFiller(node.os(), path) ? new HostAction.FreeDisk() : action));
   }
 
   static boolean belongsToFault(OperatingSystem os, String path) {

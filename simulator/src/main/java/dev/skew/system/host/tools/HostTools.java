@@ -1,10 +1,15 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.fault.TimeFault;
+import dev.skew.world.fault.TimeFault.NtpState;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -57,5 +62,10 @@ public final class HostTools {
     return Turn.fail(
         1,
         call.tool() + ": not available on the bastion; run it on a node: ssh NODE " + call.tool());
+  }
+
+  /** The command that changes the state of a time daemon. */
+  public static ChaosLine ntp(NtpState state) {
+    return chaos(TimeFault.Ntp.class).with("state", state);
   }
 }

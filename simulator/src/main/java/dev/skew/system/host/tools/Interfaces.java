@@ -1,5 +1,7 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
@@ -143,7 +145,7 @@ final class Interfaces {
       return Turn.fail(1, "ethtool: name the device eth0");
     }
     if (args.has("-r")) {
-      return node.runChaos("host reset-nic");
+      return node.run(chaos(new HostAction.ResetNic()));
     }
     NetworkInterface nic = node.os().network();
     NetworkCounters counters = nic.counters();

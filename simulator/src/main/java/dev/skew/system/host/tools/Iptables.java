@@ -1,16 +1,22 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.host.tools.HostAction.AddRule;
+import dev.skew.system.host.tools.HostAction.Chains;
+import dev.skew.system.host.tools.HostAction.Flush;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.host.Firewall;
 import dev.skew.world.host.Firewall.Chain;
 import dev.skew.world.host.Firewall.Rule;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -111,9 +117,7 @@ record Iptables(Node node, Arguments args) {
       case "-F" ->
           chain.equals("FORWARD")
               ? Turn.print("")
-              : node.runChaos(
-                  "firewall flush"
-                      + (chain.isEmpty() ? "" : " --chain " + Chain.valueOf(chain).label()));
+              : node.run(chaos(new Flush(chain.isEmpty() ? Chains.ALL : Chains.valueOf(chain))));
       case "-X" ->
           chain.isEmpty()
               ? Turn.print("")
@@ -161,7 +165,7 @@ record Iptables(Node node, Arguments args) {
     }
     return command.equals("-C")
         ? Turn.print("")
-        : node.runChaos("firewall delete --chain " + chain.label() + " --rule " + found);
+        : node.run(chaos(new HostAction.DeleteRule(chain, found)));
   }
 
   private Turn add(Rule rule, int position) {
@@ -176,16 +180,12 @@ record Iptables(Node node, Arguments args) {
               + probability
               + " -j DROP");
     }
-    return node.runChaos(
-        "firewall add --chain "
-            + rule.chain().label()
-            + (rule.source() == null ? "" : " --source " + rule.source())
-            + (rule.destination() == null ? "" : " --destination " + rule.destination())
-            + probability
-            + " --target "
-            + rule.target().label()
-            + " --position "
-            + position);
+    String source = Objects.toString(rule.source(), "");
+    String destination = Objects.toString(rule.destination(), "");
+    return node.run(
+        chaos(
+            new AddRule(
+                rule.chain(), source, destination, rule.probability(), rule.target(), position)));
   }
 
   private Rule rule(Chain chain) throws OptionException {

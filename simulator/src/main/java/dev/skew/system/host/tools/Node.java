@@ -13,6 +13,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.TimeDaemon;
@@ -88,14 +89,11 @@ record Node(Hosts hosts, NodeId id, Call call) {
     return hosts.premises().hostSettings().causes();
   }
 
-  /** Runs {@code chaos} commands on this node, and prints nothing if they succeed. */
-  Turn runChaos(String... commands) {
-    return Acts.of(
-        Stream.of(commands)
-            .map(each -> "chaos " + each + " --nodes " + id)
-            .collect(Collectors.joining(" && ")),
-        "",
-        call.tool() + ": ");
+  /** Runs commands on this node, and prints nothing if they succeed. */
+  Turn run(ChaosLine... commands) {
+    ChaosLine line =
+        Stream.of(commands).map(each -> each.on(id)).reduce(ChaosLine::then).orElseThrow();
+    return Acts.of(line, "", call.tool() + ": ");
   }
 
   /** Runs a host command of the fault grammar on this node. */

@@ -1,11 +1,16 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.TimeFault.NtpState;
+import dev.skew.world.fault.UnitAct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -177,18 +182,18 @@ final class Signals {
       return Turn.print("");
     }
     if (task.kind() == Task.Kind.SERVER) {
-      return node.runChaos(
+      return node.run(
           signal.equals("STOP")
-              ? "node pause"
-              : "unit kill --signal " + signal.toLowerCase(Locale.ROOT));
+              ? chaos(new NodeFault.Pause())
+              : chaos(UnitAct.Kill.class).with("signal", signal.toLowerCase(Locale.ROOT)));
     }
     if (task.kind() == Task.Kind.SYSTEM || signal.equals("STOP")) {
       return Turn.fail(
           1, node.call().tool() + ": SIG" + signal + " to " + task.name() + " is not supported");
     }
-    return node.runChaos(
+    return node.run(
         task.kind() == Task.Kind.NEIGHBOR
-            ? "host stop --process " + task.name()
-            : "time ntp --state off");
+            ? chaos(new HostAction.Stop(task.name()))
+            : HostTools.ntp(NtpState.OFF));
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
@@ -7,6 +9,7 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.fault.UnitAct;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -78,7 +81,7 @@ final class SystemTools {
   private SystemTools() {}
 
   static Turn reboot(Node node) {
-    return node.runChaos("host reboot");
+    return node.run(chaos(new UnitAct.Reboot()));
   }
 
   private static String name(Call call) {

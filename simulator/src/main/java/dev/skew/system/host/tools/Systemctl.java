@@ -1,5 +1,7 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Columns;
@@ -8,6 +10,11 @@ import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.TimeAct;
+import dev.skew.world.fault.TimeFault.NtpState;
+import dev.skew.world.fault.UnitAct;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ServiceUnit;
 import java.time.Duration;
@@ -320,7 +327,13 @@ record Systemctl(Node node, Arguments args) {
                 || (!server.isUp() && server.unit().state() == ServiceUnit.State.ACTIVE)
                 || (server.isRestarting() && !server.unit().isBackingOff());
     boolean waits = node.hasCauses() && !args.has("--no-block");
-    return node.runChaos("unit " + verb)
+    Fault action =
+        switch (verb) {
+          case "start" -> new UnitAct.Start();
+          case "stop" -> new UnitAct.Stop();
+          default -> new UnitAct.Restart();
+        };
+    return node.run(chaos(action))
         .andThen(
             answer ->
                 answer.exitCode() == 0 && waits
@@ -344,24 +357,28 @@ record Systemctl(Node node, Arguments args) {
 
   /** ntpd steps the clock when it restarts; whether chronyd does depends on its configuration. */
   private Turn changeTimeDaemon(String verb, Unit unit) {
-    String start = "time ntp --state on";
+    ChaosLine start = HostTools.ntp(NtpState.ON);
     if (verb.equals("stop")) {
-      return node.runChaos("time ntp --state off");
+      return node.run(HostTools.ntp(NtpState.OFF));
     }
     if (verb.equals("restart") && unit.name().equals("ntp")) {
-      return node.runChaos(start, "time ntp --state sync");
+      return node.run(start, HostTools.ntp(NtpState.SYNC));
     }
     return verb.equals("restart") && unit.isActive()
-        ? node.runChaos(start, "time restart")
-        : node.runChaos(start);
+        ? node.run(start, chaos(new TimeAct.Restart()))
+        : node.run(start);
   }
 
   private Turn changeNeighbor(String verb, Unit unit) {
     if (verb.equals(unit.isActive() ? "start" : "stop")) {
       return Turn.print("");
     }
+    Fault action =
+        verb.equals("stop")
+            ? new HostAction.Stop(unit.name())
+            : new HostAction.Restart(unit.name());
     return unit.isActive()
-        ? node.runChaos("host " + verb + " --process " + unit.name())
+        ? node.run(chaos(action))
         : Turn.fail(1, "systemctl: starting " + unit.service() + " again is not supported");
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
@@ -80,7 +82,7 @@ final class Tc {
       case "replace" -> node.hostCommand(replace);
       case "del", "delete" ->
           exists || !node.hasCauses()
-              ? node.runChaos("qdisc delete")
+              ? node.run(chaos(new HostAction.DeleteQdisc()))
               : Turn.fail(2, "Error: Cannot delete qdisc with handle of zero.");
       default -> Turn.fail(1, "tc: expected qdisc show, add, change, replace or del, got " + verb);
     };

@@ -1,11 +1,14 @@
 package dev.skew.system.host.tools;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
+import dev.skew.world.fault.TimeAct;
 import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
 import java.util.LinkedHashSet;
@@ -58,10 +61,7 @@ record TimeConfig(Hosts hosts) implements FileSource {
       }
     }
     return Optional.of(
-        new Node(hosts, host, call)
-            .runChaos(
-                "time configure"
-                    + (servers.isEmpty() ? "" : " --servers " + String.join(",", servers))));
+        new Node(hosts, host, call).run(chaos(new TimeAct.Configure(List.copyOf(servers)))));
   }
 
   private Optional<TimeDaemon> daemon(@Nullable NodeId host) {

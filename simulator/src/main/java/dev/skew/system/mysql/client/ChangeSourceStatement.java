@@ -1,14 +1,18 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.mysql.fault.ChannelOptions;
+import dev.skew.system.mysql.fault.ServerFault;
 import dev.skew.system.mysql.fault.SourceFaults;
 import dev.skew.system.mysql.server.ErrorLog;
 import dev.skew.system.mysql.server.ServerReport;
 import dev.skew.system.mysql.status.ReplicaColumns;
 import dev.skew.system.mysql.status.StatementException;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,20 +64,22 @@ record ChangeSourceStatement(Hosts hosts, ClientSession session) {
     if (delay != null && server.status().sqlRunning()) {
       return Turn.fail(1, SourceFaults.SQL_RUNNING);
     }
-    StringBuilder flags = new StringBuilder();
+    ChaosLine change = chaos(ServerFault.ChangeSource.class);
+    boolean isChanged = false;
     for (Option option : OPTIONS) {
       String value = given.get(option.name());
       boolean isSent = !isManaged(server) || option.name().equals("source_host");
       if (value != null && isSent && !option.flag().isEmpty()) {
-        flags.append(" --").append(option.flag()).append(' ').append(argument(option, value));
+        change = change.with(option.flag(), argument(option, value));
+        isChanged = true;
       }
     }
-    List<String> commands = new ArrayList<>();
-    if (!flags.isEmpty()) {
-      commands.add("mysql change-source" + flags);
+    List<ChaosLine> commands = new ArrayList<>();
+    if (isChanged) {
+      commands.add(change);
     }
     if (delay != null) {
-      commands.add("mysql change-delay --to " + delay + "s");
+      commands.add(chaos(ServerFault.ChangeDelay.class).with("to", delay + "s"));
     }
     if (given.containsKey("source_user") || given.containsKey("source_password")) {
       session.note(1759, "Sending passwords in plain text without SSL/TLS is extremely insecure.");

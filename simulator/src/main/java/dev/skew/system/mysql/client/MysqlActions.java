@@ -1,9 +1,12 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.mysql.fault.ServerFault;
 import dev.skew.system.mysql.fault.ServerFaults;
 import dev.skew.system.mysql.fault.SourceFaults;
 import dev.skew.system.mysql.server.MysqlServer;
@@ -12,6 +15,8 @@ import dev.skew.system.mysql.server.ServerReport;
 import dev.skew.system.mysql.server.VariableValues;
 import dev.skew.system.mysql.status.FullDisk;
 import dev.skew.system.mysql.status.ProcessList;
+import dev.skew.world.fault.ReplicationFault;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.replica.ReplicaStatus;
 import dev.skew.world.replica.SqlError;
 import java.time.Duration;
@@ -38,7 +43,8 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
         StatementForm.of("kill(?: (connection|query))? (\\d+)", MysqlActions::kill),
         StatementForm.of(
             "flush (?:binary )?logs",
-            (match, server) -> runWhenSpaceAvailable("mysql flush-binlogs", server)),
+            (match, server) ->
+                runWhenSpaceAvailable(chaos(new ServerFault.FlushBinlogs()), server)),
         StatementForm.of(PURGE + "to ['\"]([^'\"]*)['\"]", this::purgeTo),
         StatementForm.of(
             PURGE + "before now\\(\\)(?:\\s*-\\s*interval (\\d{1,4}) (second|minute|hour|day))?",
@@ -68,7 +74,9 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
               1,
               "ERROR 1200 (HY000): The server is not configured as replica; fix in config file or with CHANGE REPLICATION SOURCE TO");
     }
-    return runChaos("replication " + verb + " --thread " + thread, server);
+    ChaosLine command =
+        chaos(verb.equals("start") ? ReplicationFault.Start.class : ReplicationFault.Stop.class);
+    return runChaos(command.with("thread", thread), server);
   }
 
   private void noteIfUnchanged(boolean isStart, String thread, ReplicaStatus status) {
@@ -88,27 +96,30 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
     if (id == 0 || id == VariableValues.MAX_COUNT) {
       return Turn.fail(1, "ERROR 1094 (HY000): Unknown thread id: " + match.group(2));
     }
-    String query = "query".equalsIgnoreCase(match.group(1)) ? " --query" : "";
+    boolean isQuery = "query".equalsIgnoreCase(match.group(1));
     long thread = ProcessList.isWorker(id, server) ? ProcessList.COORDINATOR_ID : id;
-    return runChaos("mysql kill --id " + thread + query, server);
+    return runChaos(
+        chaos(ServerFault.Kill.class).with("id", thread).with("query", isQuery), server);
   }
 
   private Turn purgeTo(Matcher match, ServerReport server) {
     return match.group(1).matches("binlog\\.\\d{6,9}")
-        ? runWhenSpaceAvailable("mysql purge-binlogs --to " + match.group(1), server)
+        ? runWhenSpaceAvailable(purgeCommand(match.group(1)), server)
         : Turn.fail(1, ServerFaults.LOG_NOT_FOUND);
   }
 
+  static ChaosLine purgeCommand(String firstKept) {
+    return chaos(ServerFault.PurgeBinlogs.class).with("to", firstKept);
+  }
+
   private Turn purgeBefore(Matcher match, ServerReport server) {
-    String age =
-        match.group(1) == null
-            ? ""
-            : " --older-than " + match.group(1) + lowerCase(match.group(2)).charAt(0);
-    return runWhenSpaceAvailable("mysql purge-binlogs" + age, server);
+    String age = match.group(1) == null ? "" : match.group(1) + lowerCase(match.group(2)).charAt(0);
+    return runWhenSpaceAvailable(
+        chaos(ServerFault.PurgeBinlogs.class).withOptional("older-than", age), server);
   }
 
   /** A statement that changes the list of log files must first write a new index. */
-  private Turn runWhenSpaceAvailable(String command, ServerReport server) {
+  private Turn runWhenSpaceAvailable(ChaosLine command, ServerReport server) {
     return connection.await(
         server,
         now ->
@@ -134,8 +145,8 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
                         || (session.isLogged() && replicates(each, server)))
             .map(each -> each.id().name())
             .collect(Collectors.joining(","));
-    String off = match.group(2).equalsIgnoreCase("unlock") ? " --off" : "";
-    return run("chaos mysql lock-account --user " + user + off + " --nodes " + nodes);
+    boolean isLocked = !match.group(2).equalsIgnoreCase("unlock");
+    return run(chaos(new ServerFault.LockAccount(user, isLocked)).on(nodes));
   }
 
   private boolean replicates(Machine machine, ServerReport source) {
@@ -144,12 +155,12 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
         && replica.isReplicating(source.node().self());
   }
 
-  static Turn runChaos(String command, ServerReport server) {
-    return run("chaos " + command + " --nodes " + server.node().self().name());
+  static Turn runChaos(ChaosLine command, ServerReport server) {
+    return run(command.on(server.node().self()));
   }
 
   /** Runs commands on a server until one fails. */
-  static Turn runAll(List<String> commands, ServerReport server) {
+  static Turn runAll(List<ChaosLine> commands, ServerReport server) {
     if (commands.isEmpty()) {
       return Turn.print("");
     }
@@ -161,7 +172,7 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
                     : Turn.done(answer));
   }
 
-  private static Turn run(String line) {
+  private static Turn run(ChaosLine line) {
     return Acts.of(
         line,
         outcome ->

@@ -1,6 +1,9 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.mysql.fault.ServerFault;
 import dev.skew.system.mysql.server.ServerReport;
 import dev.skew.system.mysql.status.StatementException;
 import dev.skew.system.mysql.status.VariableTables;
@@ -23,7 +26,8 @@ final class PluginStatements {
           StatementForm.of(
               "uninstall plugin (\\w+)",
               (match, server) ->
-                  MysqlActions.runChaos(command(named(match.group(1))) + " --off", server)));
+                  MysqlActions.runChaos(
+                      chaos(new ServerFault.InstallPlugin(named(match.group(1)), false)), server)));
 
   private PluginStatements() {}
 
@@ -33,11 +37,7 @@ final class PluginStatements {
       throw StatementException.unsupported(
           "the library of this plugin is " + VariableTables.library(plugin));
     }
-    return MysqlActions.runChaos(command(plugin), server);
-  }
-
-  private static String command(Plugin plugin) {
-    return "mysql install-plugin --plugin " + plugin.label();
+    return MysqlActions.runChaos(chaos(new ServerFault.InstallPlugin(plugin, true)), server);
   }
 
   private static Plugin named(String name) {

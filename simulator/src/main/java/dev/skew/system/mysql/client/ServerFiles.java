@@ -66,8 +66,7 @@ public record ServerFiles(Hosts hosts) implements FileSource {
           "Operation not supported (Skew can delete only the oldest binary log, and never the current one)");
     }
     return Optional.of(
-        MysqlActions.runChaos(
-            "mysql purge-binlogs --to " + logs.get(1).fileName(), server.report()));
+        MysqlActions.runChaos(MysqlActions.purgeCommand(logs.get(1).fileName()), server.report()));
   }
 
   private String errorLog(NodeId host, ServerConfig config) {

@@ -1,12 +1,17 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.mysql.fault.ServerFault;
 import dev.skew.system.mysql.server.ServerReport;
 import dev.skew.system.mysql.server.VariableValues;
 import dev.skew.system.mysql.status.FullDisk;
 import dev.skew.system.mysql.status.GlobalVariables;
 import dev.skew.system.mysql.status.StatementException;
+import dev.skew.world.fault.ReplicationFault;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.replica.ServerVariable;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -32,7 +37,7 @@ record SetStatement(Hosts hosts, ClientSession session) {
           + (DONORS + "|" + SKIP_COUNTER);
 
   Turn run(Matcher match, ServerReport server) {
-    List<String> commands = new ArrayList<>();
+    List<ChaosLine> commands = new ArrayList<>();
     String scope = "session";
     boolean isManaged = server.config().settings().managedConfiguration();
     boolean isReadOnly = server.node().isReadOnly();
@@ -63,13 +68,12 @@ record SetStatement(Hosts hosts, ClientSession session) {
     checkCanPersist(server);
     String name = match.group(2);
     if (name == null) {
-      return MysqlActions.runChaos("mysql reset-persist", server);
+      return MysqlActions.runChaos(chaos(ServerFault.ResetPersist.class), server);
     }
     Optional<ServerVariable> variable =
         ServerVariable.named(name).filter(server.view().persisted()::containsKey);
     if (variable.isPresent()) {
-      return MysqlActions.runChaos(
-          "mysql reset-persist --variable " + variable.get().label(), server);
+      return MysqlActions.runChaos(chaos(new ServerFault.ResetPersist(variable)), server);
     }
     String missing = "Variable " + name + " does not exist in persisted config file";
     if (match.group(1) == null) {
@@ -120,7 +124,7 @@ record SetStatement(Hosts hosts, ClientSession session) {
         + gtid.substring(colon);
   }
 
-  private List<String> global(String scope, String name, String value, ServerReport server) {
+  private List<ChaosLine> global(String scope, String name, String value, ServerReport server) {
     if (name.matches("gtid_next|sql_log_bin")) {
       throw StatementException.error(
           1228, "Variable '" + name + "' is a SESSION variable and can't be used with SET GLOBAL");
@@ -146,9 +150,10 @@ record SetStatement(Hosts hosts, ClientSession session) {
     }
     long number = variable.isSwitch() ? (isOn(name, value) ? 1 : 0) : number(variable, value);
     return List.of(
-        "mysql set-global --variable %s --value %s%s"
-            .formatted(
-                variable.label(), number, isGlobal ? "" : " --scope " + scope.replace('_', '-')));
+        chaos(ServerFault.SetGlobal.class)
+            .with("variable", variable.label())
+            .with("value", number)
+            .with("scope", scope.replace('_', '-')));
   }
 
   private static StatementException unsupported(String name) {
@@ -182,20 +187,21 @@ record SetStatement(Hosts hosts, ClientSession session) {
   }
 
   /** Turning {@code super_read_only} on, or {@code read_only} off, also changes the other. */
-  private static List<String> readOnly(String name, boolean isOn, boolean wasReadOnly) {
-    String exempt = "mysql allow-administrators";
+  private static List<ChaosLine> readOnly(String name, boolean isOn, boolean wasReadOnly) {
+    ChaosLine exempt = chaos(new ServerFault.AllowAdministrators());
+    ChaosLine readOnly = chaos(new ReplicationFault.ReadOnly(true));
     if (name.startsWith("super")) {
-      return List.of(isOn ? "replication read-only" : exempt);
+      return List.of(isOn ? readOnly : exempt);
     }
     if (!isOn) {
-      return List.of("replication read-only --off");
+      return List.of(chaos(new ReplicationFault.ReadOnly(false)));
     }
-    return wasReadOnly ? List.of() : List.of("replication read-only", exempt);
+    return wasReadOnly ? List.of() : List.of(readOnly, exempt);
   }
 
-  private String donors(String list) {
+  private ChaosLine donors(String list) {
     if (list.isEmpty()) {
-      return "mysql allow-donors";
+      return chaos(ServerFault.AllowDonors.class);
     }
     List<String> names = new ArrayList<>();
     for (String address : list.split(",", -1)) {
@@ -211,8 +217,8 @@ record SetStatement(Hosts hosts, ClientSession session) {
               .id()
               .name());
     }
-    return "mysql allow-donors --donors "
-        + names.stream().distinct().collect(Collectors.joining(","));
+    return chaos(
+        new ServerFault.AllowDonors(names.stream().distinct().collect(Collectors.joining(","))));
   }
 
   private long number(ServerVariable variable, String value) {

@@ -1,10 +1,12 @@
 package dev.skew.system.mysql.client;
 
 import static dev.skew.system.mysql.client.MysqlActions.runChaos;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.mysql.fault.ServerFault;
 import dev.skew.system.mysql.server.MysqlServer;
 import dev.skew.system.mysql.server.ServerConfig;
 import dev.skew.system.mysql.server.ServerReport;
@@ -32,7 +34,7 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
         StatementForm.of(
             "reset (?:replica|slave)( all)?" + CHANNEL,
             (match, server) ->
-                runChaos("mysql reset-replica" + (match.group(1) == null ? "" : " --all"), server)),
+                runChaos(chaos(new ServerFault.ResetReplica(match.group(1) != null)), server)),
         StatementForm.of(
             "clone instance from \\S+@(\\S+?)\\s*:\\s*(\\d+) identified by (?:'[^']*'|\"[^\"]*\")(?: require(?: no)? ssl)?",
             this::cloneInstance));
@@ -73,7 +75,7 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
           "ERROR 3864 (HY000): Clone Donor MySQL version: %s is different from Recipient MySQL version %s."
               .formatted(other.report().config().versionText(), server.config().versionText()));
     }
-    return runChaos("mysql clone --donor " + donor.id(), server)
+    return runChaos(chaos(new ServerFault.CloneInstance(donor.id().name())), server)
         .andThen(started -> started.exitCode() == 0 ? awaitClone(0) : Turn.done(started));
   }
 

@@ -1,11 +1,16 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.mysql.fault.ServerFault;
 import dev.skew.system.mysql.server.ServerConfig;
 import dev.skew.system.mysql.server.ServerReport;
 import dev.skew.system.mysql.status.HeartbeatTable;
 import dev.skew.system.mysql.status.StatementException;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.replica.StatementResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -43,7 +48,7 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
             (match, server) -> write("update", match, 2, 1, server)),
         StatementForm.of(
             "delete from " + KV + BY_KEY,
-            (match, server) -> write("delete --key " + word(match.group(1)), server)),
+            (match, server) -> write(rowChange("delete", match.group(1)), server)),
         StatementForm.of(
             "delete from "
                 + HEARTBEAT
@@ -79,21 +84,23 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
       return Turn.print("");
     }
     return session.isLogged()
-        ? run("commit-empty --gtid " + gtid, server)
+        ? run(chaos(ServerFault.CommitEmpty.class).with("gtid", gtid), server)
         : MysqlActions.unsupported("an empty transaction needs sql_log_bin = 1");
   }
 
   private Turn write(String operation, Matcher match, int key, int value, ServerReport server) {
     return write(
-        "%s --key %s --value %s"
-            .formatted(operation, word(match.group(key)), word(match.group(value))),
-        server);
+        rowChange(operation, match.group(key)).with("value", word(match.group(value))), server);
   }
 
-  private Turn write(String change, ServerReport server) {
+  private static ChaosLine rowChange(String operation, String key) {
+    return chaos(ServerFault.Write.class).with("op", operation).with("key", word(key));
+  }
+
+  private Turn write(ChaosLine change, ServerReport server) {
     return session.lockWaitSeconds() > 0 && !server.view().metadataWaits().isEmpty()
         ? MysqlActions.unsupported("a write follows only the global lock_wait_timeout")
-        : run("write --op " + change + logFlag(), server);
+        : run(change.with("no-binlog", !session.isLogged()), server);
   }
 
   private static String word(String literal) {
@@ -108,30 +115,24 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
   private Turn deleteHeartbeat(Matcher match, ServerReport server) {
     HeartbeatTable.checkExists(server);
     String id = match.group(2).toLowerCase(Locale.ROOT);
+    int serverId =
+        id.startsWith("@@") ? ServerConfig.serverId(server.node().self()) : Integer.parseInt(id);
+    boolean isOthers = !match.group(1).equals("=");
     return run(
-        "delete-heartbeat --server-id "
-            + (id.startsWith("@@") ? ServerConfig.serverId(server.node().self()) : id)
-            + (match.group(1).equals("=") ? "" : " --others")
-            + logFlag(),
-        server);
+        chaos(new ServerFault.DeleteHeartbeat(serverId, isOthers, session.isLogged())), server);
   }
 
   private Turn alter(ServerReport server) {
     if (!session.isLogged()) {
       throw StatementException.unsupported("ALTER TABLE needs sql_log_bin = 1");
     }
-    long seconds = session.lockWaitSeconds();
-    return run(
-        "alter-table" + (seconds == 0 ? "" : " --lock-wait-timeout " + seconds + "s"), server);
+    Duration lockWait = Duration.ofSeconds(session.lockWaitSeconds());
+    return run(chaos(new ServerFault.AlterTable(lockWait)), server);
   }
 
-  private String logFlag() {
-    return session.isLogged() ? "" : " --no-binlog";
-  }
-
-  private Turn run(String command, ServerReport server) {
+  private Turn run(ChaosLine command, ServerReport server) {
     long ticket = server.view().adminStatements() + 1;
-    return MysqlActions.runChaos("mysql " + command, server)
+    return MysqlActions.runChaos(command, server)
         .andThen(
             sent ->
                 sent.exitCode() != 0

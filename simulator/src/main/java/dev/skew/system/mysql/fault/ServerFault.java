@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Faults of one MySQL server, and the administrative statements that repair them. */
-sealed interface ServerFault extends Fault {
+public sealed interface ServerFault extends Fault {
 
   /** An administrative statement. */
   sealed interface Statement extends ServerFault {

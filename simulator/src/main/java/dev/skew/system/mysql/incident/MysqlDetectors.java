@@ -10,6 +10,7 @@ import static dev.skew.system.mysql.incident.MysqlAnalysis.SQL_DELAY;
 import static dev.skew.system.mysql.incident.MysqlAnalysis.SQL_ERROR;
 import static dev.skew.system.mysql.incident.MysqlAnalysis.SQL_RUNNING;
 import static dev.skew.system.mysql.incident.MysqlAnalysis.writeStatements;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.incident.metrics.DetectedFault;
@@ -21,6 +22,7 @@ import dev.skew.rehearse.incident.metrics.RecordedCluster;
 import dev.skew.rehearse.incident.metrics.RecordedServer;
 import dev.skew.rehearse.incident.metrics.RecordedTarget;
 import dev.skew.rehearse.incident.metrics.Units;
+import dev.skew.world.fault.ReplicationFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,13 +35,12 @@ final class MysqlDetectors {
   private static final Kind REPLICATION_DELAY =
       Kind.fault(
           "replication delay",
-          "chaos throttle replication --latency SIZE --replicas NODES",
+          chaos(ReplicationFault.Throttle.class).with("latency", Kind.SIZE),
           "lag replication-stop");
   private static final Kind REPLICATION_STOPPED =
-      Kind.fault(
-          "stopped replication", "chaos replication stop --nodes NODES", "lag replication-stop");
+      Kind.fault("stopped replication", chaos(ReplicationFault.Stop.class), "lag replication-stop");
   private static final Kind FAILOVER =
-      new Kind("promotion", "chaos replication promote --node NODES", "promote", true);
+      Kind.action("promotion", chaos(ReplicationFault.Promote.class), "promote");
 
   /** The default of both replica_net_timeout and SOURCE_CONNECT_RETRY. */
   private static final long RECONNECT_MILLIS = 60_000;

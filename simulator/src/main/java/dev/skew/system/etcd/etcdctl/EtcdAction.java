@@ -1,6 +1,5 @@
-package dev.skew.system.etcd;
+package dev.skew.system.etcd.etcdctl;
 
-import dev.skew.system.etcd.etcdctl.DataOwner;
 import dev.skew.system.etcd.server.EtcdRpc;
 import dev.skew.system.etcd.server.GrpcCode;
 import dev.skew.world.fault.Fault;
@@ -10,10 +9,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The faults and operator actions of {@code chaos etcd}. */
-sealed interface EtcdAction extends Fault {
+public sealed interface EtcdAction extends Fault {
 
   /** The size of a runaway writer's values, below etcd's request limit of 1.5 MiB. */
   int VALUE_BYTES = 1 << 20;
+
+  long MIN_QUOTA_BYTES = 64L << 10;
+  long MAX_QUOTA_BYTES = 64L << 30;
+  int MAX_WATCHERS = 1_000_000;
+  Duration MAX_RETENTION = Duration.ofDays(365);
+  Duration MAX_VALIDITY = Duration.ofDays(3_650);
 
   /** An operator action. */
   sealed interface OperatorAction extends EtcdAction {
@@ -36,9 +41,9 @@ sealed interface EtcdAction extends Fault {
   record Watchers(int count, int eventsPerSecond) implements EtcdAction {
 
     public Watchers {
-      if (count < 1 || count > ConsensusTable.MAX_WATCHERS) {
+      if (count < 1 || count > MAX_WATCHERS) {
         throw new IllegalArgumentException(
-            "count must be from 1 to " + ConsensusTable.MAX_WATCHERS + ", got " + count);
+            "count must be from 1 to " + MAX_WATCHERS + ", got " + count);
       }
     }
   }
@@ -50,7 +55,7 @@ sealed interface EtcdAction extends Fault {
   record ExpireCertificate(Duration delay) implements EtcdAction {
 
     public ExpireCertificate {
-      requireDuration("in", delay, Duration.ZERO, ConsensusTable.MAX_VALIDITY);
+      requireDuration("in", delay, Duration.ZERO, MAX_VALIDITY);
     }
   }
 
@@ -101,7 +106,7 @@ sealed interface EtcdAction extends Fault {
   /** Creates a lease. */
   record GrantLease(String via, long lease, Duration ttl) implements OperatorAction {
     public GrantLease {
-      requireDuration("ttl", ttl, Duration.ZERO, ConsensusTable.MAX_RETENTION);
+      requireDuration("ttl", ttl, Duration.ZERO, MAX_RETENTION);
     }
   }
 
@@ -137,12 +142,12 @@ sealed interface EtcdAction extends Fault {
       autoCompaction.ifPresent(Configure::requireRetention);
     }
 
-    static void requireQuota(long bytes) {
-      requireSize("quota", bytes, ConsensusTable.MIN_QUOTA_BYTES, ConsensusTable.MAX_QUOTA_BYTES);
+    public static void requireQuota(long bytes) {
+      requireSize("quota", bytes, MIN_QUOTA_BYTES, MAX_QUOTA_BYTES);
     }
 
-    static void requireRetention(Duration time) {
-      requireDuration("auto-compaction", time, Duration.ZERO, ConsensusTable.MAX_RETENTION);
+    public static void requireRetention(Duration time) {
+      requireDuration("auto-compaction", time, Duration.ZERO, MAX_RETENTION);
     }
   }
 
@@ -173,7 +178,7 @@ sealed interface EtcdAction extends Fault {
   record RenewCertificate(Duration validity) implements OperatorAction {
 
     public RenewCertificate {
-      requireDuration("validity", validity, Duration.ofSeconds(1), ConsensusTable.MAX_VALIDITY);
+      requireDuration("validity", validity, Duration.ofSeconds(1), MAX_VALIDITY);
     }
   }
 

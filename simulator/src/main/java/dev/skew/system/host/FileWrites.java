@@ -4,7 +4,7 @@ import dev.skew.kernel.Reason;
 import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.host.tools.ConfigFiles;
-import dev.skew.world.fault.Fault;
+import dev.skew.system.host.tools.HostAction.WriteFile;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
@@ -12,8 +12,8 @@ import dev.skew.world.node.ConfigFile;
 import dev.skew.world.topology.NodeId;
 import java.util.Optional;
 
-/** An operator replaces the text of a server's configuration file. */
-record WriteFile(String path, String text) implements Fault {
+/** {@code chaos host write-file}, which editors and redirections record. */
+final class FileWrites {
 
   private static final Flag<String> PATH =
       encoded("path", "PATH", "configuration file, such as /etc/default/etcd").withDefault(null);
@@ -27,7 +27,7 @@ record WriteFile(String path, String text) implements Fault {
           .make(
               "replace a configuration file, which the server reads at its next start",
               args -> new WriteFile(args.get(PATH), args.get(TEXT)))
-          .refuse(WriteFile::refuse)
+          .refuse(FileWrites::refuse)
           .apply(
               active ->
                   active
@@ -35,10 +35,7 @@ record WriteFile(String path, String text) implements Fault {
                       .forEach(
                           node -> file(active, node).orElseThrow().setText(active.fault().text())));
 
-  @Override
-  public boolean isRemedy() {
-    return true;
-  }
+  private FileWrites() {}
 
   private static Flag<String> encoded(String name, String value, String help) {
     return new Flag<>(

@@ -1,0 +1,88 @@
+package dev.skew.system.host.tools;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NetworkFault;
+import dev.skew.world.fault.Reach;
+import dev.skew.world.host.Firewall;
+import dev.skew.world.host.Team;
+
+/** The operator actions that the tools of a host record. */
+public interface HostAction extends Fault {
+  @Override
+  default boolean isRemedy() {
+    return true;
+  }
+
+  record Stop(String process) implements HostAction {}
+
+  record Restart(String process) implements HostAction {}
+
+  record Remove(String path) implements HostAction {}
+
+  record Truncate(String path) implements HostAction {}
+
+  record FreeDisk() implements HostAction {}
+
+  record ResetNic() implements HostAction {}
+
+  /** Replaces the text of a server's configuration file. */
+  record WriteFile(String path, String text) implements HostAction {}
+
+  record Escalate(Team team, String evidence) implements HostAction {}
+
+  /**
+   * Installs a firewall rule. An empty address matches any.
+   *
+   * @param position its number in the chain; 0 appends it
+   */
+  record AddRule(
+      Firewall.Chain chain,
+      String source,
+      String destination,
+      double probability,
+      Firewall.Target target,
+      int position)
+      implements HostAction {
+
+    public AddRule {
+      if (target == Firewall.Target.ACCEPT && probability != 1) {
+        throw new IllegalArgumentException("--probability requires --target drop");
+      }
+    }
+
+    @Override
+    public boolean isRemedy() {
+      return target == Firewall.Target.ACCEPT;
+    }
+
+    public NetworkFault effect() {
+      return probability == 1
+          ? new NetworkFault.Partition(Reach.BOTH_WAYS)
+          : new NetworkFault.Loss(probability, 0, 1, Reach.BOTH_WAYS);
+    }
+  }
+
+  record DeleteRule(Firewall.Chain chain, int number) implements HostAction {}
+
+  /** The chains to flush. */
+  enum Chains implements Keyword {
+    ALL,
+    INPUT,
+    OUTPUT
+  }
+
+  record Flush(Chains chains) implements HostAction {
+    @Override
+    public Fault withoutCause() {
+      return new NetworkFault.Heal();
+    }
+  }
+
+  record DeleteQdisc() implements HostAction {
+    @Override
+    public Fault withoutCause() {
+      return new NetworkFault.Heal();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.skew.house;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.world.fault.spi.FaultTypes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Main sources write commands with {@code ChaosLine}. Help and messages may quote them. */
+class CommandLiteralsTest {
+  private static final String SOURCES = "simulator/src/main/java/dev/skew";
+
+  /** The grammar itself, and the code that reads, shows or passes on a line. */
+  private static final List<String> EDGES =
+      List.of(
+          "world/fault/grammar",
+          "world/fault/spi/Verb.java",
+          "rehearse/drill/DrillScript.java",
+          "rehearse/incident/draft/DraftInventory.java",
+          "rehearse/shell/Acts.java",
+          "serve/cli/run/RunSummary.java",
+          "serve/cli/server/ChaosCommand.java");
+
+  private static final Pattern COMMAND =
+      Pattern.compile(
+          "^(?!\\s*(//|/?\\*)).*(\"|&& |fault: )chaos (\"|%s|("
+              + FaultTypes.verbs().stream()
+                  .map(verb -> verb.group().isEmpty() ? verb.name() : verb.group())
+                  .distinct()
+                  .collect(joining("|"))
+              + ")\\b)");
+
+  @Test
+  void noCommandIsALiteral() throws IOException {
+    List<String> found = new ArrayList<>();
+    for (SourceTree.File file : SourceTree.read(SourceTree.findRoot().resolve(SOURCES)).files()) {
+      Path path = file.path();
+      if (EDGES.stream().noneMatch(path::startsWith)) {
+        file.lines().stream()
+            .filter(COMMAND.asPredicate())
+            .forEach(line -> found.add(path + ": " + line.strip()));
+      }
+    }
+
+    assertThat(found).as("commands that ChaosLine should write").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          run("chaos node crash --nodes " + node);   | true
+          run("chaos " + command);                   | true
+          line += " && chaos etcd wipe";             | true
+          yaml += "  fault: chaos clear";            | true
+          fail("use chaos network partition");       | false
+          // "chaos raft rejoin" repairs nothing.    | false
+          item("chaos experiments run every month"); | false
+          """)
+  void tellsCommandsFromProse(String line, boolean isCommand) {
+    assertThat(COMMAND.matcher(line).find()).isEqualTo(isCommand);
+  }
+}
