@@ -1,10 +1,13 @@
 package dev.skew.system.service;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.network.StreamSettings;
 import dev.skew.world.topology.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of a service process: one from each caller and one to each instance that it
@@ -86,7 +89,7 @@ final class Connections {
   }
 
   void onClosed(NodeId peer, boolean hadRequests) {
-    Connection connection = open.remove(peer);
+    Connection connection = close(peer);
     if (connection != null) {
       connection.pool().closedByPeer++;
       connection.pool().closedWithRequests += hadRequests ? 1 : 0;
@@ -95,13 +98,26 @@ final class Connections {
 
   /** Every request that waited for the dial reports it, but only the first one counts. */
   void onDialFailed(NodeId callee, long nowNanos) {
-    Connection connection = open.remove(callee);
+    Connection connection = close(callee);
     if (connection != null) {
       connection.pool().dialsFailed++;
       if (nowNanos - connection.openedNanos() >= DIAL_TIMEOUT_NANOS) {
         connection.pool().dialsTimedOut++;
       }
     }
+  }
+
+  private @Nullable Connection close(NodeId peer) {
+    Connection connection = open.remove(peer);
+    if (connection != null) {
+      Pool pool = connection.pool();
+      check(
+          pool.active() > 0,
+          "a pool opened %d connections and closed %d",
+          pool.opened,
+          pool.closed());
+    }
+    return connection;
   }
 
   private Connection open(NodeId peer, Pool pool, long nowNanos) {

@@ -1,5 +1,7 @@
 package dev.skew.world.host;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.world.node.DiskUsage;
 import java.util.Optional;
@@ -107,6 +109,7 @@ public final class Neighbor {
 
   /** Accumulates up to now, but takes no more than is available. */
   void grow(long nowNanos, long available) {
+    check(nowNanos >= grownNanos, "a leak grew at %d ns, then at %d ns", grownNanos, nowNanos);
     if (isRunning && fault instanceof HostFault.Growth growth) {
       double wanted = growth.perSecond() * (double) (nowNanos - grownNanos) / SimTime.SECOND;
       amount += Math.min(wanted, (double) Math.max(0, available));
@@ -154,6 +157,9 @@ public final class Neighbor {
     if (file().isEmpty()) {
       amount = 0;
     }
+    long bytes = amountOf(HostFault.MemoryLeak.class);
+    long files = amountOf(HostFault.DescriptorLeak.class);
+    check(bytes == 0 && files == 0, "an ended process holds %d bytes and %d files", bytes, files);
   }
 
   private long amountOf(Class<? extends HostFault> kind) {

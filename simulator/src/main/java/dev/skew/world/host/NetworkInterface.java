@@ -1,5 +1,7 @@
 package dev.skew.world.host;
 
+import static dev.skew.kernel.Checks.check;
+
 import java.util.ArrayDeque;
 import java.util.function.Supplier;
 
@@ -72,6 +74,7 @@ public final class NetworkInterface {
     }
     if (closed.size() == TRACKED_SECONDS) {
       closedCount -= closed.removeFirst();
+      check(closedCount >= 0, "%d closed connections are tracked", closedCount);
     }
     long accepted = Math.max(0, Math.min(attempts, capacity - closedCount));
     closed.addLast(accepted);

@@ -1,5 +1,7 @@
 package dev.skew.world.host;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.world.node.DiskCounters;
 import dev.skew.world.node.DiskMeter;
@@ -205,6 +207,8 @@ public final class OperatingSystem {
     long ioNanos = diskMeter().busyNanos(nowNanos) - countedIoNanos;
     // The CPU time of a long message is charged when it begins, so it can span seconds.
     long cpuNanos = Math.min(SimTime.SECOND, server().cpuNanos() - countedCpuNanos);
+    check(cpuNanos >= 0, "the server used %d ns of CPU time", cpuNanos);
+    check(ioNanos >= 0, "the disk was busy for %d ns", ioNanos);
     countedCpuNanos += cpuNanos;
     countedIoNanos += ioNanos;
     int readers = (int) sum(each -> Math.min(1, each.ioDepth()));
@@ -235,6 +239,7 @@ public final class OperatingSystem {
 
   /** Counts the writes of a growing log. */
   void onWritten(long bytes) {
+    check(bytes >= 0, "a growing log changed by %d bytes", bytes);
     long requests = (bytes + READ_BYTES - 1) / READ_BYTES;
     long nanos = Math.min(SimTime.SECOND, bytes * WalDisk.NANOS_PER_BYTE);
     diskOffset = diskOffset.plus(new DiskCounters(0, 0, 0, requests, bytes, nanos, 0, nanos));

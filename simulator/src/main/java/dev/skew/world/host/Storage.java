@@ -1,5 +1,7 @@
 package dev.skew.world.host;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.node.DiskUsage;
 import dev.skew.world.node.ServerSoftware;
 import java.util.ArrayList;
@@ -35,6 +37,11 @@ public final class Storage {
     for (Neighbor each : neighbors) {
       root = root.plus(each.diskBytes(), each.inodes());
     }
+    check(
+        root.usedBytes() >= SYSTEM.bytes() && root.usedInodes() >= SYSTEM.files(),
+        "other processes left the root filesystem with %d bytes in %d files",
+        root.usedBytes(),
+        root.usedInodes());
     boolean isSeparate = spec.dataDiskBytes() > 0;
     Filesystem data =
         isSeparate ? new Filesystem("/dev/sda2", dataDirectory, spec.dataDiskBytes(), 0, 0) : root;

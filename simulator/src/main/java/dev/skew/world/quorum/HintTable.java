@@ -1,5 +1,7 @@
 package dev.skew.world.quorum;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.quorum.StoreCounters.Counter;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -152,6 +154,7 @@ final class HintTable {
         target.inFlight--;
       }
     }
+    check(target.inFlight == 0, "%d hints in flight were never sent", target.inFlight);
   }
 
   /** Sends a batch to a target, unless one is in flight. */
@@ -168,6 +171,7 @@ final class HintTable {
       if (target.inFlight == settings.batch()) {
         return;
       }
+      check(hint.sentId == 0, "hint %d is sent again while in flight", hint.sentId);
       target.inFlight++;
       hint.sentId = context.nextId();
       hint.sentRow = hint.row;
@@ -206,6 +210,11 @@ final class HintTable {
     hint.sentId = 0;
     Target target = target(hint.target);
     target.inFlight--;
+    check(
+        target.inFlight >= 0 && target.inFlight <= sent.size(),
+        "%d of %d hints in flight are for one node",
+        target.inFlight,
+        sent.size());
     if (isStored && isUnchangedSinceSent(hint)) {
       target.hints.remove(hint.key);
       log.appendHintDropped(hint.target, hint.key);

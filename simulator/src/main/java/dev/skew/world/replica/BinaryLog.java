@@ -112,6 +112,7 @@ final class BinaryLog {
 
   /** Gives the next transaction its position. */
   void commit(long index) {
+    check(index == committedIndex + 1, "transaction %d is synced after %d", index, committedIndex);
     File file = files.get(current);
     file.size += at(index).bytes();
     totalBytes += at(index).bytes();
@@ -227,6 +228,7 @@ final class BinaryLog {
     if (count > 0) {
       files.subList(0, count).clear();
       current -= count;
+      check(totalBytes >= files.get(0).size, "a purge left %d bytes of log", totalBytes);
     }
     return count > 0;
   }
@@ -249,6 +251,7 @@ final class BinaryLog {
     if (next <= firstIndex) {
       return;
     }
+    check(next <= committedIndex + 1, "transaction %d is evicted before its sync", next - 1);
     long index = firstIndex;
     for (File file : files) {
       if (file.firstIndex > next) {
@@ -275,7 +278,11 @@ final class BinaryLog {
 
   /** Drops the unsynced tail after a crash. */
   void truncate(long survivingIndex) {
-    check(survivingIndex >= firstIndex - 1, "the log begins after %d", survivingIndex);
+    check(
+        survivingIndex >= committedIndex,
+        "the log is synced to %d but truncated to %d",
+        committedIndex,
+        survivingIndex);
     while (lastIndex() > survivingIndex) {
       transactions.remove(transactions.size() - 1);
     }

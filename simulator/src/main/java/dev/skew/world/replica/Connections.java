@@ -1,5 +1,7 @@
 package dev.skew.world.replica;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.replica.ServerThread.State;
@@ -110,6 +112,7 @@ final class Connections {
     if (connection == null) {
       return null;
     }
+    check(connection.statement == null, "connection %d runs two statements", connection.id);
     connection.state = State.EXECUTING;
     connection.sinceNanos = nowNanos;
     connection.statement = request.operation();
@@ -143,6 +146,7 @@ final class Connections {
   }
 
   private void release(Connection connection, long nowNanos) {
+    check(connection.statement != null, "connection %d is released twice", connection.id);
     connection.state = State.SLEEPING;
     connection.sinceNanos = nowNanos;
     connection.statement = null;

@@ -118,6 +118,7 @@ final class ServerState {
 
   /** Marks the next transaction of the log as synced. */
   void syncNext() {
+    check(syncedIndex < log.lastIndex(), "transaction %d is not in the log", syncedIndex + 1);
     log.commit(++syncedIndex);
   }
 

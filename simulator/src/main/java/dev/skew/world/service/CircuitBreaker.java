@@ -1,5 +1,7 @@
 package dev.skew.world.service;
 
+import static dev.skew.kernel.Checks.check;
+
 /**
  * The count-based circuit breaker of resilience4j ({@code CircuitBreakerStateMachine}, version 2).
  * It opens when the failure rate of recent calls reaches a threshold, rejects calls while open, and
@@ -153,6 +155,7 @@ public final class CircuitBreaker {
     }
     failures[next] = failure;
     failed += failure ? 1 : 0;
+    check(failed >= 0 && failed <= recorded, "%d of %d calls failed", failed, recorded);
     next = (next + 1) % size;
     evaluate(nowNanos);
   }

@@ -1,5 +1,7 @@
 package dev.skew.world.service;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.service.CallCounters.Counter;
 import dev.skew.world.service.ServiceEvent.AttemptEnded;
 import dev.skew.world.service.ServiceEvent.AttemptSent;
@@ -112,6 +114,7 @@ public final class Dependency {
    * @param done called once with the result, possibly immediately
    */
   void call(Job job, Consumer<Status> done) {
+    check(job.outstanding == null, "call %d waits for two dependencies", job.call.id());
     if (cache.hits(context.nowNanos(), job.request())) {
       done.accept(Status.OK);
       return;

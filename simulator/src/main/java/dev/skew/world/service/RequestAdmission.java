@@ -1,5 +1,7 @@
 package dev.skew.world.service;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.service.LoadShedding.Policy;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
@@ -78,6 +80,7 @@ final class RequestAdmission {
 
   /** Frees the slot of a finished job and starts queued ones. */
   void onJobFinished() {
+    check(active > 0, "a job finished with %d active and %d queued", active, queue.size());
     active--;
     while (active < context.service().concurrency() && !queue.isEmpty()) {
       Job next = queue.removeFirst();

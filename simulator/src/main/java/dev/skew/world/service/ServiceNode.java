@@ -259,6 +259,11 @@ public final class ServiceNode {
       activeJobs.remove(new CallKey(job.caller, job.call.id()));
     }
     admission.onJobFinished();
+    check(
+        activeJobs.size() <= admission.active(),
+        "%d jobs run in %d slots",
+        activeJobs.size(),
+        admission.active());
   }
 
   /** Starts external load, such as a batch job, a noisy neighbor or an ad hoc query. */

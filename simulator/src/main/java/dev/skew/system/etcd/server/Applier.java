@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.raft.Configuration;
@@ -74,6 +76,8 @@ final class Applier {
   }
 
   private void apply(Entry entry) {
+    long commit = server.state().commit();
+    check(entry.index() <= commit, "entry %d is applied with commit at %d", entry.index(), commit);
     long versions = machine.store().versions();
     KvStore.Applied result = machine.apply(entry, server.monotonicNanos());
     logBytes += entry.sizeBytes();
@@ -87,6 +91,12 @@ final class Applier {
   }
 
   void restore(Snapshot snapshot) {
+    long applied = machine.index();
+    check(
+        snapshot.index() > applied,
+        "snapshot %d replaces applied index %d",
+        snapshot.index(),
+        applied);
     queued.clear();
     logBytes = 0;
     machine.restore(snapshot);

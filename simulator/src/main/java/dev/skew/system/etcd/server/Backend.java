@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
@@ -205,6 +207,7 @@ public final class Backend {
   }
 
   private void onDefragmented(long startNanos) {
+    check(isDefragmenting(), "the defrag that began at %d ns ended twice", startNanos);
     file.shrinkTo(inUseBytes());
     counters.defrags.observeNanos(context.nowNanos() - startNanos);
     server.log(ServerEvent.Kind.DEFRAG_FINISHED, sizeBytes());

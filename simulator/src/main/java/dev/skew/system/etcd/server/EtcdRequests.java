@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
@@ -240,6 +242,7 @@ final class EtcdRequests {
       beginRound();
     } else if (token instanceof PendingResponse response) {
       pendingResponses--;
+      check(pendingResponses >= 0, "%d responses are pending", pendingResponses);
       calls.respond(response.client(), response.request(), response.result());
     }
   }

@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
 import java.nio.charset.StandardCharsets;
@@ -251,6 +253,8 @@ public final class KvStore {
 
   private void set(String key, String value, long lease, int valueBytes) {
     KeyValue old = keys.get(key);
+    long modified = old == null ? 0 : old.modRevision();
+    check(modified <= revision, "revision %d overwrites revision %d", revision, modified);
     KeyValue next =
         old == null
             ? new KeyValue(value, revision, revision, 1, lease, valueBytes)
@@ -272,6 +276,7 @@ public final class KvStore {
       KeyValue old = Objects.requireNonNull(keys.remove(key));
       long oldBytes = bytesOf(key, old.valueBytes());
       liveBytes -= oldBytes;
+      check(liveBytes >= 0, "deleting %d bytes left %d live bytes", oldBytes, liveBytes);
       history.add(new Change(revision, key, old, null), oldBytes + bytesOf(key, 0), 2);
     }
     history.onRevision(revision);

@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,6 +114,7 @@ final class Lessor {
         entry.getValue().expiryNanos = nowNanos + RETRY_NANOS;
       }
     }
+    check(primary || due.isEmpty(), "a follower expires %d leases", due.size());
     return due;
   }
 

@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.raft.RaftInput;
 import java.util.ArrayDeque;
 import java.util.function.LongPredicate;
@@ -53,6 +55,11 @@ final class ProposalQueue {
       QueuedProposal next = queue.removeFirst();
       if (next.id() == FORWARDED) {
         forwarded--;
+        check(
+            forwarded >= 0 && forwarded <= queue.size(),
+            "%d of %d queued proposals are forwarded",
+            forwarded,
+            queue.size());
         return next.input();
       }
       if (isWanted.test(next.id())) {

@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.WalDisk;
 import dev.skew.world.raft.EntryList;
@@ -99,6 +101,7 @@ final class RaftLoop {
    * start.
    */
   void onSaved(Ready.Batch batch) {
+    check(saving, "a round was saved twice at index %d", state.log().lastIndex());
     saving = false;
     server.backend().onWalSynced(context.nowNanos() - saveStartNanos);
     finish(batch);
@@ -177,6 +180,7 @@ final class RaftLoop {
   }
 
   private void save(Ready.Batch batch) {
+    check(!saving, "a round began during a save at index %d", state.log().lastIndex());
     if (!batch.writes()) {
       finish(batch);
       return;

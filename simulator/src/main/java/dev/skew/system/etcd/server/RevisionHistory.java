@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,13 @@ final class RevisionHistory {
 
   /** Records a change, and the versions that it supersedes. */
   void add(Change change, long supersededBytes, int supersededVersions) {
+    long last = changes.isEmpty() ? 0 : changes.getLast().revision();
+    check(
+        change.revision() >= last && change.revision() > compacted.revision(),
+        "revision %d follows revision %d and the compaction at %d",
+        change.revision(),
+        last,
+        compacted.revision());
     if (changes.size() == CHANGES) {
       oldestReadable = changes.removeFirst().revision();
     }
@@ -64,6 +73,12 @@ final class RevisionHistory {
 
   /** Frees the versions that were superseded at or before a revision. */
   void compact(long revision, long currentRevision) {
+    check(
+        compacted.revision() <= revision && revision <= currentRevision,
+        "compaction at %d is outside [%d, %d]",
+        revision,
+        compacted.revision(),
+        currentRevision);
     Total low = compacted;
     Total high = new Total(currentRevision, bytes, versions);
     for (Total each : checkpoints) {
@@ -79,6 +94,11 @@ final class RevisionHistory {
             revision,
             low.bytes() + Math.round(fraction * (high.bytes() - low.bytes())),
             low.versions() + Math.round(fraction * (high.versions() - low.versions())));
+    check(
+        bytes() >= 0 && versions() >= 0,
+        "compaction left %d bytes in %d versions",
+        bytes(),
+        versions());
     checkpoints.removeIf(each -> each.revision() <= revision);
     changes.removeIf(each -> each.revision() < revision);
     while (stride > 1 && (currentRevision - revision) / stride < CHECKPOINTS / 8) {

@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.raft.Entry;
 import dev.skew.world.raft.MembershipChange;
 import dev.skew.world.raft.Snapshot;
@@ -29,6 +31,7 @@ final class StateMachine {
   }
 
   KvStore.Applied apply(Entry entry, long monotonicNanos) {
+    check(entry.index() == index + 1, "entry %d is applied after %d", entry.index(), index);
     index = entry.index();
     term = entry.term();
     if (entry.payload() instanceof EtcdCommand command) {

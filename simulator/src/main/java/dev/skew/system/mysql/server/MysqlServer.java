@@ -1,5 +1,7 @@
 package dev.skew.system.mysql.server;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.CancelRequest;
 import dev.skew.world.kv.ClientRequest;
@@ -134,7 +136,8 @@ public final class MysqlServer implements NodeProcess {
     if (token instanceof ReplicaTimer timer) {
       step(new ReplicaInput.TimerFired(timer));
     } else if (token instanceof DumpAttempt attempt) {
-      retrying.remove(attempt);
+      boolean wasDue = retrying.remove(attempt);
+      check(wasDue, "the dump request of %d ns is retried twice", attempt.atNanos());
       if (attempt.equals(attempts.get(attempt.replica()))) {
         step(new ReplicaInput.Received(attempt.replica(), attempt.request()));
       }
