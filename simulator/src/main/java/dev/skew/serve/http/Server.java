@@ -61,6 +61,8 @@ public final class Server {
   }
 
   /**
+   * Starts a server.
+   *
    * @param config contains the section {@code skew}
    * @param version the Skew version
    * @return completes once the server is listening, or fails if the port cannot be bound

@@ -38,6 +38,8 @@ public final class Directory
   public record GetListing(ActorRef<StatusReply<Listing>> replyTo) implements Command {}
 
   /**
+   * A listed sandbox.
+   *
    * @param scenario the name of the scenario file
    */
   public record Entry(String id, String scenario, boolean isDrill, Instant created)

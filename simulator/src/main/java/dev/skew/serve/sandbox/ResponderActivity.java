@@ -105,6 +105,8 @@ public record ResponderActivity(
   public record Matcher(String name, String value, boolean isRegex, boolean isEqual) {
 
     /**
+     * Compiles this matcher.
+     *
      * @throws IllegalArgumentException if the regular expression is invalid
      */
     public LabelMatcher toLabelMatcher() {

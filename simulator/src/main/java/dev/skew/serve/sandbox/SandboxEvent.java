@@ -10,12 +10,16 @@ import org.jspecify.annotations.Nullable;
 sealed interface SandboxEvent extends Stored {
 
   /**
+   * The sandbox was created.
+   *
    * @param past the history inherited from another run
    */
   record Created(SandboxDefinition plan, Pace pace, InheritedHistory past)
       implements SandboxEvent {}
 
   /**
+   * A command was issued.
+   *
    * @param id the idempotency key, unique in the sandbox
    * @param byTrainer whether the trainer issued it, as opposed to a responder
    */

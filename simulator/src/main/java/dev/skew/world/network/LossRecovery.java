@@ -168,7 +168,7 @@ final class LossRecovery implements EventTarget {
 
   // ---- acknowledgments
 
-  void onAck(TcpFlow.Ack ack) {
+  void onAck(Ack ack) {
     long now = queue.nowNanos();
     long headSentNanos = ring.isEmpty() ? now : ring.at(ring.first()).sentNanos;
     long firstBefore = ring.first();
@@ -234,7 +234,7 @@ final class LossRecovery implements EventTarget {
   }
 
   /** Returns the number of newly delivered packets, at least one if any segment was delivered. */
-  private int markAcknowledged(TcpFlow.Ack ack, long now) {
+  private int markAcknowledged(Ack ack, long now) {
     boolean any = false;
     boolean inOrder = true;
     int packets = 0;
@@ -266,7 +266,7 @@ final class LossRecovery implements EventTarget {
     }
   }
 
-  private void onAdvance(TcpFlow.Ack ack) {
+  private void onAdvance(Ack ack) {
     processProbeAck();
     if (state == State.OPEN) {
       return;

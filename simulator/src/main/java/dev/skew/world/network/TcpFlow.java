@@ -31,15 +31,6 @@ final class TcpFlow extends SegmentRing implements EventTarget {
   private record Arrival(
       long first, long end, long sentNanos, int packets, boolean hasGap, long ackNanos) {}
 
-  /**
-   * An acknowledgment reaches the sender.
-   *
-   * @param sentNanos it covers everything received by this time, assuming enough SACK blocks
-   * @param echoNanos the echoed timestamp: the send time of the transmission that caused it
-   * @param duplicate whether it is a DSACK
-   */
-  record Ack(long sentNanos, long echoNanos, boolean duplicate) {}
-
   /** Data waiting for the window. */
   private record Pending(Segment.Kind kind, @Nullable MessageDelivered message, int bytes) {}
 

@@ -65,6 +65,8 @@ public final class Bastion implements AutoCloseable {
   public interface Permission {
 
     /**
+     * Whether a command may run.
+     *
      * @param number the command's index in the run, from 0
      */
     boolean isGranted(Turn.Act act, int number);

@@ -55,6 +55,8 @@ public record HttpSettings(
   }
 
   /**
+   * Checks that remote access needs a token.
+   *
    * @throws ConfigException if the server would listen on a non-loopback address without a token
    */
   public void requireTokenUnlessLoopback() {
