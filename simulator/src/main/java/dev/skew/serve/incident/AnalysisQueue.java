@@ -69,11 +69,13 @@ final class AnalysisQueue {
     try {
       store.start(incident, kind, job.id, revision);
     } catch (JournalUnavailableException e) {
-      slots.release();
+      // The row may have been committed nevertheless, and must not stay running.
+      job.fail(String.valueOf(e.getMessage()));
       throw e;
+    } finally {
+      active.add(job);
+      jobs.start(job, job::storeResult);
     }
-    active.add(job);
-    jobs.start(job, result -> store.advance(job.id, result.state(), 100, result.body()));
   }
 
   /** The latest analysis of a kind. It has failed if its server stopped while it was running. */
@@ -132,9 +134,18 @@ final class AnalysisQueue {
                 ? new Result(IncidentStore.FAILED, INTERRUPTED)
                 : new Result(IncidentStore.DONE, Documents.write(work.compute().apply(this))));
       } catch (IncidentException | SandboxException | JournalUnavailableException e) {
-        finish(new Result(IncidentStore.FAILED, String.valueOf(e.getMessage())));
-      } finally {
-        active.remove(this);
+        fail(String.valueOf(e.getMessage()));
+      }
+    }
+
+    void fail(String reason) {
+      finish(new Result(IncidentStore.FAILED, reason));
+    }
+
+    /** The job stays active until this succeeds, so that a shutdown does not lose its result. */
+    void storeResult(Result result) {
+      store.advance(id, result.state(), 100, result.body());
+      if (active.remove(this)) {
         slots.release();
       }
     }
@@ -145,14 +156,13 @@ final class AnalysisQueue {
           IncidentStore.FAILED, "internal error; see the server log for analysis " + id);
     }
 
-    /** Stores the failure before the server stops. */
+    /** Stores the result, or a failure if there is none yet, before the server stops. */
     void interrupt() {
       try {
-        store.advance(id, IncidentStore.FAILED, 100, INTERRUPTED);
+        storeResult(finish(new Result(IncidentStore.FAILED, INTERRUPTED)));
       } catch (JournalUnavailableException e) {
         // Readers will find that the owner has stopped.
       }
-      finish(new Result(IncidentStore.FAILED, INTERRUPTED));
       isStopped = true;
     }
 

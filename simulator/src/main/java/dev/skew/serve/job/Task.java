@@ -1,5 +1,6 @@
 package dev.skew.serve.job;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -34,9 +35,11 @@ public abstract class Task<R> {
   /** The result if a step throws. */
   protected abstract R internalError();
 
-  /** Sets the result, from any thread. Only the first call counts. */
-  protected final void finish(R value) {
+  /** Sets the result, from any thread. Only the first call counts, and all return its value. */
+  @CanIgnoreReturnValue
+  protected final R finish(R value) {
     result.complete(value);
+    return result.join();
   }
 
   final void runOn(Executor threads) {

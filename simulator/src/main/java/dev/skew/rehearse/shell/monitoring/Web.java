@@ -80,7 +80,8 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
             .isPresent()
         && (HOST_PORTS.contains(url.port())
             || Plugins.of(ToolProvider.class).stream()
-                .anyMatch(each -> each.unsupportedPorts().contains(url.port())));
+                .anyMatch(each -> each.unsupportedPorts().contains(url.port())))
+        && metrics(url).isEmpty();
   }
 
   /** Only paths between two nodes have a simulated latency. */

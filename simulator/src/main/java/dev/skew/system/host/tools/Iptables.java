@@ -168,7 +168,10 @@ record Iptables(Node node, Arguments args) {
         : node.run(chaos(new HostAction.DeleteRule(chain, found)));
   }
 
-  private Turn add(Rule rule, int position) {
+  private Turn add(Rule rule, int position) throws OptionException {
+    if (rule.probability() != 1 && rule.target() != Firewall.Target.DROP) {
+      throw args.error("--probability is supported only with -j DROP");
+    }
     NodeId peer = rule.source() == null ? rule.destination() : rule.source();
     String probability =
         rule.probability() == 1 ? "" : " --probability " + Quantities.number(rule.probability());
