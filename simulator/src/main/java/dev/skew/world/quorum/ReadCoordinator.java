@@ -179,8 +179,8 @@ final class ReadCoordinator {
     ReadOperation read = reads.get(id);
     int index = read == null ? -1 : read.indexOf(from);
     if (read == null || index < 0 || read.hasReplied(index)) {
-      return; // only the first response counts, since a Byzantine replica may send two different
-              // ones
+      // Only the first response counts, since a Byzantine replica may send two different ones.
+      return;
     }
     read.addResponse(index, row);
     boolean hasQuorum = !read.isAnswered && !read.isRepairing && read.replies() >= read.needed;
