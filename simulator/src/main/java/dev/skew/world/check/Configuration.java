@@ -93,7 +93,26 @@ final class Configuration {
         && state.equals(other.state)
         && Bits.isSubset(linearized, other.linearized)
         && canOmit(other.linearized, open)
-        && hasSeenAllOf(other.seen, oldestReader);
+        && hasSeenAllOf(other.seen, oldestReader)
+        && hasPlacesOf(other.seen, open);
+  }
+
+  /**
+   * A conditional write uses up the past value that it follows, so several that expect one value
+   * need an occurrence each.
+   */
+  private boolean hasPlacesOf(@Nullable PastValue others, List<@Nullable OpenWrite> open) {
+    if (others == null || others == seen) {
+      return true;
+    }
+    for (OpenWrite write : open) {
+      if (write != null
+          && write.expected != null
+          && !PastValue.hasAsManyOverwritten(seen, others, write.expected, write.startedAt)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean canOmit(long[] otherLinearized, List<@Nullable OpenWrite> open) {

@@ -67,6 +67,24 @@ final class PastValue {
     return null;
   }
 
+  /**
+   * Whether each overwritten entry of a value in {@code others} that is later than {@code after}
+   * has a distinct one in {@code list} that is no earlier.
+   */
+  static boolean hasAsManyOverwritten(
+      @Nullable PastValue list, @Nullable PastValue others, String value, long after) {
+    PastValue own = find(list, value, after, true);
+    for (PastValue other = find(others, value, after, true);
+        other != null;
+        other = find(other.older, value, after, true)) {
+      if (own == null || own.until < other.until) {
+        return false;
+      }
+      own = find(own.older, value, after, true);
+    }
+    return true;
+  }
+
   /** Whether every operation that may have observed {@code other} may also have observed this. */
   boolean covers(PastValue other) {
     return until >= other.until && (overwritten || !other.overwritten) && value.equals(other.value);

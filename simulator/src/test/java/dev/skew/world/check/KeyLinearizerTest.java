@@ -63,6 +63,16 @@ class KeyLinearizerTest {
     assertThat(key.completeRead(key.beginRead(), "lost 3")).isTrue();
   }
 
+  /** Two concurrent conditional writes expect an absent key, and each follows another delete. */
+  @Test
+  void conditionalWritesCanFollowDifferentOccurrencesOfOneValue() {
+    NoisyRegister register = new NoisyRegister(6868804158405294649L, NoisyRegister.Fault.NONE);
+
+    register.run(400);
+
+    assertThat(register.violations()).isEmpty();
+  }
+
   private void writeConcurrently(int round, int count) {
     List<OpenWrite> writes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
