@@ -71,6 +71,14 @@ class EscalationTest {
   }
 
   @Test
+  void evidenceOfTheMaximumLengthMayBeAllQuotes() {
+    try (HostSession session = new HostSession(FAST)) {
+      assertThat(session.run("escalate network -n etcd-1 -e '" + "\"".repeat(2000) + "'"))
+          .startsWith("Ticket 1 opened");
+    }
+  }
+
+  @Test
   void aTicketAboutATimeServerMustNameIt() {
     try (HostSession session =
         new HostSession(FAST, "time source --name pool.ntp.org --state wrong --error +30s")) {

@@ -11,6 +11,7 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.host.Team;
 import dev.skew.world.host.Ticket;
 import dev.skew.world.host.Tickets;
 import java.util.LinkedHashSet;
@@ -21,7 +22,6 @@ import java.util.Set;
 record Escalate(Hosts hosts) {
 
   private static final int MAX_EVIDENCE = 2000;
-  private static final List<String> TEAMS = List.of("network", "datacenter", "application");
   private static final Options OPTIONS =
       Options.gnu("escalate").values("-n --node --nodes", "-e --evidence").exitCode(2);
 
@@ -40,15 +40,11 @@ record Escalate(Hosts hosts) {
           (session, call, args) -> new Escalate(session.hosts()).run(call, args));
 
   private Turn run(Call call, Arguments args) throws OptionException {
-    String team = args.operand(0).equals("hardware") ? "datacenter" : args.operand(0);
-    if (team.equals("status")) {
+    String name = args.operand(0).equals("hardware") ? "datacenter" : args.operand(0);
+    if (name.equals("status")) {
       return Turn.print(status());
     }
-    if (!TEAMS.contains(team)) {
-      throw args.error(
-          (team.isEmpty() ? "missing team" : "unknown team '" + team + "'")
-              + "; expected network, datacenter, application or status");
-    }
+    Team team = team(name, args);
     if (args.operands().size() > 1) {
       throw args.error(
           "unexpected argument '" + args.operand(1) + "'; use --node NODE and --evidence 'TEXT'");
@@ -66,16 +62,27 @@ record Escalate(Hosts hosts) {
     }
     String kept = evidence.substring(0, Math.min(MAX_EVIDENCE, evidence.length()));
     return Acts.of(
-        chaos(HostAction.Escalate.class).with("team", team).with("evidence", kept).on(nodes),
+        chaos(new HostAction.Escalate(team, kept)).on(nodes),
         outcome ->
             outcome.isDone()
                 ? Turn.print(
                     "Ticket "
                         + hosts.premises().tickets().all().size()
                         + " opened with the "
-                        + team
+                        + team.label()
                         + " team. See replies with: escalate status")
                 : Turn.fail(1, "escalate: " + outcome.said()));
+  }
+
+  private static Team team(String name, Arguments args) throws OptionException {
+    for (Team team : Team.values()) {
+      if (team.label().equals(name)) {
+        return team;
+      }
+    }
+    throw args.error(
+        (name.isEmpty() ? "missing team" : "unknown team '" + name + "'")
+            + "; expected network, datacenter, application or status");
   }
 
   private String nodes(Arguments args) throws OptionException {
