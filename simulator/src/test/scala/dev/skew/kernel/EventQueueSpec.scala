@@ -1,14 +1,13 @@
 package dev.skew.kernel
 
+import dev.skew.SeededSpec
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 import scala.collection.mutable
 import scala.collection.mutable.ArrayBuffer
 
 /** Compares the queue with a list sorted by (time, scheduling order). */
-class EventQueueSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class EventQueueSpec extends SeededSpec {
 
   sealed private trait Act
   private case class Schedule(delay: Long) extends Act

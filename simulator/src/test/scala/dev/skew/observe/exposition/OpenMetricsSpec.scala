@@ -1,14 +1,13 @@
 package dev.skew.observe.exposition
 
+import dev.skew.SeededSpec
 import dev.skew.observe.telemetry.{Labels, Metric, Samples, TimeSeriesStore}
 import java.io.{BufferedReader, StringReader}
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.jdk.CollectionConverters._
 
 /** Checks that a store survives a round trip through OpenMetrics. */
-class OpenMetricsSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class OpenMetricsSpec extends SeededSpec {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 200)

@@ -1,11 +1,10 @@
 package dev.skew.observe.promql
 
+import dev.skew.SeededSpec
 import org.scalacheck.{Gen, Shrink}
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** Checks that a printed expression parses back to an equal one. */
-class PromqlRoundTripSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class PromqlRoundTripSpec extends SeededSpec {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 500)

@@ -1,11 +1,10 @@
 package dev.skew.observe.telemetry
 
+import dev.skew.SeededSpec
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** Checks that a store returns samples with exactly the bits that were written. */
-class TimeSeriesStoreSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class TimeSeriesStoreSpec extends SeededSpec {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 300)

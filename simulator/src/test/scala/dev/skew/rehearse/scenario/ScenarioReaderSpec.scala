@@ -1,16 +1,15 @@
 package dev.skew.rehearse.scenario
 
+import dev.skew.SeededSpec
 import com.fasterxml.jackson.databind.ObjectMapper
 import com.networknt.schema.{InputFormat, SchemaRegistry, SpecificationVersion}
 import java.nio.file.{Files, Path}
 import org.scalacheck.{Gen, Shrink}
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import org.snakeyaml.engine.v2.api.{Load, LoadSettings}
 import scala.jdk.CollectionConverters._
 
 /** The reader either parses a randomly corrupted file or reports its problems. */
-class ScenarioReaderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class ScenarioReaderSpec extends SeededSpec {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 400)

@@ -1,17 +1,16 @@
 package dev.skew.rehearse.simulation
 
+import dev.skew.SeededSpec
 import org.scalacheck.Gen
 import org.scalactic.anyvals.PosInt
 import org.scalatest.Assertion
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.jdk.CollectionConverters._
 
 /**
  * Runs random combinations of faults and operator actions. Unless an action is forced, each system
  * meets its expectations and the core invariants.
  */
-class FaultScheduleSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class FaultScheduleSpec extends SeededSpec {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(PosInt.ensuringValid(Integer.getInteger("skew.schedules", 15)))

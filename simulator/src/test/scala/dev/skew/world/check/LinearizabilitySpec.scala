@@ -1,12 +1,11 @@
 package dev.skew.world.check
 
+import dev.skew.SeededSpec
 import dev.skew.kernel.Seed
 import org.scalacheck.{Gen, Shrink}
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** Compares the linearizability checker with a brute-force search. */
-class LinearizabilitySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class LinearizabilitySpec extends SeededSpec {
 
   private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
 

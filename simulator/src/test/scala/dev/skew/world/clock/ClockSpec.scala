@@ -1,12 +1,11 @@
 package dev.skew.world.clock
 
+import dev.skew.SeededSpec
 import dev.skew.kernel.Seed
 import org.scalacheck.{Gen, Shrink}
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** Properties of physical clocks and of the daemon that disciplines them. */
-class ClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class ClockSpec extends SeededSpec {
 
   private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
 

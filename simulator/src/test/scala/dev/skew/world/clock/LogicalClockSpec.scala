@@ -1,12 +1,11 @@
 package dev.skew.world.clock
 
+import dev.skew.SeededSpec
 import dev.skew.world.clock.VectorClock.Order
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** The laws of logical clocks. */
-class LogicalClockSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class LogicalClockSpec extends SeededSpec {
 
   private val clocks: Gen[VectorClock] =
     Gen.listOf(Gen.zip(Gen.choose(0, 4), Gen.choose(1L, 4L))).map { entries =>

@@ -1,16 +1,15 @@
 package dev.skew.world.network
 
+import dev.skew.SeededSpec
 import dev.skew.kernel.SimTime
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 import java.time.Duration
 import java.util.{List => JList}
 import scala.jdk.CollectionConverters._
 
 /** On any link, a stream delivers in order and at most once, and its counters add up. */
-class StreamOrderSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class StreamOrderSpec extends SeededSpec {
 
   private val Second = SimTime.SECOND
 

@@ -1,12 +1,11 @@
 package dev.skew.world.quorum
 
+import dev.skew.SeededSpec
 import dev.skew.world.version.{BeaconSettings, Releases, Revision, Version}
 import org.scalacheck.{Gen, Shrink}
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** Checks how fast a revision spreads, and that the newest one wins. */
-class BeaconSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class BeaconSpec extends SeededSpec {
 
   // Shrinking a seed does not simplify the run.
   private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny

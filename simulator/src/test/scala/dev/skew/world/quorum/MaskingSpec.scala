@@ -1,17 +1,16 @@
 package dev.skew.world.quorum
 
+import dev.skew.SeededSpec
 import dev.skew.kernel.SimTime
 import dev.skew.world.kv.{Consistency, Operation}
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.jdk.CollectionConverters._
 
 /**
  * Checks that f Byzantine nodes cannot make a client read a forged value, despite lost, duplicated
  * or delayed messages.
  */
-class MaskingSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class MaskingSpec extends SeededSpec {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 40)

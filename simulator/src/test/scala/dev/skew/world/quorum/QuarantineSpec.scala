@@ -1,9 +1,8 @@
 package dev.skew.world.quorum
 
+import dev.skew.SeededSpec
 import dev.skew.kernel.SimTime
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.collection.mutable
 import scala.jdk.CollectionConverters._
 
@@ -11,7 +10,7 @@ import scala.jdk.CollectionConverters._
  * Checks that nodes agree on quarantine decisions despite crashes and lost, duplicated or delayed
  * messages.
  */
-class QuarantineSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class QuarantineSpec extends SeededSpec {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 60)

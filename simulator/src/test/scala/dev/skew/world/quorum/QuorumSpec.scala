@@ -1,15 +1,14 @@
 package dev.skew.world.quorum
 
+import dev.skew.SeededSpec
 import dev.skew.world.kv.{Consistency, Operation, Outcome}
 import org.scalacheck.{Gen, Shrink}
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 import scala.collection.mutable
 import scala.jdk.CollectionConverters._
 
 /** Checks the store's guarantees across seeds, faults and policies. */
-class QuorumSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class QuorumSpec extends SeededSpec {
 
   // Shrinking a seed does not simplify the run.
   private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny

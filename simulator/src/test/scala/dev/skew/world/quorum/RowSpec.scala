@@ -1,14 +1,13 @@
 package dev.skew.world.quorum
 
+import dev.skew.SeededSpec
 import dev.skew.world.clock.HybridTimestamp
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /**
  * Checks that rows are semilattices: the order and repetition of merges do not affect the result.
  */
-class RowSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class RowSpec extends SeededSpec {
 
   private val stamped: Gen[Row] =
     for {

@@ -1,14 +1,13 @@
 package dev.skew.world.raft
 
+import dev.skew.SeededSpec
 import dev.skew.world.raft.BallotBook.Ballot
 import dev.skew.world.topology.NodeId
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 import scala.jdk.CollectionConverters._
 
 /** Checks that double vote detection does not depend on the order or duplication of ballots. */
-class BallotBookSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class BallotBookSpec extends SeededSpec {
 
   private val terms = 12L
 

@@ -1,11 +1,10 @@
 package dev.skew.world.raft
 
+import dev.skew.SeededSpec
 import org.scalacheck.{Gen, Shrink}
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** The five properties of the paper's figure 3, and linearizable reads, under arbitrary faults. */
-class RaftSafetySpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class RaftSafetySpec extends SeededSpec {
 
   // Shrinking a seed does not simplify the run.
   private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny

@@ -1,11 +1,10 @@
 package dev.skew.world.replica
 
+import dev.skew.SeededSpec
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** Checks the set laws of GTID sets, and that their text can be parsed. */
-class GtidSetSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class GtidSetSpec extends SeededSpec {
 
   private val set: Gen[GtidSet] =
     Gen

@@ -1,5 +1,6 @@
 package dev.skew.world.fault.grammar
 
+import dev.skew.SeededSpec
 import dev.skew.world.fault.Direction
 import dev.skew.world.fault.Fault
 import dev.skew.world.fault.FaultCommand
@@ -15,11 +16,9 @@ import dev.skew.world.fault.TimeFault
 import dev.skew.world.fault.Untruth
 import java.time.Duration
 import org.scalacheck.Gen
-import org.scalatest.propspec.AnyPropSpec
-import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** Every command survives formatting and parsing. */
-class FaultGrammarSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+class FaultGrammarSpec extends SeededSpec {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 500)
