@@ -2,7 +2,7 @@ package dev.skew.oracle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult;
@@ -28,9 +28,9 @@ record ComparableResult(SortedMap<String, String> points, String error) {
 
   /** Runs a query in Skew, and reads the result from its JSON form. */
   static ComparableResult ofSkew(Supplier<PromqlResult> query) throws IOException {
-    try (TokenBuffer data = new TokenBuffer(JSON, false)) {
-      QueryJson.write(query.get(), data);
-      return new ComparableResult(points(JSON.readTree(data.asParser())), "");
+    try {
+      return new ComparableResult(
+          points(JSON.readTree(JsonText.of(QueryJson.of(query.get())))), "");
     } catch (PromqlException e) {
       return new ComparableResult(new TreeMap<>(), String.valueOf(e.getMessage()));
     }

@@ -1,114 +1,97 @@
 package dev.skew.kernel.text;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.kernel.text.JsonObject.Fields;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** Writes JSON with Jackson's streaming API. Decimals are written without an exponent. */
+/**
+ * Writes JSON documents from the values that {@link JsonObject#put} accepts. Decimals are written
+ * without an exponent.
+ */
 public final class JsonText {
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+          .build();
 
   private JsonText() {}
 
-  /** Loaded on first use: a mapper is slow to start, and commands bring their own generator. */
+  /** Loaded on first use, because a mapper is slow to start. */
   private static final class Mapper {
-    static final JsonMapper JSON =
-        JsonMapper.builder().enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN).build();
+    static final ObjectMapper JSON = new ObjectMapper();
   }
 
-  /** Writes part of a document, usually the fields of an object. */
-  @FunctionalInterface
-  public interface Content {
-    void writeTo(JsonGenerator json) throws IOException;
+  /** The shared mapper with Jackson's default settings, which must not be changed. */
+  public static ObjectMapper mapper() {
+    return Mapper.JSON;
   }
 
-  /** Writes a value as the fields of an object. */
-  @FunctionalInterface
-  public interface FieldWriter<T> {
-    void write(JsonGenerator json, T value) throws IOException;
+  public static String object(Fields fields) {
+    return of(fields);
   }
 
-  /** A whole document as text. */
-  public static String of(Content document) {
+  public static String of(Object value) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = Mapper.JSON.createGenerator(text)) {
-      document.writeTo(json);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    write(() -> FACTORY.createGenerator(text), value);
     return text.toString();
   }
 
-  /** An object as text. */
-  public static String object(Content fields) {
-    return of(json -> object(json, fields));
+  /** An indented document that ends with a line feed. */
+  public static String indented(Object value) {
+    StringWriter text = new StringWriter();
+    write(() -> FACTORY.createGenerator(text).useDefaultPrettyPrinter(), value);
+    return text + "\n";
   }
 
-  /** Writes an object in UTF-8, and closes the stream. */
-  public static void object(OutputStream out, Content fields) {
-    try (JsonGenerator json = Mapper.JSON.createGenerator(out)) {
-      object(json, fields);
+  public static byte[] utf8(Object value) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    write(bytes, value, false);
+    return bytes.toByteArray();
+  }
+
+  /** Streams a document in UTF-8. */
+  public static void write(OutputStream out, Object value, boolean isIndented) {
+    write(
+        () ->
+            FACTORY
+                .createGenerator(out)
+                .setPrettyPrinter(isIndented ? new DefaultPrettyPrinter() : null),
+        value);
+  }
+
+  /** The object as a client would read it. */
+  public static JsonNode tree(Fields fields) {
+    return parse(of(fields));
+  }
+
+  /** Parses a document that is known to be valid. */
+  public static JsonNode parse(String text) {
+    try {
+      return mapper().readTree(text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  public static void object(JsonGenerator json, Content fields) throws IOException {
-    json.writeStartObject();
-    fields.writeTo(json);
-    json.writeEndObject();
+  private interface Output {
+    JsonGenerator open() throws IOException;
   }
 
-  /** Writes a field with a number of at most six decimals; null unless it is finite. */
-  public static void number(JsonGenerator json, String field, @Nullable Number value)
-      throws IOException {
-    json.writeFieldName(field);
-    if (value == null || !Double.isFinite(value.doubleValue())) {
-      json.writeNull();
-    } else {
-      json.writeNumber(
-          BigDecimal.valueOf(Math.rint(value.doubleValue() * 1e6) / 1e6)
-              .stripTrailingZeros()
-              .toPlainString());
+  private static void write(Output output, Object value) {
+    try (JsonGenerator json = output.open()) {
+      JsonObject.write(json, value);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-  }
-
-  /** Writes a field with an array of objects. */
-  public static <T> void objects(
-      JsonGenerator json, String field, Iterable<T> values, FieldWriter<T> fields)
-      throws IOException {
-    json.writeArrayFieldStart(field);
-    for (T value : values) {
-      json.writeStartObject();
-      fields.write(json, value);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  /** Writes a field with an array of strings. */
-  public static void strings(JsonGenerator json, String field, Iterable<String> values)
-      throws IOException {
-    json.writeArrayFieldStart(field);
-    for (String value : values) {
-      json.writeString(value);
-    }
-    json.writeEndArray();
-  }
-
-  /** Writes a field with an object of strings, such as labels. */
-  public static void strings(JsonGenerator json, String field, Map<String, String> values)
-      throws IOException {
-    json.writeObjectFieldStart(field);
-    for (Map.Entry<String, String> each : values.entrySet()) {
-      json.writeStringField(each.getKey(), each.getValue());
-    }
-    json.writeEndObject();
   }
 }

@@ -1,7 +1,8 @@
 package dev.skew.observe.exposition;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonObject.Fields;
+import dev.skew.kernel.text.JsonObject.Raw;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.promql.PromqlResult.Matrix;
 import dev.skew.observe.promql.PromqlResult.Points;
@@ -12,46 +13,35 @@ import dev.skew.observe.promql.PromqlResult.Vector;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads and writes query results as the {@code data} field of the Prometheus HTTP API. */
 public final class QueryJson {
 
-  private final JsonGenerator json;
-
-  private final LongUnaryOperator clock;
-
-  private QueryJson(JsonGenerator json, LongUnaryOperator clock) {
-    this.json = json;
-    this.clock = clock;
-  }
-
-  /** Writes one object: {@code resultType} and {@code result}. */
-  public static void write(PromqlResult result, JsonGenerator json) throws IOException {
-    write(result, LongUnaryOperator.identity(), json);
-  }
+  private QueryJson() {}
 
   /**
-   * Writes a result with translated timestamps.
+   * One object: {@code resultType} and {@code result}.
    *
    * @param clock maps a result timestamp to the reader's clock, both in milliseconds
    */
-  public static void write(PromqlResult result, LongUnaryOperator clock, JsonGenerator json)
-      throws IOException {
-    json.writeStartObject();
-    json.writeStringField("resultType", result.type().wireName());
-    json.writeFieldName("result");
-    new QueryJson(json, clock).result(result);
-    json.writeEndObject();
+  public static Fields of(PromqlResult result, LongUnaryOperator clock) {
+    return json ->
+        json.put("resultType", result.type().wireName()).put("result", result(result, clock));
+  }
+
+  public static Fields of(PromqlResult result) {
+    return of(result, LongUnaryOperator.identity());
   }
 
   /**
-   * Reads the output of {@link #write}.
+   * Reads the output of {@link #of}.
    *
    * @throws IllegalArgumentException for anything else
    */
@@ -104,60 +94,37 @@ public final class QueryJson {
     return Labels.of(labels);
   }
 
-  private void result(PromqlResult result) throws IOException {
+  private static Object result(PromqlResult result, LongUnaryOperator clock) {
     if (result instanceof Scalar scalar) {
-      point(scalar.atMillis(), FloatText.plain(scalar.value()));
-    } else if (result instanceof Text text) {
-      point(text.atMillis(), text.value());
-    } else if (result instanceof Vector vector) {
-      vector(vector);
-    } else if (result instanceof Matrix matrix) {
-      matrix(matrix);
+      return point(clock, scalar.atMillis(), FloatText.plain(scalar.value()));
     }
+    if (result instanceof Text text) {
+      return point(clock, text.atMillis(), text.value());
+    }
+    if (result instanceof Vector vector) {
+      return vector.samples().stream().map(each -> sample(each, clock));
+    }
+    return ((Matrix) result)
+        .series().stream()
+            .filter(each -> !each.samples().isEmpty())
+            .map(each -> series(each, clock));
   }
 
-  private void vector(Vector vector) throws IOException {
-    json.writeStartArray();
-    for (Sample sample : vector.samples()) {
-      json.writeStartObject();
-      metric(sample.labels());
-      json.writeFieldName("value");
-      point(sample.atMillis(), FloatText.plain(sample.value()));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static Fields sample(Sample sample, LongUnaryOperator clock) {
+    List<Object> point = point(clock, sample.atMillis(), FloatText.plain(sample.value()));
+    return json -> json.put("metric", sample.labels().toMap()).put("value", point);
   }
 
-  private void matrix(Matrix matrix) throws IOException {
-    json.writeStartArray();
-    for (Points series : matrix.series()) {
-      if (!series.samples().isEmpty()) {
-        json.writeStartObject();
-        metric(series.labels());
-        json.writeArrayFieldStart("values");
-        for (int i = 0; i < series.samples().size(); i++) {
-          point(series.samples().millisAt(i), FloatText.plain(series.samples().valueAt(i)));
-        }
-        json.writeEndArray();
-        json.writeEndObject();
-      }
-    }
-    json.writeEndArray();
-  }
-
-  private void metric(Labels labels) throws IOException {
-    json.writeObjectFieldStart("metric");
-    for (Map.Entry<String, String> label : labels.toMap().entrySet()) {
-      json.writeStringField(label.getKey(), label.getValue());
-    }
-    json.writeEndObject();
+  private static Fields series(Points series, LongUnaryOperator clock) {
+    var samples = series.samples();
+    Stream<List<Object>> points =
+        IntStream.range(0, samples.size())
+            .mapToObj(i -> point(clock, samples.millisAt(i), FloatText.plain(samples.valueAt(i))));
+    return json -> json.put("metric", series.labels().toMap()).put("values", points);
   }
 
   /** Times are numbers and values are text, since JSON has neither NaN nor infinity. */
-  private void point(long atMillis, String value) throws IOException {
-    json.writeStartArray();
-    json.writeNumber(OpenMetricsDump.seconds(clock.applyAsLong(atMillis)));
-    json.writeString(value);
-    json.writeEndArray();
+  private static List<Object> point(LongUnaryOperator clock, long atMillis, String value) {
+    return List.of(new Raw(OpenMetricsDump.seconds(clock.applyAsLong(atMillis))), value);
   }
 }

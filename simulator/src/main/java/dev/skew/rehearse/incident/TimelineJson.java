@@ -1,13 +1,12 @@
 package dev.skew.rehearse.incident;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.incident.Row.Measurement;
 import dev.skew.rehearse.review.Review;
 import dev.skew.rehearse.review.Review.Source;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,28 +53,19 @@ public final class TimelineJson {
   }
 
   /** Writes the non-empty fields of one row. */
-  public static void write(JsonGenerator json, Row row) throws IOException {
-    writeIfPresent(json, "incident", row.incident());
+  public static void write(JsonObject json, Row row) {
     Instant datetime = row.datetime();
-    writeIfPresent(json, "datetime", datetime == null ? "" : datetime.toString());
-    json.writeNumberField("offset_s", Seconds.of(row.offsetNanos()));
-    writeIfPresent(json, "timestamp_desc", row.kind());
-    writeIfPresent(json, "actor", row.actor());
-    writeIfPresent(json, "message", row.message());
-    writeIfPresent(json, "fault", row.fault());
+    json.putUnlessEmpty("incident", row.incident())
+        .putUnlessEmpty("datetime", datetime == null ? "" : datetime.toString())
+        .put("offset_s", Seconds.of(row.offsetNanos()))
+        .putUnlessEmpty("timestamp_desc", row.kind())
+        .putUnlessEmpty("actor", row.actor())
+        .putUnlessEmpty("message", row.message())
+        .putUnlessEmpty("fault", row.fault());
     Measurement measured = row.measured();
     if (measured != null) {
-      json.writeStringField("metric", measured.expression());
-      json.writeNumberField("value", measured.value());
+      json.put("metric", measured.expression()).put("value", measured.value());
     }
-    writeIfPresent(json, "grade", row.grade());
-    writeIfPresent(json, "source", row.source());
-  }
-
-  private static void writeIfPresent(JsonGenerator json, String name, String value)
-      throws IOException {
-    if (!value.isEmpty()) {
-      json.writeStringField(name, value);
-    }
+    json.putUnlessEmpty("grade", row.grade()).putUnlessEmpty("source", row.source());
   }
 }

@@ -1,8 +1,6 @@
 package dev.skew.rehearse.maturity;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
-import java.util.Locale;
+import dev.skew.kernel.text.JsonObject;
 
 /** Writes a maturity score as JSON. */
 public final class MaturityJson {
@@ -10,27 +8,21 @@ public final class MaturityJson {
   private MaturityJson() {}
 
   /** Writes the fields of one object. */
-  public static void write(JsonGenerator json, Maturity maturity) throws IOException {
-    json.writeNumberField("points", maturity.points());
-    json.writeNumberField("most", Maturity.MAX_POINTS);
-    json.writeStringField("band", label(maturity.band()));
-    json.writeStringField("words", maturity.band().description());
-    json.writeArrayFieldStart("items");
-    for (ItemScore each : maturity.findings()) {
-      json.writeStartObject();
-      json.writeStringField("item", each.item().label());
-      json.writeStringField("area", label(each.item().area()));
-      json.writeStringField("title", each.item().title());
-      json.writeNumberField("points", each.points());
-      json.writeStringField("source", label(each.source()));
-      json.writeStringField("evidence", each.evidence());
-      json.writeStringField("next", each.next());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  private static String label(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT);
+  public static void write(JsonObject json, Maturity maturity) {
+    json.put("points", maturity.points())
+        .put("most", Maturity.MAX_POINTS)
+        .putLowerCase("band", maturity.band())
+        .put("words", maturity.band().description());
+    json.putObjects(
+        "items",
+        maturity.findings(),
+        (out, each) ->
+            out.put("item", each.item().label())
+                .putLowerCase("area", each.item().area())
+                .put("title", each.item().title())
+                .put("points", each.points())
+                .putLowerCase("source", each.source())
+                .put("evidence", each.evidence())
+                .put("next", each.next()));
   }
 }

@@ -1,11 +1,10 @@
 package dev.skew.rehearse.runbook;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.runbook.Checklist.Item;
-import java.io.IOException;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** Writes runbooks and their progress as JSON. Times are virtual seconds. */
 public final class ChecklistJson {
@@ -13,54 +12,45 @@ public final class ChecklistJson {
   private ChecklistJson() {}
 
   /** Writes the fields of one object: the list of runbooks. */
-  public static void write(JsonGenerator json, Checklists checklists) throws IOException {
-    json.writeArrayFieldStart("runbooks");
-    for (Runbook each : checklists.runbooks()) {
-      json.writeStartObject();
-      writeSummary(json, each, checklists.isTriggered(each));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  public static void write(JsonObject json, Checklists checklists) {
+    json.putObjects(
+        "runbooks",
+        checklists.runbooks(),
+        (out, each) -> {
+          writeSummary(out, each, checklists.isTriggered(each));
+        });
   }
 
   /** Writes the fields of one object: a runbook with its steps. */
-  public static void write(JsonGenerator json, Checklist checklist) throws IOException {
+  public static void write(JsonObject json, Checklist checklist) {
     Runbook runbook = checklist.runbook();
     writeSummary(json, runbook, checklist.isTriggered());
-    json.writeStringField("contact", runbook.contact());
-    json.writeStringField("escalation", runbook.escalation());
-    json.writeArrayFieldStart("steps");
-    for (int i = 0; i < checklist.items().size(); i++) {
-      json.writeStartObject();
-      json.writeNumberField("number", i + 1);
-      writeItem(json, checklist.items().get(i));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    json.put("contact", runbook.contact()).put("escalation", runbook.escalation());
+    json.putObjects(
+        "steps",
+        IntStream.range(0, checklist.items().size()).boxed().toList(),
+        (out, i) -> writeItem(out.put("number", i + 1), checklist.items().get(i)));
   }
 
-  private static void writeSummary(JsonGenerator json, Runbook runbook, boolean isTriggered)
-      throws IOException {
-    json.writeStringField("name", runbook.name());
-    json.writeStringField("symptom", runbook.symptom());
-    JsonText.strings(json, "alerts", runbook.alerts());
-    json.writeBooleanField("calledFor", isTriggered);
+  private static void writeSummary(JsonObject json, Runbook runbook, boolean isTriggered) {
+    json.put("name", runbook.name())
+        .put("symptom", runbook.symptom())
+        .put("alerts", runbook.alerts())
+        .put("calledFor", isTriggered);
   }
 
-  private static void writeItem(JsonGenerator json, Item item) throws IOException {
+  private static void writeItem(JsonObject json, Item item) {
     Step step = item.step();
-    json.writeStringField("do", step.task());
-    json.writeStringField("why", step.why());
-    json.writeStringField("run", step.command());
-    JsonText.strings(json, "choose", step.choices());
-    json.writeStringField("if", step.answer());
-    json.writeStringField("state", item.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    json.writeBooleanField("ticksItself", !step.done().isEmpty());
+    json.put("do", step.task())
+        .put("why", step.why())
+        .put("run", step.command())
+        .put("choose", step.choices())
+        .put("if", step.answer())
+        .put("state", item.state().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .put("ticksItself", !step.done().isEmpty());
     if (item.sinceNanos().isPresent()) {
-      json.writeNumberField("since", (double) item.sinceNanos().getAsLong() / SimTime.SECOND);
+      json.put("since", (double) item.sinceNanos().getAsLong() / SimTime.SECOND);
     }
-    if (!item.problem().isEmpty()) {
-      json.writeStringField("problem", item.problem());
-    }
+    json.putUnlessEmpty("problem", item.problem());
   }
 }

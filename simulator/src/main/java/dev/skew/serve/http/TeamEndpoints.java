@@ -3,8 +3,8 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.PUT;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.dashboard.Trend;
 import dev.skew.rehearse.maturity.Answers;
@@ -19,7 +19,6 @@ import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.result.DashboardJson;
 import dev.skew.serve.team.Team;
 import dev.skew.serve.team.TeamAssessment;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -29,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the team's maturity score and for trends across runs. */
 record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
@@ -55,14 +53,10 @@ record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
     return Bodies.json(
         json -> {
           MaturityJson.write(json, standing.maturity());
-          json.writeArrayFieldStart("history");
-          for (TeamAssessment.Point each : standing.history()) {
-            json.writeStartObject();
-            json.writeStringField("day", each.day().toString());
-            json.writeNumberField("points", each.points());
-            json.writeEndObject();
-          }
-          json.writeEndArray();
+          json.putObjects(
+              "history",
+              standing.history(),
+              (out, each) -> out.put("day", each.day().toString()).put("points", each.points()));
         });
   }
 
@@ -111,35 +105,26 @@ record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
             });
   }
 
-  private static void write(JsonGenerator json, String name, List<PastRun> runs)
-      throws IOException {
-    json.writeArrayFieldStart("runs");
-    for (PastRun run : runs) {
-      json.writeStartObject();
-      json.writeStringField("sandbox", run.id());
-      json.writeStringField("ended", run.ended().toString());
-      json.writeStringField("verdict", label(run.verdict()));
-      json.writeStringField("medal", label(run.medal()));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void write(JsonObject json, String name, List<PastRun> runs) {
+    json.putObjects(
+        "runs",
+        runs,
+        (out, run) ->
+            out.put("sandbox", run.id())
+                .put("ended", run.ended().toString())
+                .putLowerCase("verdict", run.verdict())
+                .putLowerCase("medal", run.medal()));
     if (runs.isEmpty()) {
-      json.writeNullField("dashboard");
+      json.put("dashboard", null);
       return;
     }
-    json.writeObjectFieldStart("dashboard");
     DashboardJson.write(
-        json,
+        json.putObject("dashboard"),
         Trend.of(
             name,
             runs.stream()
                 .map(run -> new Trend.Run(MINUTE.format(run.ended()), run.figures()))
                 .toList(),
             runs.get(runs.size() - 1).ended().toEpochMilli()));
-    json.writeEndObject();
-  }
-
-  private static @Nullable String label(@Nullable Enum<?> value) {
-    return value == null ? null : value.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -11,6 +11,7 @@ import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.rehearse.search.SearchResult;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.sandbox.MonitoringNotes;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A fault search. A server runs one at a time, and a canceled one keeps its findings. */
@@ -86,17 +87,14 @@ public final class SearchTask extends StatusTask {
   private String document(boolean isOver, @Nullable String problem, @Nullable SearchResult found) {
     return JsonText.object(
         json -> {
-          json.writeStringField("id", id);
-          json.writeNumberField("model", scenario.model().number());
-          json.writeFieldName("order");
-          json.writeRawValue(requestJson);
-          json.writeNumberField("runs", request.runs());
+          json.put("id", id)
+              .put("model", scenario.model().number())
+              .putRaw("order", requestJson)
+              .put("runs", request.runs());
           notes.writeTo(json);
-          json.writeBooleanField("over", isOver);
-          json.writeStringField("problem", problem);
-          json.writeFieldName("result");
-          json.writeRawValue(
-              found == null ? "null" : JsonText.object(out -> SearchJson.write(out, found)));
+          json.put("over", isOver)
+              .put("problem", problem)
+              .putObject("result", Optional.ofNullable(found), SearchJson::write);
         });
   }
 }

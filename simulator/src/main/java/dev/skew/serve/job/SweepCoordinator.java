@@ -1,6 +1,6 @@
 package dev.skew.serve.job;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.ledger.ConflictCounts;
 import dev.skew.rehearse.ledger.Ledger;
@@ -11,7 +11,6 @@ import dev.skew.serve.job.JobStore.Query;
 import dev.skew.serve.job.JobStore.Resource;
 import dev.skew.serve.job.JobStore.Row;
 import dev.skew.serve.sandbox.MonitoringFiles;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -140,34 +139,25 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
     return advance();
   }
 
-  private void writeStatus(JsonGenerator json) throws IOException {
+  private void writeStatus(JsonObject json) {
     Workload workload = spec.workloads().get(0);
+    MonitoringFiles files = workload.monitoring();
     List<SeedRun> failed = runs.values().stream().filter(run -> !run.passed()).toList();
-    json.writeStringField("id", spec.id());
-    json.writeNumberField("model", workload.model());
-    json.writeStringField("scenario", workload.file());
-    json.writeNumberField("seeds", spec.runs());
-    json.writeNumberField("done", runs.size());
-    json.writeNumberField("failed", failed.size());
-    json.writeObjectField("firstFailingSeed", failed.isEmpty() ? null : failed.get(0).seed());
-    json.writeBooleanField("over", isOver);
-    monitoring(json, workload.monitoring());
+    json.put("id", spec.id())
+        .put("model", workload.model())
+        .put("scenario", workload.file())
+        .put("seeds", spec.runs())
+        .put("done", runs.size())
+        .put("failed", failed.size())
+        .put("firstFailingSeed", failed.isEmpty() ? null : failed.get(0).seed())
+        .put("over", isOver)
+        .putUnlessEmpty("rules", files.sources())
+        .putUnlessEmpty("routing", files.routing())
+        .putUnlessEmpty("profile", files.profile());
     spec.notes().writeTo(json);
   }
 
-  private static void monitoring(JsonGenerator json, MonitoringFiles files) throws IOException {
-    if (!files.rules().isEmpty()) {
-      json.writeObjectField("rules", files.sources());
-    }
-    if (!files.routing().isEmpty()) {
-      json.writeStringField("routing", files.routing());
-    }
-    if (!files.profile().isEmpty()) {
-      json.writeStringField("profile", files.profile());
-    }
-  }
-
-  private void writeLedger(JsonGenerator json) throws IOException {
+  private void writeLedger(JsonObject json) {
     List<ConflictCounts> without = new ArrayList<>();
     List<ConflictCounts> with = new ArrayList<>();
     Long stopped = null;
@@ -183,20 +173,20 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
         }
       }
     }
-    json.writeStringField("id", spec.id());
-    json.writeNumberField("model", spec.workloads().get(0).model());
-    json.writeNumberField("runs", spec.runs());
-    json.writeNumberField("done", runs.size());
-    json.writeBooleanField("over", isOver);
-    json.writeObjectField("stoppedSeed", stopped);
+    json.put("id", spec.id())
+        .put("model", spec.workloads().get(0).model())
+        .put("runs", spec.runs())
+        .put("done", runs.size())
+        .put("over", isOver)
+        .put("stoppedSeed", stopped);
     // The ledger needs two seeds that have finished in both workloads, and omits stopped runs.
     TradeOff tradeOff = spec.tradeOff();
     if (tradeOff == null || with.size() < 2) {
-      json.writeNullField("ledger");
+      json.put("ledger", null);
     } else {
-      json.writeObjectFieldStart("ledger");
-      LedgerJson.write(json, Ledger.of(tradeOff.decision(), tradeOff.duration(), without, with));
-      json.writeEndObject();
+      LedgerJson.write(
+          json.putObject("ledger"),
+          Ledger.of(tradeOff.decision(), tradeOff.duration(), without, with));
     }
   }
 

@@ -56,26 +56,22 @@ public final class TuningTask extends StatusTask {
     List<RuleSource> improved = outcome == null ? List.of() : outcome.improvedRules();
     return JsonText.object(
         json -> {
-          json.writeStringField("id", id);
-          json.writeNumberField("model", order.model().number());
-          json.writeFieldName("order");
-          json.writeRawValue(order.requestJson());
+          json.put("id", id)
+              .put("model", order.model().number())
+              .putRaw("order", order.requestJson());
           order.monitoring().notes().writeTo(json);
-          json.writeStringField("scenario", order.scenarioNames());
-          json.writeNumberField("seeds", order.seeds());
+          json.put("scenario", order.scenarioNames()).put("seeds", order.seeds());
           // The progress in proportion to the number of seeds.
-          json.writeNumberField(
+          json.put(
               "done", outcome == null ? order.seeds() * done / Math.max(1, runs) : order.seeds());
-          json.writeNumberField("runs", runs);
-          json.writeNumberField("runsDone", done);
-          json.writeBooleanField("over", problem != null || outcome != null);
-          json.writeObjectField("problem", problem);
-          json.writeFieldName("result");
-          json.writeRawValue(outcome == null ? "null" : outcome.report());
-          json.writeStringField("better", improved.size() == 1 ? improved.get(0).text() : null);
-          json.writeObjectField("betterFiles", improved);
-          json.writeObjectField(
-              "reproductions", outcome == null ? List.of() : outcome.reproductions());
+          json.put("runs", runs)
+              .put("runsDone", done)
+              .put("over", problem != null || outcome != null)
+              .put("problem", problem)
+              .putRaw("result", outcome == null ? null : outcome.report())
+              .put("better", improved.size() == 1 ? improved.get(0).text() : null)
+              .put("betterFiles", improved)
+              .put("reproductions", outcome == null ? List.of() : outcome.reproductions());
         });
   }
 }

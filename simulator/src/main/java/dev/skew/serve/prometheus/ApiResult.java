@@ -1,21 +1,23 @@
 package dev.skew.serve.prometheus;
 
-import dev.skew.kernel.text.JsonText.Content;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.JsonObject.Fields;
 import java.util.List;
 
 /**
  * The result of a successful request.
  *
+ * @param data a value for {@link JsonObject#put}
  * @param warnings report missing data
  * @param infos informational annotations
  */
-record ApiResult(Content data, List<String> warnings, List<String> infos) {
+record ApiResult(Object data, List<String> warnings, List<String> infos) {
 
-  static ApiResult of(Content data) {
+  static ApiResult of(Fields data) {
     return new ApiResult(data, List.of(), List.of());
   }
 
-  static ApiResult ofStrings(LimitedList<String> strings) {
-    return new ApiResult(json -> json.writeObject(strings.items()), strings.warnings(), List.of());
+  static ApiResult of(LimitedList<?> list) {
+    return new ApiResult(list.items(), list.warnings(), List.of());
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.serve.prometheus;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlOptions;
@@ -8,7 +9,6 @@ import dev.skew.observe.promql.PromqlRangeException;
 import dev.skew.observe.promql.PromqlTimeoutException;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.serve.prometheus.ApiException.Kind;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -115,41 +115,33 @@ public final class PrometheusApi {
   private static ApiResult buildInfo() {
     return ApiResult.of(
         json -> {
-          json.writeStartObject();
-          json.writeStringField("version", "3.0.0");
-          json.writeStringField("revision", "skew");
+          json.put("version", "3.0.0").put("revision", "skew");
           for (String key : List.of("branch", "buildUser", "buildDate", "goVersion")) {
-            json.writeStringField(key, "");
+            json.put(key, "");
           }
-          json.writeEndObject();
         });
   }
 
   private static ApiHttpResponse success(ApiResult result) {
     return json(
         200,
-        json -> {
-          json.writeStringField("status", "success");
-          json.writeFieldName("data");
-          result.data().writeTo(json);
-          ApiJson.writeUnlessEmpty("warnings", result.warnings(), json);
-          ApiJson.writeUnlessEmpty("infos", result.infos(), json);
-        });
+        json ->
+            json.put("status", "success")
+                .put("data", result.data())
+                .putUnlessEmpty("warnings", result.warnings())
+                .putUnlessEmpty("infos", result.infos()));
   }
 
   private static ApiHttpResponse error(ApiException e) {
     return json(
         e.kind().status(),
-        json -> {
-          json.writeStringField("status", "error");
-          json.writeStringField("errorType", e.kind().wireName());
-          json.writeStringField("error", e.getMessage());
-        });
+        json ->
+            json.put("status", "error")
+                .put("errorType", e.kind().wireName())
+                .put("error", e.getMessage()));
   }
 
-  private static ApiHttpResponse json(int status, JsonText.Content fields) {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    JsonText.object(body, fields);
-    return ApiHttpResponse.json(status, body.toByteArray());
+  private static ApiHttpResponse json(int status, JsonObject.Fields fields) {
+    return ApiHttpResponse.json(status, JsonText.utf8(fields));
   }
 }

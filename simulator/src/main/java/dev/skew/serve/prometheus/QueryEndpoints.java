@@ -93,9 +93,9 @@ final class QueryEndpoints {
       limited = new Matrix(points.items());
       warnings = points.warnings();
     }
-    PromqlResult written = limited;
+
     return new ApiResult(
-        json -> QueryJson.write(written, toResponseTime, json),
+        QueryJson.of(limited, toResponseTime),
         warnings,
         annotations.infos(expression, parameters.text("query"), result, evaluator));
   }
@@ -125,12 +125,11 @@ final class QueryEndpoints {
     parameters.time("start");
     parameters.time("end");
     expression(parameters);
-    return ApiResult.ofStrings(LimitedList.of(List.of(), 0));
+    return new ApiResult(List.of(), List.of(), List.of());
   }
 
   ApiResult format(ApiParameters parameters) {
-    String formatted = PromqlEngine.format(expression(parameters));
-    return ApiResult.of(json -> json.writeString(formatted));
+    return new ApiResult(PromqlEngine.format(expression(parameters)), List.of(), List.of());
   }
 
   private Expr expression(ApiParameters parameters) {

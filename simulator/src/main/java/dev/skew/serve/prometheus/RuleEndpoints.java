@@ -1,7 +1,6 @@
 package dev.skew.serve.prometheus;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
@@ -10,7 +9,6 @@ import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.monitor.Monitoring;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,9 +24,7 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations an
         monitoring.rules().stream().flatMap(rule -> rule.alerts().stream()).toList();
     return ApiResult.of(
         json -> {
-          json.writeStartObject();
           writeAlerts(alerts, json);
-          json.writeEndObject();
         });
   }
 
@@ -48,16 +44,14 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations an
             : Math.min(tokens.size(), from + filter.groupLimit());
     return ApiResult.of(
         json -> {
-          json.writeStartObject();
-          json.writeArrayFieldStart("groups");
-          for (String token : tokens.subList(from, to)) {
-            writeGroup(groups.getOrDefault(token, List.of()), filter.includesAlerts(), json);
-          }
-          json.writeEndArray();
+          json.putObjects(
+              "groups",
+              tokens.subList(from, to),
+              (out, token) ->
+                  writeGroup(groups.getOrDefault(token, List.of()), filter.includesAlerts(), out));
           if (to < tokens.size()) {
-            json.writeStringField("groupNextToken", tokens.get(to));
+            json.put("groupNextToken", tokens.get(to));
           }
-          json.writeEndObject();
         });
   }
 
@@ -66,42 +60,28 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations an
     return group.file() + ";" + group.name();
   }
 
-  private void writeGroup(List<RuleStatus> rules, boolean withAlerts, JsonGenerator json)
-      throws IOException {
+  private void writeGroup(List<RuleStatus> rules, boolean withAlerts, JsonObject json) {
     RuleGroup group = rules.get(0).group();
-    json.writeStartObject();
-    json.writeStringField("name", group.name());
-    json.writeStringField("file", group.file());
-    json.writeArrayFieldStart("rules");
-    for (RuleStatus each : rules) {
-      writeRule(each, withAlerts, json);
-    }
-    json.writeEndArray();
-    ApiJson.writeSeconds("interval", group.intervalMillis() * NANOS_PER_MILLI, json);
-    json.writeNumberField("limit", group.limit());
+    json.put("name", group.name()).put("file", group.file());
+    json.putObjects("rules", rules, (out, each) -> writeRule(each, withAlerts, out));
+    json.putSeconds("interval", group.intervalMillis() * NANOS_PER_MILLI)
+        .put("limit", group.limit());
     writeEvaluation(rules.get(0), json);
-    json.writeEndObject();
   }
 
-  private void writeRule(RuleStatus status, boolean withAlerts, JsonGenerator json)
-      throws IOException {
-    json.writeStartObject();
-    json.writeStringField("name", status.rule().name());
-    json.writeStringField("query", PromqlEngine.format(status.rule().expression()));
-    json.writeStringField("health", health(status));
-    if (!status.error().isEmpty()) {
-      json.writeStringField("lastError", status.error());
-    }
-    ApiJson.writeUnlessEmpty("infos", annotations.infos(status), json);
+  private void writeRule(RuleStatus status, boolean withAlerts, JsonObject json) {
+    json.put("name", status.rule().name())
+        .put("query", PromqlEngine.format(status.rule().expression()))
+        .put("health", health(status))
+        .putUnlessEmpty("lastError", status.error())
+        .putUnlessEmpty("infos", annotations.infos(status));
     if (status.rule() instanceof Rule.Alerting alerting) {
       writeAlerting(alerting, status, json);
       writeAlerts(withAlerts ? status.alerts() : List.of(), json);
     } else if (status.rule() instanceof Rule.Recording recording) {
-      json.writeStringField("type", "recording");
-      JsonText.strings(json, "labels", recording.labels().toMap());
+      json.put("type", "recording").put("labels", recording.labels().toMap());
     }
     writeEvaluation(status, json);
-    json.writeEndObject();
   }
 
   private static String health(RuleStatus status) {
@@ -111,14 +91,13 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations an
     return status.error().isEmpty() ? "ok" : "err";
   }
 
-  private static void writeAlerting(Rule.Alerting rule, RuleStatus status, JsonGenerator json)
-      throws IOException {
-    json.writeStringField("type", "alerting");
-    json.writeStringField("state", state(status).label());
-    ApiJson.writeSeconds("duration", rule.forMillis() * NANOS_PER_MILLI, json);
-    ApiJson.writeSeconds("keepFiringFor", rule.keepFiringForMillis() * NANOS_PER_MILLI, json);
-    JsonText.strings(json, "labels", AlertTemplate.texts(rule.labels()));
-    JsonText.strings(json, "annotations", AlertTemplate.texts(rule.annotations()));
+  private static void writeAlerting(Rule.Alerting rule, RuleStatus status, JsonObject json) {
+    json.put("type", "alerting")
+        .put("state", state(status).label())
+        .putSeconds("duration", rule.forMillis() * NANOS_PER_MILLI)
+        .putSeconds("keepFiringFor", rule.keepFiringForMillis() * NANOS_PER_MILLI)
+        .put("labels", AlertTemplate.texts(rule.labels()))
+        .put("annotations", AlertTemplate.texts(rule.annotations()));
   }
 
   /** The most advanced state among the rule's alerts. */
@@ -129,22 +108,19 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations an
         .orElse(AlertState.INACTIVE);
   }
 
-  private void writeEvaluation(RuleStatus status, JsonGenerator json) throws IOException {
-    json.writeNumberField("evaluationTime", 0);
-    json.writeStringField("lastEvaluation", dates.of(status.evaluatedAtMillis()));
+  private void writeEvaluation(RuleStatus status, JsonObject json) {
+    json.put("evaluationTime", 0).put("lastEvaluation", dates.of(status.evaluatedAtMillis()));
   }
 
-  private void writeAlerts(List<RuleStatus.Alert> alerts, JsonGenerator json) throws IOException {
-    json.writeArrayFieldStart("alerts");
-    for (RuleStatus.Alert each : alerts) {
-      json.writeStartObject();
-      JsonText.strings(json, "labels", each.labels().toMap());
-      JsonText.strings(json, "annotations", each.annotations());
-      json.writeStringField("state", each.state().label());
-      json.writeStringField("activeAt", dates.of(each.activeAtMillis()));
-      json.writeStringField("value", FloatText.exponential(each.value()));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private void writeAlerts(List<RuleStatus.Alert> alerts, JsonObject json) {
+    json.putObjects(
+        "alerts",
+        alerts,
+        (out, each) ->
+            out.put("labels", each.labels().toMap())
+                .put("annotations", each.annotations())
+                .put("state", each.state().label())
+                .put("activeAt", dates.of(each.activeAtMillis()))
+                .put("value", FloatText.exponential(each.value())));
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.prometheus;
 
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlParseException;
@@ -41,29 +42,20 @@ final class SeriesEndpoints {
       throw new ApiException(ApiException.Kind.BAD_DATA, "no match[] parameter provided");
     }
     LimitedList<Labels> found = LimitedList.of(selected(parameters), parameters.limit("limit"));
-    return new ApiResult(
-        json -> {
-          json.writeStartArray();
-          for (Labels each : found.items()) {
-            json.writeObject(each.toMap());
-          }
-          json.writeEndArray();
-        },
-        found.warnings(),
-        List.of());
+    return new ApiResult(found.items().stream().map(Labels::toMap), found.warnings(), List.of());
   }
 
   ApiResult labelNames(ApiParameters parameters) {
     NavigableSet<String> names = new TreeSet<>();
     selected(parameters).forEach(each -> names.addAll(each.names()));
-    return ApiResult.ofStrings(LimitedList.of(names, parameters.limit("limit")));
+    return ApiResult.of(LimitedList.of(names, parameters.limit("limit")));
   }
 
   ApiResult labelValues(String name, ApiParameters parameters) {
     NavigableSet<String> values = new TreeSet<>();
     selected(parameters).forEach(each -> values.add(each.get(name)));
     values.remove("");
-    return ApiResult.ofStrings(LimitedList.of(values, parameters.limit("limit")));
+    return ApiResult.of(LimitedList.of(values, parameters.limit("limit")));
   }
 
   /** The series that match any selector, or all series if there is none. */
@@ -104,23 +96,18 @@ final class SeriesEndpoints {
             .filter(each -> name.isEmpty() || each.name().equals(name))
             .toList();
     LimitedList<Metric> found = LimitedList.of(metrics, parameters.limit("limit"));
-    return new ApiResult(
-        json -> {
-          json.writeStartObject();
-          for (Metric metric : found.items()) {
-            json.writeArrayFieldStart(metric.name());
-            json.writeStartObject();
-            json.writeStringField("type", type(metric));
-            json.writeStringField("help", metric.help());
-            // Only OpenMetrics expositions have units.
-            json.writeStringField("unit", "");
-            json.writeEndObject();
-            json.writeEndArray();
-          }
-          json.writeEndObject();
-        },
-        found.warnings(),
-        List.of());
+    JsonObject.Fields data =
+        json ->
+            found
+                .items()
+                .forEach(
+                    each -> json.putObjects(each.name(), List.of(each), SeriesEndpoints::write));
+    return new ApiResult(data, found.warnings(), List.of());
+  }
+
+  /** Only OpenMetrics expositions have units. */
+  private static void write(JsonObject json, Metric metric) {
+    json.put("type", type(metric)).put("help", metric.help()).put("unit", "");
   }
 
   private static String type(Metric metric) {

@@ -1,13 +1,11 @@
 package dev.skew.serve.prometheus;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.TargetConfig;
 import dev.skew.observe.telemetry.TargetStatus;
 import dev.skew.rehearse.monitor.Monitoring;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -23,16 +21,12 @@ record TargetEndpoints(Monitoring monitoring, WallDates dates) {
     boolean includesActive = List.of("", "any", "active").contains(parameters.text("state"));
     List<TargetStatus> targets = includesActive ? monitoring.targets() : List.of();
     return ApiResult.of(
-        json -> {
-          json.writeStartObject();
-          JsonText.objects(json, "activeTargets", targets, this::write);
-          json.writeArrayFieldStart("droppedTargets");
-          json.writeEndArray();
-          json.writeEndObject();
-        });
+        json ->
+            json.putObjects("activeTargets", targets, this::write)
+                .put("droppedTargets", List.of()));
   }
 
-  private void write(JsonGenerator json, TargetStatus target) throws IOException {
+  private void write(JsonObject json, TargetStatus target) {
     TargetConfig settings = target.config();
     String interval = Durations.format(settings.intervalNanos() / NANOS_PER_MILLI);
     String timeout = Durations.format(settings.timeoutNanos() / NANOS_PER_MILLI);
@@ -45,25 +39,23 @@ record TargetEndpoints(Monitoring monitoring, WallDates dates) {
     discovered.put("__scheme__", "http");
     discovered.put("__scrape_interval__", interval);
     discovered.put("__scrape_timeout__", timeout);
-    JsonText.strings(json, "discoveredLabels", discovered);
-    JsonText.strings(json, "labels", target.labels().toMap());
-    json.writeStringField("scrapePool", target.labels().get("job"));
-    json.writeStringField("scrapeUrl", url);
-    json.writeStringField("globalUrl", url);
+    json.put("discoveredLabels", discovered)
+        .put("labels", target.labels().toMap())
+        .put("scrapePool", target.labels().get("job"))
+        .put("scrapeUrl", url)
+        .put("globalUrl", url);
     writeLastScrape(target.lastScrape(), address, url, json);
-    json.writeStringField("scrapeInterval", interval);
-    json.writeStringField("scrapeTimeout", timeout);
+    json.put("scrapeInterval", interval).put("scrapeTimeout", timeout);
   }
 
   private void writeLastScrape(
-      TargetStatus.@Nullable Scrape scrape, String address, String url, JsonGenerator json)
-      throws IOException {
-    json.writeStringField("lastError", scrape == null ? "" : error(scrape.answer(), address, url));
-    json.writeStringField(
-        "lastScrape",
-        dates.of(scrape == null ? OptionalLong.empty() : OptionalLong.of(scrape.atMillis())));
-    ApiJson.writeSeconds("lastScrapeDuration", scrape == null ? 0 : scrape.tookNanos(), json);
-    json.writeStringField("health", scrape == null ? "unknown" : health(scrape.answer()));
+      TargetStatus.@Nullable Scrape scrape, String address, String url, JsonObject json) {
+    json.put("lastError", scrape == null ? "" : error(scrape.answer(), address, url))
+        .put(
+            "lastScrape",
+            dates.of(scrape == null ? OptionalLong.empty() : OptionalLong.of(scrape.atMillis())))
+        .putSeconds("lastScrapeDuration", scrape == null ? 0 : scrape.tookNanos())
+        .put("health", scrape == null ? "unknown" : health(scrape.answer()));
   }
 
   private static String health(ScrapeAnswer.Kind result) {

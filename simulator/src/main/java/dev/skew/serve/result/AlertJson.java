@@ -1,16 +1,15 @@
 package dev.skew.serve.result;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
-import dev.skew.observe.alert.AlertEpisode;
-import dev.skew.observe.pager.Page;
+import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.simulation.AlertHistory;
-import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Writes alerts and pages as JSON. */
 public final class AlertJson {
@@ -25,42 +24,35 @@ public final class AlertJson {
    * Writes the fields {@code alerts} and {@code pages}; times are seconds since the start of the
    * run.
    */
-  public static void write(JsonGenerator json, AlertHistory alerts) throws IOException {
-    json.writeArrayFieldStart("alerts");
-    for (AlertEpisode each : alerts.episodes()) {
-      json.writeStartObject();
-      json.writeStringField("fingerprint", fingerprint(each.labels()));
-      json.writeStringField("alertname", each.alertName());
-      JsonText.strings(json, "labels", each.labels().toMap());
-      json.writeStringField("state", each.state().label());
-      writeTime(json, "activeAt", alerts, OptionalLong.of(each.activeAtMillis()));
-      writeTime(json, "firedAt", alerts, each.firedAtMillis());
-      writeTime(json, "resolvedAt", alerts, each.endedAtMillis());
-      double value = each.value();
-      json.writeNumberField("value", Double.isFinite(value) ? JsonNumbers.number(value) : null);
-      JsonText.strings(json, "annotations", each.annotations());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("pages");
-    for (Page page : alerts.pages()) {
-      json.writeStartObject();
-      writeTime(json, "at", alerts, OptionalLong.of(page.atMillis()));
-      json.writeStringField("receiver", page.receiver());
-      json.writeStringField("status", page.isFiring() ? "firing" : "resolved");
-      JsonText.strings(
-          json, "alerts", page.alerts().stream().map(alert -> alert.labels().toString()).toList());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  public static void write(JsonObject json, AlertHistory alerts) {
+    json.putObjects(
+        "alerts",
+        alerts.episodes(),
+        (out, each) ->
+            out.put("fingerprint", fingerprint(each.labels()))
+                .put("alertname", each.alertName())
+                .put("labels", each.labels().toMap())
+                .put("state", each.state().label())
+                .putSeconds("activeAt", alerts.nanosAt(each.activeAtMillis()))
+                .put("firedAt", time(alerts, each.firedAtMillis()))
+                .put("resolvedAt", time(alerts, each.endedAtMillis()))
+                .put("value", JsonNumbers.finite(each.value()))
+                .put("annotations", each.annotations()));
+    json.putObjects(
+        "pages",
+        alerts.pages(),
+        (out, page) -> {
+          out.putSeconds("at", alerts.nanosAt(page.atMillis()))
+              .put("receiver", page.receiver())
+              .put("status", page.isFiring() ? "firing" : "resolved");
+          out.put(
+              "alerts", page.alerts().stream().map(alert -> alert.labels().toString()).toList());
+        });
   }
 
-  /** Writes seconds since the start of the run, or null if there is no time. */
-  private static void writeTime(
-      JsonGenerator json, String field, AlertHistory alerts, OptionalLong millis)
-      throws IOException {
-    json.writeNumberField(
-        field, millis.isPresent() ? JsonNumbers.seconds(alerts.nanosAt(millis.getAsLong())) : null);
+  /** Seconds since the start of the run, or null if there is no time. */
+  private static @Nullable BigDecimal time(AlertHistory alerts, OptionalLong millis) {
+    return millis.isPresent() ? JsonNumbers.seconds(alerts.nanosAt(millis.getAsLong())) : null;
   }
 
   /** The Alertmanager fingerprint: FNV-1a of the labels, as 16 hexadecimal digits. */

@@ -1,10 +1,8 @@
 package dev.skew.serve.result;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.Gap;
@@ -16,7 +14,6 @@ import dev.skew.rehearse.monitor.ProfileProposal;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.AlertingConfig;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -158,74 +155,63 @@ public final class CheckedRules {
   }
 
   /** Writes the fields for one rule file of the set. */
-  public void writeCoverage(JsonGenerator json, RuleFile file) throws IOException {
-    json.writeArrayFieldStart("alerts");
-    for (Rule.Alerting alert : alertsOf(file)) {
-      RuleCoverage result = coverage.of(alert);
-      startAlert(json, alert, result.reason(all.skipped()));
-      json.writeBooleanField("testable", result.isTestable());
-      JsonText.objects(json, "unmatched", result.gaps(), CheckedRules::gap);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("skipped");
-    for (SkippedRule rule : file.skipped()) {
-      json.writeStartObject();
-      json.writeStringField("rule", rule.name());
-      json.writeStringField("place", rule.place());
-      json.writeStringField("reason", rule.reason());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  public void writeCoverage(JsonObject json, RuleFile file) {
+    json.putObjects(
+        "alerts",
+        alertsOf(file),
+        (out, alert) -> {
+          RuleCoverage result = coverage.of(alert);
+          alert(alert, result.reason(all.skipped())).writeTo(out);
+          out.put("testable", result.isTestable())
+              .putObjects("unmatched", result.gaps(), CheckedRules::gap);
+        });
+    json.putObjects(
+        "skipped",
+        file.skipped(),
+        (out, rule) ->
+            out.put("rule", rule.name()).put("place", rule.place()).put("reason", rule.reason()));
     if (proposal.isPresent()) {
-      json.writeObjectFieldStart("proposedProfile");
-      json.writeStringField("builtIn", proposal.get().builtIn().orElse(null));
-      json.writeStringField("yaml", proposal.get().yaml());
-      json.writeNumberField("testable", proposal.get().testable());
-      json.writeNumberField("alerts", alerts.size());
-      json.writeEndObject();
+      json.putObject("proposedProfile")
+          .put("builtIn", proposal.get().builtIn().orElse(null))
+          .put("yaml", proposal.get().yaml())
+          .put("testable", proposal.get().testable())
+          .put("alerts", alerts.size());
     }
   }
 
-  private static void gap(JsonGenerator json, Gap gap) throws IOException {
-    json.writeStringField("selector", gap.selector());
-    json.writeStringField("cause", gap.cause().label());
-    json.writeStringField("detail", gap.detail());
-    JsonText.strings(json, "via", gap.via());
+  private static void gap(JsonObject json, Gap gap) {
+    json.put("selector", gap.selector())
+        .put("cause", gap.cause().label())
+        .put("detail", gap.detail())
+        .put("via", gap.via());
   }
 
   /** Writes the fields for a routing file. */
-  public void writeDelivery(JsonGenerator json, Routing routing, long nowMillis)
-      throws IOException {
+  public void writeDelivery(JsonObject json, Routing routing, long nowMillis) {
     DeliveryCheck check = new DeliveryCheck(routing, coverage);
-    json.writeArrayFieldStart("undelivered");
-    for (Rule.Alerting alert : alerts) {
-      Optional<String> reason = check.whyNeverDelivered(alert, nowMillis);
-      if (reason.isPresent()) {
-        startAlert(json, alert, reason.get());
-        json.writeEndObject();
-      }
-    }
-    json.writeEndArray();
+    json.put(
+        "undelivered",
+        alerts.stream()
+            .flatMap(
+                alert ->
+                    check
+                        .whyNeverDelivered(alert, nowMillis)
+                        .map(reason -> alert(alert, reason))
+                        .stream()));
   }
 
-  private static void startAlert(JsonGenerator json, Rule.Alerting alert, String reason)
-      throws IOException {
-    json.writeStartObject();
-    json.writeStringField("alert", alert.name());
-    json.writeStringField("severity", severity(alert));
-    json.writeStringField("reason", reason);
+  private static JsonObject.Fields alert(Rule.Alerting alert, String reason) {
+    return json ->
+        json.put("alert", alert.name()).put("severity", severity(alert)).put("reason", reason);
   }
 
-  public static void writeFindings(JsonGenerator json, List<Finding> findings) throws IOException {
-    json.writeArrayFieldStart("findings");
-    for (Finding each : findings) {
-      json.writeStartObject();
-      json.writeStringField("check", each.check());
-      json.writeStringField("problem", each.problem().toString());
-      json.writeStringField("better", each.suggestion());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  public static void writeFindings(JsonObject json, List<Finding> findings) {
+    json.putObjects(
+        "findings",
+        findings,
+        (out, each) ->
+            out.put("check", each.check())
+                .put("problem", each.problem().toString())
+                .put("better", each.suggestion()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.result;
 
+import dev.skew.kernel.text.JsonNumbers;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;

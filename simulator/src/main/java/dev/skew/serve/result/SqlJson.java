@@ -1,11 +1,9 @@
 package dev.skew.serve.result;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlAnswer.Column;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,27 +14,15 @@ public final class SqlJson {
   private SqlJson() {}
 
   /** Writes the fields of one object. */
-  public static void write(JsonGenerator json, SqlAnswer result) throws IOException {
-    json.writeArrayFieldStart("columns");
-    for (Column column : result.columns()) {
-      json.writeStartObject();
-      json.writeStringField("name", column.name());
-      json.writeStringField("type", column.type());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("rows");
-    for (List<@Nullable Object> row : result.rows()) {
-      json.writeStartArray();
-      for (Object value : row) {
-        json.writeObject(value);
-      }
-      json.writeEndArray();
-    }
-    json.writeEndArray();
-    json.writeBooleanField("vertical", result.isVertical());
-    json.writeBooleanField("cut", result.isCut());
-    JsonText.strings(json, "hints", result.hints());
+  public static void write(JsonObject json, SqlAnswer result) {
+    json.putObjects(
+        "columns",
+        result.columns(),
+        (out, column) -> out.put("name", column.name()).put("type", column.type()));
+    json.put("rows", result.rows())
+        .put("vertical", result.isVertical())
+        .put("cut", result.isCut())
+        .put("hints", result.hints());
   }
 
   /** Reads what {@link #write} writes. */

@@ -1,6 +1,6 @@
 package dev.skew.serve.result;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
@@ -16,7 +16,6 @@ import dev.skew.rehearse.tune.advice.UntestedRule;
 import dev.skew.rehearse.tune.report.FaultResponse;
 import dev.skew.rehearse.tune.report.Gate;
 import dev.skew.rehearse.tune.report.Requirement;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +99,7 @@ public record TuneReport(
   }
 
   /** Writes the fields of one object. */
-  public void writeTo(JsonGenerator json) throws IOException {
+  public void writeTo(JsonObject json) {
     TuneReportJson.write(json, this);
   }
 }

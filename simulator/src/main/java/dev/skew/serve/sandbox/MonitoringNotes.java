@@ -1,8 +1,7 @@
 package dev.skew.serve.sandbox;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.SkippedRule;
-import java.io.IOException;
 import java.util.List;
 
 /** Messages about the ignored, approximated or skipped parts of a request's files. */
@@ -16,12 +15,7 @@ public record MonitoringNotes(List<String> notes, List<SkippedRule> skippedRules
   }
 
   /** Writes the fields that are not empty. */
-  public void writeTo(JsonGenerator json) throws IOException {
-    if (!notes.isEmpty()) {
-      json.writeObjectField("notes", notes);
-    }
-    if (!skippedRules.isEmpty()) {
-      json.writeObjectField("skippedRules", skippedRules);
-    }
+  public void writeTo(JsonObject json) {
+    json.putUnlessEmpty("notes", notes).putUnlessEmpty("skippedRules", skippedRules);
   }
 }

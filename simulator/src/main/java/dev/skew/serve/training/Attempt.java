@@ -1,9 +1,7 @@
 package dev.skew.serve.training;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.JsonText;
-import java.io.IOException;
+import dev.skew.kernel.text.JsonObject;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Comparator;
@@ -109,14 +107,14 @@ public record Attempt(
     return !medal.equals("fail");
   }
 
-  public void writeTo(JsonGenerator json) throws IOException {
-    json.writeStringField("id", id);
-    json.writeStringField("trainee", trainee);
-    json.writeStringField("drill", drill);
-    json.writeNumberField("seed", seed);
-    json.writeStringField("ended", ended.toString());
-    json.writeStringField("medal", medal);
-    JsonText.number(json, "timeToMitigate", timeToMitigate);
-    JsonText.number(json, "timeToResolve", timeToResolve);
+  public void writeTo(JsonObject json) {
+    json.put("id", id)
+        .put("trainee", trainee)
+        .put("drill", drill)
+        .put("seed", seed)
+        .put("ended", ended.toString())
+        .put("medal", medal)
+        .putRounded("timeToMitigate", timeToMitigate)
+        .putRounded("timeToResolve", timeToResolve);
   }
 }

@@ -1,8 +1,7 @@
 package dev.skew.serve.training;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.course.CourseDrill;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,13 +47,12 @@ public record Briefing(String title, String text, @Nullable CourseDrill drill) {
         .replace("\n\n\n", "\n\n");
   }
 
-  public void writeTo(JsonGenerator json) throws IOException {
-    json.writeStringField("title", title);
-    json.writeStringField("briefing", text);
+  public void writeTo(JsonObject json) {
+    json.put("title", title).put("briefing", text);
     if (drill != null) {
-      json.writeStringField("name", drill.name());
-      json.writeNumberField("level", drill.level().number());
-      json.writeStringField("runbook", drill.runbook().name());
+      json.put("name", drill.name())
+          .put("level", drill.level().number())
+          .put("runbook", drill.runbook().name());
     }
   }
 }

@@ -1,13 +1,11 @@
 package dev.skew.serve.training;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.pager.Page;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.serve.result.DisplayText;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.world.host.Tickets;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -89,10 +87,8 @@ public record Notice(long atNanos, Kind kind, String text) {
         json.path("text").asText());
   }
 
-  public void writeTo(JsonGenerator json) throws IOException {
-    json.writeNumberField("at", JsonNumbers.seconds(atNanos));
-    json.writeStringField("kind", kind.name().toLowerCase(Locale.ROOT));
-    json.writeStringField("text", text);
+  public void writeTo(JsonObject json) {
+    json.putSeconds("at", atNanos).putLowerCase("kind", kind).put("text", text);
   }
 
   /** As shown in a terminal. */

@@ -1,11 +1,9 @@
 package dev.skew.serve.training;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,21 +80,17 @@ public record Progress(String trainee, List<Result> results) {
         .orElseGet(() -> course.drills().stream().max(byBestAttempt).orElseThrow());
   }
 
-  public void writeTo(JsonGenerator json, Course course) throws IOException {
+  public void writeTo(JsonObject json, Course course) {
     Set<String> passed = passed();
-    json.writeStringField("trainee", trainee);
-    json.writeNumberField(
+    json.put("trainee", trainee);
+    json.put(
         "passed", course.drills().stream().filter(each -> passed.contains(each.name())).count());
-    json.writeStringField("next", next(course).name());
-    JsonText.objects(json, "results", results, Progress::write);
+    json.put("next", next(course).name()).putObjects("results", results, Progress::write);
   }
 
-  private static void write(JsonGenerator json, Result result) throws IOException {
-    json.writeStringField("drill", result.best().drill());
-    json.writeNumberField("attempts", result.attempts());
-    json.writeFieldName("best");
-    JsonText.object(json, result.best()::writeTo);
-    json.writeFieldName("last");
-    JsonText.object(json, result.last()::writeTo);
+  private static void write(JsonObject json, Result result) {
+    json.put("drill", result.best().drill()).put("attempts", result.attempts());
+    result.best().writeTo(json.putObject("best"));
+    result.last().writeTo(json.putObject("last"));
   }
 }

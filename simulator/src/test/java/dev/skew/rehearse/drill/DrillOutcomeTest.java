@@ -365,7 +365,7 @@ class DrillOutcomeTest {
   void aStoredScoreReadsBack() throws Exception {
     Score score = scoreAfter(2, HEALING, "50s chaos unit stop --nodes etcd-2");
 
-    String json = JsonText.of(out -> JsonText.object(out, each -> ScoreJson.write(each, score)));
+    String json = JsonText.object(out -> ScoreJson.write(out, score));
     assertThat(ScoreReader.read(json).outcome()).isEqualTo(score.outcome());
     assertThat(ScoreReader.read(json).earned()).isEqualTo(score.earned());
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.skew.serve.http.routing.Bodies;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpSettings;
 import dev.skew.serve.http.sandbox.RunArchiver;
@@ -187,7 +187,7 @@ class ContractTest {
   }
 
   private DocumentedCall withMetrics(DocumentedCall call) {
-    String body = Bodies.text(Map.of("metrics", IncidentEndpointsTest.metricsFile()));
+    String body = JsonText.of(Map.of("metrics", IncidentEndpointsTest.metricsFile()));
     String path =
         "/api/incidents/" + server.post("/api/incidents", body).get("id").asText() + "/fit";
     return new DocumentedCall(call.route(), call.method(), path, call.body(), call.operation());

@@ -3,10 +3,10 @@ package dev.skew.serve.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.testkit.Poll;
 import dev.skew.world.fault.TimelineEntry;
 import java.net.http.HttpResponse;
@@ -73,8 +73,8 @@ final class IncidentEndpointsTest {
     var files =
         List.of(Map.of("name", "a.csv", "base64", Base64.getEncoder().encodeToString(bytes)));
 
-    JsonNode rejected = server.post(INCIDENTS, Bodies.text(Map.of("timelines", files)));
-    JsonNode read = server.post(INCIDENTS, Bodies.text(Map.of("timelines", files, "zone", "CET")));
+    JsonNode rejected = server.post(INCIDENTS, JsonText.of(Map.of("timelines", files)));
+    JsonNode read = server.post(INCIDENTS, JsonText.of(Map.of("timelines", files, "zone", "CET")));
 
     assertThat(rejected.at("/problems/0").asText()).startsWith("a.csv:2:").contains("--zone");
     assertThat(read.at("/events/0/datetime").asText()).isEqualTo("2024-03-05T13:32:00Z");
@@ -184,7 +184,7 @@ final class IncidentEndpointsTest {
 
   @Test
   void aMetricsDumpGivesTheFaultAndTheRecordedCurves() {
-    JsonNode incident = server.post(INCIDENTS, Bodies.text(Map.of("metrics", metricsFile())));
+    JsonNode incident = server.post(INCIDENTS, JsonText.of(Map.of("metrics", metricsFile())));
 
     assertThat(incident.at("/findings/0").asText()).as("%s", incident).contains("etcd-2");
     String replay = INCIDENTS + "/" + incident.get("id").asText() + "/replay";
@@ -198,7 +198,7 @@ final class IncidentEndpointsTest {
 
   @Test
   void aFaultThatOnlyTheMetricsShowIsChangedAndRemovedLikeARow() {
-    JsonNode created = server.post(INCIDENTS, Bodies.text(Map.of("metrics", metricsFile())));
+    JsonNode created = server.post(INCIDENTS, JsonText.of(Map.of("metrics", metricsFile())));
     String incident = INCIDENTS + "/" + created.get("id").asText();
     assertThat(created.at("/events/0/command").asText()).endsWith("--nodes etcd-2");
 
@@ -224,7 +224,7 @@ final class IncidentEndpointsTest {
                 + " --fault slow --latency 100ms --nodes etcd-1 }]",
             7);
     var file = Map.of("name", "dump.om", "text", dump);
-    JsonNode created = server.post(INCIDENTS, Bodies.text(Map.of("metrics", file)));
+    JsonNode created = server.post(INCIDENTS, JsonText.of(Map.of("metrics", file)));
     String incident = INCIDENTS + "/" + created.get("id").asText();
 
     JsonNode fit = analyze(server, incident + "/fit", Map.of());
@@ -313,7 +313,7 @@ final class IncidentEndpointsTest {
   }
 
   private static String body(String timeline) {
-    return Bodies.text(Map.of("timelines", List.of(Map.of("name", "p.md", "text", timeline))));
+    return JsonText.of(Map.of("timelines", List.of(Map.of("name", "p.md", "text", timeline))));
   }
 
   private static String create(RunningServer server, String timeline) {
@@ -328,7 +328,7 @@ final class IncidentEndpointsTest {
   }
 
   private static JsonNode analyze(RunningServer server, String path, Map<String, ?> request) {
-    HttpResponse<String> response = server.send("POST", path, Bodies.text(request), "");
+    HttpResponse<String> response = server.send("POST", path, JsonText.of(request), "");
     assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
     JsonNode status = await(server, path);
     assertThat(status.get("error").asText()).isEmpty();

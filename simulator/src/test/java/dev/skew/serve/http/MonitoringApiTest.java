@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleSource;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.sandbox.MissedScrape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -103,7 +103,7 @@ class MonitoringApiTest {
                 "profile",
                 "kube-prometheus"));
     fields.putAll(changes);
-    return Bodies.text(fields);
+    return JsonText.of(fields);
   }
 
   private static String id(JsonNode created) {
@@ -293,7 +293,7 @@ class MonitoringApiTest {
   @Test
   void theCheckNamesTheSelectorBehindARecordingRule() {
     JsonNode check =
-        server.post("/api/rules/check", Bodies.text(Map.of("rules", RULES, "routing", DROPPED)));
+        server.post("/api/rules/check", JsonText.of(Map.of("rules", RULES, "routing", DROPPED)));
 
     assertThat(check.at("/alerts/0/unmatched/0/selector").asText())
         .isEqualTo("up{job=\"kube-etcd\"}");

@@ -3,7 +3,7 @@ package dev.skew.serve.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.serve.http.routing.Bodies;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -83,7 +83,7 @@ class SandboxLimitsTest {
   }
 
   private static String requestBody(String scenario) throws IOException {
-    return Bodies.text(
+    return JsonText.of(
         Map.of(
             "speed",
             0,

@@ -9,12 +9,9 @@ import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.drill.ScoreReader;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.journal.JournalSettings;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -65,7 +62,7 @@ timeline:
           List.of("drill", "intact", "snapshot", "rules", "model", "scenario", "bytes", "type")) {
         Map<String, Object> request =
             Map.of("scenario", SCENARIO, "speed", 0, "model", name.equals("intact") ? 1 : 2);
-        paths.put(name, pathOf(first.post("/api/sandboxes", Bodies.text(request))));
+        paths.put(name, pathOf(first.post("/api/sandboxes", JsonText.of(request))));
         first.runTo(path(name), 10, "");
       }
       first.post(path("drill") + "/drill/hint", "{}");
@@ -116,11 +113,10 @@ timeline:
 
   @Test
   void aStoredScoreIsReadCompletely() {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    String written =
+        JsonText.object(json -> ScoreJson.write(json, ScoreReader.read(score.toString())));
 
-    JsonText.object(out, json -> ScoreJson.write(json, ScoreReader.read(score.toString())));
-
-    assertThat(RunningServer.json(out.toString(StandardCharsets.UTF_8))).isEqualTo(score);
+    assertThat(RunningServer.json(written)).isEqualTo(score);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.skew.rehearse.tune.report;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
@@ -19,221 +18,154 @@ import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Noise;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.Score.Detection;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 
 /** Writes a tuning as JSON. Delays are in seconds, or null if there was no detection. */
 public final class TuningJson {
 
-  private final JsonGenerator json;
-
-  private TuningJson(JsonGenerator json) {
-    this.json = json;
-  }
+  private TuningJson() {}
 
   /** Writes the fields of one object. */
-  public static void write(JsonGenerator json, Tuning tuning) throws IOException {
-    new TuningJson(json).write(tuning);
+  public static void write(JsonObject json, Tuning tuning) {
+    json.put("scenario", tuning.scenario());
+    json.putObject("seeds")
+        .put("first", tuning.seeds().first())
+        .put("lastOfChoice", tuning.seeds().lastSelection())
+        .put("last", tuning.seeds().last());
+    json.put("runs", tuning.runs())
+        .put("cutShort", tuning.abortedRuns())
+        .putRounded("virtualSeconds", tuning.virtualMillis() / 1000.0);
+    score(json.putObject("all"), tuning.overall());
+    JsonObject firstBy = json.putObject("firstBy");
+    tuning.fastestRules().forEach((fault, rule) -> firstBy.put(fault.label(), rule));
+    json.putObjects("rules", tuning.rules(), TuningJson::rule);
+    JsonObject additions = json.putObject("additions");
+    tuning.additions().forEach((fault, each) -> addition(additions.putObject(fault.label()), each));
+    json.putObjects("mistakes", tuning.detectionErrors(), TuningJson::detectionError)
+        .putObjects("baseline", tuning.baseline(), TuningJson::routine)
+        .put("notes", tuning.notes());
+    score(json.putObject("paged"), tuning.paged());
+    score(json.putObject("told"), tuning.notified());
+    JsonObject receivers = json.putObject("receivers");
+    tuning.receivers().forEach((name, score) -> score(receivers.putObject(name), score));
+    tuning.against().ifPresent(comparison -> against(json.putObject("against"), comparison));
   }
 
-  private void write(Tuning tuning) throws IOException {
-    json.writeStringField("scenario", tuning.scenario());
-    json.writeObjectFieldStart("seeds");
-    json.writeNumberField("first", tuning.seeds().first());
-    json.writeNumberField("lastOfChoice", tuning.seeds().lastSelection());
-    json.writeNumberField("last", tuning.seeds().last());
-    json.writeEndObject();
-    json.writeNumberField("runs", tuning.runs());
-    json.writeNumberField("cutShort", tuning.abortedRuns());
-    number("virtualSeconds", tuning.virtualMillis() / 1000.0);
-    score("all", tuning.overall());
-    json.writeObjectFieldStart("firstBy");
-    for (Map.Entry<NamedFault, String> each : tuning.fastestRules().entrySet()) {
-      json.writeStringField(each.getKey().label(), each.getValue());
-    }
-    json.writeEndObject();
-    JsonText.objects(json, "rules", tuning.rules(), (out, rule) -> rule(rule));
-    json.writeObjectFieldStart("additions");
-    for (Map.Entry<NamedFault, Addition> each : tuning.additions().entrySet()) {
-      json.writeObjectFieldStart(each.getKey().label());
-      json.writeStringField("file", each.getValue().file());
-      json.writeStringField("name", each.getValue().rule().name());
-      setting(each.getValue().rule());
-      json.writeArrayFieldStart("reads");
-      for (Rule.Recording recording : each.getValue().reads()) {
-        json.writeStartObject();
-        json.writeStringField("record", recording.name());
-        json.writeStringField("expr", PromqlEngine.format(recording.expression()));
-        json.writeEndObject();
-      }
-      json.writeEndArray();
-      score("score", each.getValue().score());
-      json.writeEndObject();
-    }
-    json.writeEndObject();
-    detectionErrors(tuning.detectionErrors());
-    baseline(tuning.baseline());
-    JsonText.strings(json, "notes", tuning.notes());
-    score("paged", tuning.paged());
-    score("told", tuning.notified());
-    json.writeObjectFieldStart("receivers");
-    for (Map.Entry<String, Score> each : tuning.receivers().entrySet()) {
-      score(each.getKey(), each.getValue());
-    }
-    json.writeEndObject();
-    if (tuning.against().isPresent()) {
-      against(tuning.against().get());
-    }
+  private static void addition(JsonObject json, Addition addition) {
+    json.put("file", addition.file()).put("name", addition.rule().name());
+    setting(json, addition.rule());
+    json.putObjects(
+        "reads",
+        addition.reads(),
+        (out, rule) ->
+            out.put("record", rule.name()).put("expr", PromqlEngine.format(rule.expression())));
+    score(json.putObject("score"), addition.score());
   }
 
-  private void against(Tuning.Comparison comparison) throws IOException {
-    json.writeObjectFieldStart("against");
-    score("all", comparison.old());
-    json.writeObjectFieldStart("unnoticedSeconds");
+  private static void against(JsonObject json, Tuning.Comparison comparison) {
+    score(json.putObject("all"), comparison.old());
+    JsonObject unnoticed = json.putObject("unnoticedSeconds");
     for (var each : comparison.undetectedSeconds().entrySet()) {
       Estimate longer = each.getValue();
-      interval(each.getKey().label(), new Interval(longer.mean(), longer.low(), longer.high()));
+      unnoticed.put(
+          each.getKey().label(),
+          interval(new Interval(longer.mean(), longer.low(), longer.high())));
     }
-    json.writeEndObject();
-    json.writeEndObject();
   }
 
-  private void baseline(List<Tuning.Routine> events) throws IOException {
-    json.writeArrayFieldStart("baseline");
-    for (Tuning.Routine each : events) {
-      json.writeStartObject();
-      json.writeStringField("scenario", each.scenario());
-      json.writeStringField("event", each.event());
-      number("perWeek", each.perWeek());
-      json.writeNumberField("runs", each.runs());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void routine(JsonObject json, Tuning.Routine routine) {
+    json.put("scenario", routine.scenario())
+        .put("event", routine.event())
+        .putRounded("perWeek", routine.perWeek())
+        .put("runs", routine.runs());
   }
 
-  private void bounds(List<Bound> bounds) throws IOException {
-    json.writeArrayFieldStart("bounds");
-    for (Bound each : bounds) {
-      json.writeStartObject();
-      json.writeStringField("setting", each.setting());
-      json.writeStringField("event", each.event());
-      number("value", each.value());
-      json.writeStringField("text", each.text());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void bound(JsonObject json, Bound bound) {
+    json.put("setting", bound.setting())
+        .put("event", bound.event())
+        .putRounded("value", bound.value())
+        .put("text", bound.text());
   }
 
-  private void noise(List<Noise> sources) throws IOException {
-    json.writeArrayFieldStart("noise");
-    for (Noise each : sources) {
-      json.writeStartObject();
-      json.writeStringField("scenario", each.scenario());
-      json.writeStringField("event", each.event());
-      json.writeNumberField("firings", each.firings());
-      json.writeNumberField("runs", each.runs());
-      interval("perWeek", each.perWeek());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void noise(JsonObject json, Noise noise) {
+    json.put("scenario", noise.scenario())
+        .put("event", noise.event())
+        .put("firings", noise.firings())
+        .put("runs", noise.runs())
+        .put("perWeek", interval(noise.perWeek()));
   }
 
-  private void detectionErrors(List<DetectionError> errors) throws IOException {
-    json.writeArrayFieldStart("mistakes");
-    for (DetectionError each : errors) {
-      json.writeStartObject();
-      json.writeNumberField("seed", each.seed());
-      json.writeStringField("fault", each.fault().map(NamedFault::label).orElse(null));
-      number("fromSeconds", each.fromMillis() / 1000.0);
-      number("untilSeconds", each.untilMillis() / 1000.0);
-      JsonText.strings(json, "alarms", each.alarms());
-      json.writeStringField("scenario", each.trial().scenario().name());
-      json.writeStringField("event", each.event().orElse(null));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void detectionError(JsonObject json, DetectionError error) {
+    json.put("seed", error.seed())
+        .put("fault", error.fault().map(NamedFault::label).orElse(null))
+        .putRounded("fromSeconds", error.fromMillis() / 1000.0)
+        .putRounded("untilSeconds", error.untilMillis() / 1000.0)
+        .put("alarms", error.alarms())
+        .put("scenario", error.trial().scenario().name())
+        .put("event", error.event().orElse(null));
   }
 
-  private void rule(RuleTuning rule) throws IOException {
-    json.writeStringField("name", rule.name());
-    setting(rule.rule());
-    score("score", rule.score());
-    json.writeBooleanField("heartbeat", rule.isHeartbeat());
-    JsonText.strings(json, "notes", rule.notes());
-    JsonText.strings(json, "undelivered", TuningFormat.undelivered(rule));
-    bounds(rule.bounds());
+  private static void rule(JsonObject json, RuleTuning rule) {
+    json.put("name", rule.name());
+    setting(json, rule.rule());
+    score(json.putObject("score"), rule.score());
+    json.put("heartbeat", rule.isHeartbeat())
+        .put("notes", rule.notes())
+        .put("undelivered", TuningFormat.undelivered(rule))
+        .putObjects("bounds", rule.bounds(), TuningJson::bound);
     if (rule.silence().isPresent()) {
-      json.writeObjectFieldStart("silence");
-      json.writeBooleanField("tested", rule.silence().get().isTested());
-      json.writeStringField("reason", rule.silence().get().reason());
-      json.writeEndObject();
+      json.putObject("silence")
+          .put("tested", rule.silence().get().isTested())
+          .put("reason", rule.silence().get().reason());
     }
-    settings("tried", rule.sweep(), rule.sweep().distinct());
-    settings("front", rule.sweep(), rule.sweep().front());
-    if (rule.advice().isPresent()) {
-      Advice advice = rule.advice().get();
-      json.writeObjectFieldStart("advice");
-      setting(advice.variant().rule());
-      score("before", advice.before());
-      score("after", advice.after());
-      bounds(advice.bounds());
-      json.writeEndObject();
-    }
+    SettingSweep sweep = rule.sweep();
+    json.putObjects("tried", sweep.distinct(), (out, each) -> variant(out, sweep, each))
+        .putObjects("front", sweep.front(), (out, each) -> variant(out, sweep, each));
+    rule.advice().ifPresent(advice -> advice(json.putObject("advice"), advice));
   }
 
-  private void settings(String field, SettingSweep sweep, List<ScoredVariant> settings)
-      throws IOException {
-    json.writeArrayFieldStart(field);
-    for (ScoredVariant each : settings) {
-      json.writeStartObject();
-      setting(each.variant().rule());
-      number("unnoticedSeconds", sweep.meanUndetectedSeconds(each));
-      interval("falseAlarmsPerWeek", each.score().falseAlarmsPerWeek());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void advice(JsonObject json, Advice advice) {
+    setting(json, advice.variant().rule());
+    score(json.putObject("before"), advice.before());
+    score(json.putObject("after"), advice.after());
+    json.putObjects("bounds", advice.bounds(), TuningJson::bound);
   }
 
-  private void setting(Rule.Alerting rule) throws IOException {
-    json.writeStringField("expr", PromqlEngine.format(rule.expression()));
-    json.writeStringField("for", Durations.format(rule.forMillis()));
+  private static void variant(JsonObject json, SettingSweep sweep, ScoredVariant scored) {
+    setting(json, scored.variant().rule());
+    json.putRounded("unnoticedSeconds", sweep.meanUndetectedSeconds(scored))
+        .put("falseAlarmsPerWeek", interval(scored.score().falseAlarmsPerWeek()));
   }
 
-  private void score(String field, Score score) throws IOException {
-    json.writeObjectFieldStart(field);
-    json.writeObjectFieldStart("faults");
-    for (var each : score.detections().entrySet()) {
-      Detection detection = each.getValue();
-      json.writeObjectFieldStart(each.getKey().label());
-      json.writeNumberField("found", detection.detectedCount());
-      json.writeNumberField("of", detection.total());
-      interval("recall", detection.recall());
-      number("p50", detection.delay(50));
-      number("p95", detection.delay(95));
-      number("p99", detection.delay(99));
-      number("flaps", detection.flaps());
-      json.writeEndObject();
-    }
-    json.writeEndObject();
-    interval("precision", score.precision());
-    json.writeNumberField("falseAlarms", score.falsePositives());
-    interval("falseAlarmsPerWeek", score.falseAlarmsPerWeek());
-    json.writeBooleanField("alwaysOn", score.isAlwaysFiring());
-    number("resetSeconds", score.reset(50));
-    noise(score.noise());
-    json.writeEndObject();
+  private static void setting(JsonObject json, Rule.Alerting rule) {
+    json.put("expr", PromqlEngine.format(rule.expression()))
+        .put("for", Durations.format(rule.forMillis()));
   }
 
-  private void interval(String field, Interval interval) throws IOException {
-    json.writeObjectFieldStart(field);
-    number("value", interval.value());
-    number("low", interval.low());
-    number("high", interval.high());
-    json.writeEndObject();
+  private static void score(JsonObject json, Score score) {
+    JsonObject faults = json.putObject("faults");
+    score.detections().forEach((fault, each) -> detection(faults.putObject(fault.label()), each));
+    json.put("precision", interval(score.precision()))
+        .put("falseAlarms", score.falsePositives())
+        .put("falseAlarmsPerWeek", interval(score.falseAlarmsPerWeek()))
+        .put("alwaysOn", score.isAlwaysFiring())
+        .putRounded("resetSeconds", score.reset(50))
+        .putObjects("noise", score.noise(), TuningJson::noise);
   }
 
-  private void number(String field, double value) throws IOException {
-    JsonText.number(json, field, value);
+  private static void detection(JsonObject json, Detection detection) {
+    json.put("found", detection.detectedCount())
+        .put("of", detection.total())
+        .put("recall", interval(detection.recall()))
+        .putRounded("p50", detection.delay(50))
+        .putRounded("p95", detection.delay(95))
+        .putRounded("p99", detection.delay(99))
+        .putRounded("flaps", detection.flaps());
+  }
+
+  private static JsonObject.Fields interval(Interval interval) {
+    return json ->
+        json.putRounded("value", interval.value())
+            .putRounded("low", interval.low())
+            .putRounded("high", interval.high());
   }
 }

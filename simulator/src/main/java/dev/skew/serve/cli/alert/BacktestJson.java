@@ -1,9 +1,8 @@
 package dev.skew.serve.cli.alert;
 
-import static dev.skew.kernel.text.JsonText.objects;
-
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.promql.Mode;
@@ -14,8 +13,6 @@ import dev.skew.rehearse.backtest.Firing;
 import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.backtest.RuleResult;
 import dev.skew.rehearse.backtest.TimeRange;
-import dev.skew.serve.result.JsonNumbers;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +21,6 @@ import java.util.Optional;
 
 /** Writes a backtest as JSON, with RFC 3339 times and durations in seconds. */
 final class BacktestJson {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private BacktestJson() {}
 
@@ -32,89 +28,80 @@ final class BacktestJson {
       Backtest backtest,
       List<SkippedRule> skipped,
       Optional<BacktestDelivery> delivery,
-      PrintStream out)
-      throws IOException {
-    try (JsonGenerator json =
-        JSON.createGenerator(out)
-            .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-            .useDefaultPrettyPrinter()) {
-
-      json.writeStartObject();
-      history(json, backtest.history());
-      json.writeObjectField("storedRecordingRules", backtest.storedRecordings());
-      json.writeObjectField("skippedRules", skipped);
-      objects(json, "rules", backtest.results(), BacktestJson::rule);
-      if (delivery.isPresent()) {
-        objects(json, "notifications", delivery.get().notifications(), BacktestJson::notification);
-        json.writeObjectField("undelivered", delivery.get().undelivered());
-      }
-      json.writeEndObject();
-    }
+      PrintStream out) {
+    JsonObject.Fields document =
+        json -> {
+          history(json, backtest.history());
+          json.put("storedRecordingRules", backtest.storedRecordings())
+              .put("skippedRules", skipped)
+              .putObjects("rules", backtest.results(), BacktestJson::rule);
+          if (delivery.isPresent()) {
+            json.putObjects(
+                    "notifications", delivery.get().notifications(), BacktestJson::notification)
+                .put("undelivered", delivery.get().undelivered());
+          }
+        };
+    JsonText.write(out, document, true);
     out.println();
   }
 
-  private static void history(JsonGenerator json, History history) throws IOException {
-    json.writeStringField("source", history.source());
+  private static void history(JsonObject json, History history) {
+    json.put("source", history.source());
     range(json, history.range());
-    json.writeNumberField("promqlMode", history.settings().mode() == Mode.V2 ? 2 : 3);
-    objects(json, "gaps", history.gaps().intersect(history.range()).list(), BacktestJson::range);
-    objects(
-        json,
-        "incomplete",
-        history.incomplete().intersect(history.range()).list(),
-        BacktestJson::range);
-    objects(
-        json,
-        "excluded",
-        history.excluded().intersect(history.range()).list(),
-        BacktestJson::range);
-    json.writeObjectField("warnings", history.warnings());
+    json.put("promqlMode", history.settings().mode() == Mode.V2 ? 2 : 3)
+        .putObjects("gaps", history.gaps().intersect(history.range()).list(), BacktestJson::range)
+        .putObjects(
+            "incomplete",
+            history.incomplete().intersect(history.range()).list(),
+            BacktestJson::range)
+        .putObjects(
+            "excluded", history.excluded().intersect(history.range()).list(), BacktestJson::range)
+        .put("warnings", history.warnings());
   }
 
-  private static void rule(JsonGenerator json, RuleResult result) throws IOException {
-    json.writeStringField("name", result.rule().name());
-    json.writeStringField("file", result.group().file());
-    json.writeStringField("group", result.group().name());
-    json.writeStringField("expr", PromqlEngine.format(result.rule().expression()));
-    json.writeStringField("status", keyword(result.status()));
-    json.writeObjectField("reasons", result.reasons());
+  private static void rule(JsonObject json, RuleResult result) {
+    json.put("name", result.rule().name())
+        .put("file", result.group().file())
+        .put("group", result.group().name())
+        .put("expr", PromqlEngine.format(result.rule().expression()))
+        .put("status", keyword(result.status()))
+        .put("reasons", result.reasons());
     seconds(json, "intervalSeconds", result.group().intervalMillis());
     seconds(json, "testedSeconds", result.tested().millis());
     seconds(json, "firingSeconds", result.firingTimes().millis());
-    objects(json, "firings", result.firings(), BacktestJson::firing);
+    json.putObjects("firings", result.firings(), BacktestJson::firing);
   }
 
-  private static void firing(JsonGenerator json, Firing firing) throws IOException {
-    json.writeObjectField("labels", firing.labels().toMap());
+  private static void firing(JsonObject json, Firing firing) {
+    json.put("labels", firing.labels().toMap());
     range(json, firing.range());
-    json.writeBooleanField("alreadyFiring", firing.wasAlreadyFiring());
-    json.writeStringField("end", keyword(firing.end()));
-    json.writeBooleanField("excluded", firing.isExcluded());
-    json.writeStringField("value", FloatText.plain(firing.value()));
-    json.writeObjectField("annotations", firing.annotations());
+    json.put("alreadyFiring", firing.wasAlreadyFiring())
+        .put("end", keyword(firing.end()))
+        .put("excluded", firing.isExcluded())
+        .put("value", FloatText.plain(firing.value()))
+        .put("annotations", firing.annotations());
   }
 
-  private static void notification(JsonGenerator json, Page page) throws IOException {
-    json.writeStringField("at", Instant.ofEpochMilli(page.atMillis()).toString());
-    json.writeStringField("receiver", page.receiver());
-    json.writeStringField("status", page.isFiring() ? "firing" : "resolved");
-    objects(
-        json,
+  private static void notification(JsonObject json, Page page) {
+    json.put("at", Instant.ofEpochMilli(page.atMillis()).toString())
+        .put("receiver", page.receiver())
+        .put("status", page.isFiring() ? "firing" : "resolved");
+    json.putObjects(
         "alerts",
         page.alerts(),
-        (fields, alert) -> {
-          fields.writeObjectField("labels", alert.labels().toMap());
-          fields.writeStringField("status", alert.isFiring() ? "firing" : "resolved");
-        });
+        (fields, alert) ->
+            fields
+                .put("labels", alert.labels().toMap())
+                .put("status", alert.isFiring() ? "firing" : "resolved"));
   }
 
-  private static void range(JsonGenerator json, TimeRange range) throws IOException {
-    json.writeStringField("from", Instant.ofEpochMilli(range.fromMillis()).toString());
-    json.writeStringField("to", Instant.ofEpochMilli(range.toMillis()).toString());
+  private static void range(JsonObject json, TimeRange range) {
+    json.put("from", Instant.ofEpochMilli(range.fromMillis()).toString())
+        .put("to", Instant.ofEpochMilli(range.toMillis()).toString());
   }
 
-  private static void seconds(JsonGenerator json, String name, long millis) throws IOException {
-    json.writeNumberField(name, JsonNumbers.number(millis / 1000.0));
+  private static void seconds(JsonObject json, String name, long millis) {
+    json.put(name, JsonNumbers.number(millis / 1000.0));
   }
 
   private static String keyword(Enum<?> value) {

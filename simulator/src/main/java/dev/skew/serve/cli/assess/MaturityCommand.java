@@ -1,8 +1,6 @@
 package dev.skew.serve.cli.assess;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.maturity.Answers;
@@ -73,17 +71,7 @@ public final class MaturityCommand implements Callable<Integer> {
     Answers read = Answers.read(file.toString(), text);
     return remote.isSpecified()
         ? remote.openServer(console).put("/api/maturity/answers", text)
-        : json(Maturity.of(List.of(), read, Instant.EPOCH));
-  }
-
-  /** The same JSON that a server returns. */
-  private static JsonNode json(Maturity maturity) {
-
-    try {
-      return new ObjectMapper()
-          .readTree(JsonText.object(json -> MaturityJson.write(json, maturity)));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+        : JsonText.tree(
+            json -> MaturityJson.write(json, Maturity.of(List.of(), read, Instant.EPOCH)));
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.console;
 
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import java.io.InputStream;
 import java.io.PrintStream;
 
@@ -39,8 +39,8 @@ public record Console(
   }
 
   /** Prints a JSON object on one line. */
-  public void printJson(JsonText.Content fields) {
-    JsonResults.print(out, json -> JsonText.object(json, fields));
+  public void printJson(JsonObject.Fields fields) {
+    JsonResults.print(out, fields);
   }
 
   public void note(Object message) {

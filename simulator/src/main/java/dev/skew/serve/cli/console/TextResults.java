@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.console;
 
+import dev.skew.kernel.text.JsonNumbers;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.pager.Page;
@@ -16,7 +17,6 @@ import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.report.ReportText;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.result.ResultWriter;
 import dev.skew.serve.result.SweepSummary;
 import java.io.PrintStream;

@@ -148,9 +148,9 @@ public final class DrillCommand implements Callable<Integer> {
     if (format.isJson()) {
       console.printJson(
           json -> {
-            json.writeStringField("scenario", report.scenario());
-            json.writeNumberField("seed", report.seed());
-            json.writeStringField("traceHash", report.traceHash());
+            json.put("scenario", report.scenario())
+                .put("seed", report.seed())
+                .put("traceHash", report.traceHash());
             ScoreJson.write(json, score);
           });
     } else {

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
@@ -148,8 +147,7 @@ final class LocalTraining implements Training {
     /** A failed write must not prevent the debrief. */
     private void add(Score score) {
       try {
-        JsonNode json =
-            new ObjectMapper().readTree(JsonText.object(out -> ScoreJson.write(out, score)));
+        JsonNode json = JsonText.tree(out -> ScoreJson.write(out, score));
         String id = UUID.randomUUID().toString();
         file.add(Attempt.of(id, order.trainee(), drill.name(), seed, json));
       } catch (IOException e) {

@@ -12,7 +12,7 @@ record JsonQueryPrinter(PrintStream out) implements QueryPrinter {
 
   @Override
   public void printResult(String expression, PromqlResult result) {
-    JsonResults.print(out, json -> QueryJson.write(result, json));
+    JsonResults.print(out, QueryJson.of(result));
   }
 
   @Override
@@ -20,11 +20,8 @@ record JsonQueryPrinter(PrintStream out) implements QueryPrinter {
     boolean isParseError = reason instanceof PromqlParseException;
     JsonResults.print(
         out,
-        json -> {
-          json.writeStartObject();
-          json.writeStringField("errorType", isParseError ? "bad_data" : "execution");
-          json.writeStringField("error", reason.getMessage());
-          json.writeEndObject();
-        });
+        json ->
+            json.put("errorType", isParseError ? "bad_data" : "execution")
+                .put("error", reason.getMessage()));
   }
 }

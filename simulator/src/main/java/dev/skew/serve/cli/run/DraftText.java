@@ -1,14 +1,12 @@
 package dev.skew.serve.cli.run;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.result.DisplayText;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -72,23 +70,20 @@ final class DraftText {
     line("Review the suggestions, then: skew run " + DisplayText.quoted(file.toString()));
   }
 
-  static void json(JsonGenerator json, Path file, Timeline timeline, Draft draft)
-      throws IOException {
-    json.writeStringField("file", file.toString());
-    JsonText.objects(
-        json,
+  static void json(JsonObject json, Path file, Timeline timeline, Draft draft) {
+    json.put("file", file.toString());
+    json.putObjects(
         "steps",
         withCommand(draft),
-        (out, step) -> {
-          out.writeStringField("id", Draft.entryId(step.row()));
-          out.writeStringField("file", timeline.rows().get(step.row()).file());
-          out.writeNumberField("line", timeline.rows().get(step.row()).line());
-          out.writeStringField("command", step.command());
-          out.writeStringField("origin", origin(step));
-          out.writeStringField("reason", step.reason());
-          out.writeBooleanField("action", step.isAction());
-        });
-    JsonText.strings(json, "assumptions", draft.warnings());
+        (out, step) ->
+            out.put("id", Draft.entryId(step.row()))
+                .put("file", timeline.rows().get(step.row()).file())
+                .put("line", timeline.rows().get(step.row()).line())
+                .put("command", step.command())
+                .put("origin", origin(step))
+                .put("reason", step.reason())
+                .put("action", step.isAction()));
+    json.put("assumptions", draft.warnings());
   }
 
   private static List<Draft.Step> withCommand(Draft draft) {

@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.run;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.incident.IncidentComparison;
 import dev.skew.rehearse.incident.Row;
@@ -27,7 +27,6 @@ import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.LongUnaryOperator;
@@ -155,9 +154,7 @@ public final class ImportCommand implements Callable<Integer> {
               DraftText.json(json, output.file(), timeline, written);
             }
             if (fitted != null) {
-              json.writeObjectFieldStart("metrics");
-              MetricsText.json(json, fitted.analysis(), fitted.fit());
-              json.writeEndObject();
+              MetricsText.json(json.putObject("metrics"), fitted.analysis(), fitted.fit());
             }
           });
     } else if (output.isDrill()) {
@@ -241,32 +238,25 @@ public final class ImportCommand implements Callable<Integer> {
     return offset -> startNanos + offset;
   }
 
-  private static void write(JsonGenerator json, Report report, IncidentComparison comparison)
-      throws IOException {
-    json.writeStringField("scenario", report.scenario());
-    json.writeNumberField("seed", report.seed());
-    json.writeStringField("traceHash", report.traceHash());
-    json.writeArrayFieldStart("moments");
-    for (IncidentComparison.Entry each : comparison.entries()) {
-      json.writeStartObject();
-      json.writeNumberField("at", each.atNanos() / 1e9);
-      Row row = each.row();
-      if (row != null) {
-        json.writeObjectFieldStart("incident");
-        TimelineJson.write(json, row);
-        json.writeEndObject();
-      }
-      if (!each.simulated().isEmpty()) {
-        json.writeStringField("run", each.simulated());
-      }
-      Double value = each.value();
-      Double deviation = each.deviation();
-      if (value != null && deviation != null) {
-        json.writeNumberField("value", value);
-        json.writeNumberField("deviation", deviation);
-      }
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void write(JsonObject json, Report report, IncidentComparison comparison) {
+    json.put("scenario", report.scenario())
+        .put("seed", report.seed())
+        .put("traceHash", report.traceHash());
+    json.putObjects(
+        "moments",
+        comparison.entries(),
+        (out, each) -> {
+          out.put("at", each.atNanos() / 1e9);
+          Row row = each.row();
+          if (row != null) {
+            TimelineJson.write(out.putObject("incident"), row);
+          }
+          out.putUnlessEmpty("run", each.simulated());
+          Double value = each.value();
+          Double deviation = each.deviation();
+          if (value != null && deviation != null) {
+            out.put("value", value).put("deviation", deviation);
+          }
+        });
   }
 }

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.run;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.incident.fit.ComparedSeries;
 import dev.skew.rehearse.incident.fit.Fit;
 import dev.skew.rehearse.incident.metrics.Analysis;
@@ -9,7 +8,6 @@ import dev.skew.rehearse.incident.metrics.ClusterDescription;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.incident.metrics.Units;
 import dev.skew.serve.cli.console.Console;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -107,43 +105,38 @@ final class MetricsText {
   }
 
   /** Writes the fields of the report into the current JSON object. */
-  static void json(JsonGenerator json, Analysis analysis, Fit fit) throws IOException {
-    JsonText.objects(
-        json,
+  static void json(JsonObject json, Analysis analysis, Fit fit) {
+    json.putObjects(
         "nodes",
         analysis.cluster().nodes(),
-        (out, node) -> {
-          out.writeStringField("name", node.name());
-          out.writeStringField("instance", node.instance());
-          out.writeStringField("version", node.version());
-        });
-    JsonText.objects(json, "findings", fit.findings(), MetricsText::finding);
-    JsonText.objects(
-        json,
+        (out, node) ->
+            out.put("name", node.name())
+                .put("instance", node.instance())
+                .put("version", node.version()));
+    json.putObjects("findings", fit.findings(), MetricsText::finding);
+    json.putObjects(
         "series",
         fit.series(),
-        (out, series) -> {
-          out.writeStringField("name", series.name());
-          out.writeStringField("node", series.node());
-          out.writeNumberField("error", series.error());
-          out.writeBooleanField("explained", series.explained());
-        });
-    json.writeNumberField("runs", fit.runs());
-    json.writeNumberField("initialError", fit.initialError());
-    json.writeNumberField("error", fit.error());
-    JsonText.strings(json, "unexplained", fit.unexplained());
-    JsonText.strings(json, "notes", analysis.notes());
+        (out, series) ->
+            out.put("name", series.name())
+                .put("node", series.node())
+                .put("error", series.error())
+                .put("explained", series.explained()));
+    json.put("runs", fit.runs())
+        .put("initialError", fit.initialError())
+        .put("error", fit.error())
+        .put("unexplained", fit.unexplained())
+        .put("notes", analysis.notes());
   }
 
-  private static void finding(JsonGenerator json, Finding finding) throws IOException {
-    json.writeStringField("kind", finding.kind().label());
-    JsonText.strings(
-        json, "alternatives", finding.alternatives().stream().map(Finding.Kind::label).toList());
-    JsonText.strings(json, "nodes", finding.nodes());
-    json.writeStringField("start", finding.start().toString());
-    json.writeStringField("end", finding.end() == null ? null : finding.end().toString());
-    json.writeNumberField("sizeSeconds", finding.size());
-    json.writeStringField("command", finding.command());
-    json.writeStringField("evidence", finding.evidence());
+  private static void finding(JsonObject json, Finding finding) {
+    json.put("kind", finding.kind().label())
+        .put("alternatives", finding.alternatives().stream().map(Finding.Kind::label).toList())
+        .put("nodes", finding.nodes())
+        .put("start", finding.start().toString())
+        .put("end", finding.end() == null ? null : finding.end().toString())
+        .put("sizeSeconds", finding.size())
+        .put("command", finding.command())
+        .put("evidence", finding.evidence());
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.ReplayComparison;
@@ -131,15 +132,15 @@ public final class ReplayCommand implements Callable<Integer> {
         json -> {
           RunJson.write(json, run);
           RunJson.timeline(json, run.report());
-          json.writeObjectFieldStart("replay");
-          json.writeBooleanField("equal", comparison.isEqual());
-          json.writeNumberField("equalCheckpoints", comparison.equalCheckpoints());
-          json.writeBooleanField("whole", recording.damage().isEmpty());
-          json.writeStringField("recordedBy", recording.version());
+          JsonObject replay = json.putObject("replay");
+          replay
+              .put("equal", comparison.isEqual())
+              .put("equalCheckpoints", comparison.equalCheckpoints())
+              .put("whole", recording.damage().isEmpty())
+              .put("recordedBy", recording.version());
           if (!comparison.isEqual()) {
-            json.writeStringField("difference", DivergenceText.of(comparison));
+            replay.put("difference", DivergenceText.of(comparison));
           }
-          json.writeEndObject();
         });
   }
 }

@@ -1,11 +1,9 @@
 package dev.skew.serve.cli.scenario;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Durations;
@@ -21,7 +19,6 @@ import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
 import dev.skew.serve.result.CheckedRules;
 import dev.skew.serve.result.DisplayText;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -199,25 +196,19 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private static void write(JsonGenerator json, CheckedFile checked, CheckedRules set)
-      throws IOException {
-    json.writeStringField("file", checked.file().toString());
-    JsonText.strings(json, "problems", checked.problems());
-    json.writeArrayFieldStart("findings");
-    for (Finding finding : checked.findings()) {
-      json.writeStartObject();
-      json.writeStringField("check", finding.check());
-      json.writeNumberField("line", finding.problem().line());
-      json.writeNumberField("column", finding.problem().column());
-      json.writeStringField("field", finding.problem().path());
-      json.writeStringField("reason", finding.problem().message());
-      json.writeStringField("better", finding.suggestion());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    if (!checked.notes().isEmpty()) {
-      JsonText.strings(json, "notes", checked.notes());
-    }
+  private static void write(JsonObject json, CheckedFile checked, CheckedRules set) {
+    json.put("file", checked.file().toString()).put("problems", checked.problems());
+    json.putObjects(
+        "findings",
+        checked.findings(),
+        (out, finding) ->
+            out.put("check", finding.check())
+                .put("line", finding.problem().line())
+                .put("column", finding.problem().column())
+                .put("field", finding.problem().path())
+                .put("reason", finding.problem().message())
+                .put("better", finding.suggestion()));
+    json.putUnlessEmpty("notes", checked.notes());
     if (checked.rules().isPresent()) {
       set.writeCoverage(json, checked.rules().get());
     }

@@ -143,12 +143,11 @@ public final class ListCommand implements Callable<Integer> {
     for (Catalog.Entry entry : entries) {
       String summary = summary(entry, kind.equals(DRILLS));
       console.printJson(
-          json -> {
-            json.writeStringField("kind", kind);
-            json.writeStringField("name", entry.name());
-            json.writeStringField("summary", summary);
-            json.writeStringField("file", entry.location());
-          });
+          json ->
+              json.put("kind", kind)
+                  .put("name", entry.name())
+                  .put("summary", summary)
+                  .put("file", entry.location()));
     }
   }
 

@@ -1,11 +1,10 @@
 package dev.skew.serve.http.alertmanager;
 
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.alertmanager.AlertOutbox.Entry;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.sandbox.AlertSink;
 import dev.skew.serve.sandbox.FiringAlerts;
-import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -71,11 +70,10 @@ public final class AlertmanagerPush implements AlertSink {
         (sandbox, outbox) -> {
           List<Entry> batch = outbox.nextBatch(now);
           if (!batch.isEmpty()) {
-            ByteArrayOutputStream body = new ByteArrayOutputStream();
-            Bodies.writeArray(body, batch.stream().map(each -> fields(sandbox, each)).toList());
+            byte[] body = JsonText.utf8(batch.stream().map(each -> fields(sandbox, each)));
             requests.add(
                 client
-                    .post(body.toByteArray())
+                    .post(body)
                     .thenAccept(failure -> onResult(sandbox, outbox, batch, failure))
                     .toCompletableFuture());
           }
@@ -100,17 +98,16 @@ public final class AlertmanagerPush implements AlertSink {
     }
   }
 
-  private static JsonText.Content fields(String sandbox, Entry entry) {
+  private static JsonObject.Fields fields(String sandbox, Entry entry) {
     Map<String, String> labels = new LinkedHashMap<>(entry.alert().labels().toMap());
     String own = labels.put(SANDBOX, sandbox);
     if (own != null) {
       labels.put("exported_" + SANDBOX, own);
     }
-    return json -> {
-      JsonText.strings(json, "labels", labels);
-      JsonText.strings(json, "annotations", entry.alert().annotations());
-      json.writeStringField("startsAt", entry.alert().startsAt().toString());
-      json.writeStringField("endsAt", entry.endsAt().toString());
-    };
+    return json ->
+        json.put("labels", labels)
+            .put("annotations", entry.alert().annotations())
+            .put("startsAt", entry.alert().startsAt().toString())
+            .put("endsAt", entry.endsAt().toString());
   }
 }

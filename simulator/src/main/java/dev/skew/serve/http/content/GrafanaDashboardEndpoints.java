@@ -2,7 +2,7 @@ package dev.skew.serve.http.content;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.serve.http.routing.Bodies;
@@ -13,7 +13,9 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
@@ -21,9 +23,16 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
  * The built-in Grafana dashboards. They are the same for all sandboxes, but are served below one
  * because an on-call token is valid nowhere else.
  */
-public record GrafanaDashboardEndpoints(Catalog catalog) {
+public final class GrafanaDashboardEndpoints {
+  private final List<Catalog.Entry> dashboards;
+  private final Map<Catalog.Entry, String> titles = new ConcurrentHashMap<>();
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  public GrafanaDashboardEndpoints(Catalog catalog) {
+    this.dashboards =
+        catalog.list(EntryKind.DASHBOARD).stream()
+            .sorted(Comparator.comparing(Catalog.Entry::fileName))
+            .toList();
+  }
 
   public List<Endpoint> all() {
     String path = "/api/sandboxes/{id}/grafana-dashboards";
@@ -32,35 +41,28 @@ public record GrafanaDashboardEndpoints(Catalog catalog) {
         new Endpoint(GET, path + "/{name}", Access.ON_CALL, this::show));
   }
 
-  private List<Catalog.Entry> dashboards() {
-    return catalog.list(EntryKind.DASHBOARD).stream()
-        .sorted(Comparator.comparing(Catalog.Entry::fileName))
-        .toList();
-  }
-
   private HttpResponse list() {
     return Bodies.json(
-        json -> {
-          json.writeArrayFieldStart("dashboards");
-          for (Catalog.Entry each : dashboards()) {
-            json.writeStartObject();
-            json.writeStringField("name", each.name());
-            json.writeStringField(
-                "title", MAPPER.readTree(each.text()).path("title").asText(each.name()));
-            json.writeEndObject();
-          }
-          json.writeEndArray();
-        });
+        json ->
+            json.putObjects(
+                "dashboards",
+                dashboards,
+                (out, each) -> out.put("name", each.name()).put("title", title(each))));
+  }
+
+  private String title(Catalog.Entry dashboard) {
+    return titles.computeIfAbsent(
+        dashboard, each -> JsonText.parse(each.text()).path("title").asText(each.name()));
   }
 
   private CompletionStage<HttpResponse> show(Call call) {
     String name = call.variable("name");
-    for (Catalog.Entry each : dashboards()) {
+    for (Catalog.Entry each : dashboards) {
       if (each.name().equals(name)) {
         return Responses.text("application/json", each.text());
       }
     }
-    List<String> names = dashboards().stream().map(Catalog.Entry::name).toList();
+    List<String> names = dashboards.stream().map(Catalog.Entry::name).toList();
     throw new HttpProblem(
         StatusCodes.NOT_FOUND,
         "unknown dashboard '" + name + "'; expected one of: " + String.join(", ", names));

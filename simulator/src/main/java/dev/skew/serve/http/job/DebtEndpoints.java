@@ -7,6 +7,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
@@ -48,18 +49,16 @@ public record DebtEndpoints(
   private CompletionStage<HttpResponse> list(Call call) {
     return Responses.completed(
         Bodies.json(
-            json -> {
-              json.writeArrayFieldStart("decisions");
-              for (Catalog.Entry entry : catalog.list(EntryKind.DECISION)) {
-                Decision decision = read(entry.name(), entry.text());
-                json.writeStartObject();
-                json.writeStringField("name", entry.name());
-                json.writeStringField("decision", decision.name());
-                json.writeStringField("principal", decision.principal());
-                json.writeEndObject();
-              }
-              json.writeEndArray();
-            }));
+            json ->
+                json.putObjects(
+                    "decisions", catalog.list(EntryKind.DECISION), DebtEndpoints::write)));
+  }
+
+  private static void write(JsonObject json, Catalog.Entry entry) {
+    Decision decision = read(entry.name(), entry.text());
+    json.put("name", entry.name())
+        .put("decision", decision.name())
+        .put("principal", decision.principal());
   }
 
   /**

@@ -6,11 +6,11 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.search.PropertyKind;
 import dev.skew.rehearse.search.SearchRequest;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -97,7 +97,7 @@ public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFac
     Scenario scenario = factory.read(source, given);
     MonitoringSetup setup = factory.monitoring(given, scenario);
     SearchRequest request = request(body, source, scenario.duration(), setup);
-    String stored = Bodies.text(body.stored(setup.files(), scenario.model()));
+    String stored = JsonText.of(body.stored(setup.files(), scenario.model()));
     return Responses.startJob(
         "/api/searches",
         setup.notes(),

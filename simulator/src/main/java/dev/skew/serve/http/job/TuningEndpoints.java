@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -14,7 +15,6 @@ import dev.skew.rehearse.tune.advice.Tuner;
 import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -132,7 +132,7 @@ public record TuningEndpoints(
 
     TuningOrder toSpec(Tuner.Setup setup, Optional<TuningPlan> plan, Map<String, String> texts) {
       return new TuningOrder(
-          Bodies.text(stored),
+          JsonText.of(stored),
           model,
           profile,
           monitoring,

@@ -1,24 +1,18 @@
 package dev.skew.serve.http.routing;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.skew.kernel.text.JsonObject.Fields;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.kernel.text.JsonText.Content;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Collection;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -33,7 +27,6 @@ public final class Bodies {
 
   private static final ObjectMapper JSON =
       JsonMapper.builder()
-          .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .build();
@@ -43,64 +36,27 @@ public final class Bodies {
 
   private Bodies() {}
 
-  public static HttpResponse json(StatusCode status, Content fields) {
+  public static HttpResponse json(StatusCode status, Fields fields) {
     return HttpResponse.create()
         .withStatus(status)
-        .withEntity(ContentTypes.APPLICATION_JSON, bytes(fields));
+        .withEntity(ContentTypes.APPLICATION_JSON, JsonText.utf8(fields));
   }
 
-  public static HttpResponse json(Content fields) {
+  public static HttpResponse json(Fields fields) {
     return json(StatusCodes.OK, fields);
   }
 
   public static HttpResponse problem(HttpProblem problem) {
-    byte[] body =
-        bytes(
-            json -> {
-              json.writeStringField("title", problem.status().reason());
-              json.writeNumberField("status", problem.status().intValue());
-              json.writeStringField("detail", problem.getMessage());
-              for (var field : problem.extensions().entrySet()) {
-                json.writeObjectField(field.getKey(), field.getValue());
-              }
-            });
-    return HttpResponse.create().withStatus(problem.status()).withEntity(PROBLEM, body);
-  }
-
-  private static byte[] bytes(Content fields) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    JsonText.object(out, fields);
-    return out.toByteArray();
-  }
-
-  /** Writes a text field if it has a value. */
-  public static void optional(JsonGenerator json, String field, Optional<String> value)
-      throws IOException {
-    if (value.isPresent()) {
-      json.writeStringField(field, value.get());
-    }
-  }
-
-  /** Serializes a value as JSON. */
-  public static String text(Object value) {
-    try {
-      return JSON.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Writes an array of objects. */
-  public static void writeArray(OutputStream out, List<Content> objects) {
-    try (JsonGenerator json = JSON.createGenerator(out)) {
-      json.writeStartArray();
-      for (Content each : objects) {
-        JsonText.object(json, each);
-      }
-      json.writeEndArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Fields body =
+        json -> {
+          json.put("title", problem.status().reason())
+              .put("status", problem.status().intValue())
+              .put("detail", problem.getMessage());
+          problem.extensions().forEach(json::put);
+        };
+    return HttpResponse.create()
+        .withStatus(problem.status())
+        .withEntity(PROBLEM, JsonText.utf8(body));
   }
 
   /**

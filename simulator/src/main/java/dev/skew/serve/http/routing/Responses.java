@@ -37,7 +37,7 @@ public final class Responses {
                 Bodies.json(
                         StatusCodes.CREATED,
                         json -> {
-                          json.writeStringField("id", id);
+                          json.put("id", id);
                           notes.writeTo(json);
                         })
                     .addHeader(Location.create(collection + "/" + id)));

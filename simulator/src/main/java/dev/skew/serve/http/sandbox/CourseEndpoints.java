@@ -3,8 +3,7 @@ package dev.skew.serve.http.sandbox;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
@@ -25,7 +24,6 @@ import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.training.Attempt;
 import dev.skew.serve.training.Briefing;
 import dev.skew.serve.training.Progress;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -46,15 +44,12 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
 
   private static HttpResponse catalog() {
     return Bodies.json(
-        json -> JsonText.objects(json, "levels", List.of(Level.values()), CourseEndpoints::level));
+        json -> json.putObjects("levels", List.of(Level.values()), CourseEndpoints::level));
   }
 
-  private static void level(JsonGenerator json, Level level) throws IOException {
-    json.writeNumberField("level", level.number());
-    json.writeStringField("title", level.title());
-    json.writeStringField("summary", level.summary());
-    JsonText.objects(
-        json,
+  private static void level(JsonObject json, Level level) {
+    json.put("level", level.number()).put("title", level.title()).put("summary", level.summary());
+    json.putObjects(
         "drills",
         Course.standard().drills(level),
         (out, drill) -> Briefing.of(drill, false).writeTo(out));
@@ -68,8 +63,7 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
             all ->
                 Bodies.json(
                     json ->
-                        JsonText.objects(
-                            json,
+                        json.putObjects(
                             "trainees",
                             all,
                             (out, progress) -> progress.writeTo(out, Course.standard()))));
@@ -167,10 +161,8 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
     return Bodies.json(
             StatusCodes.CREATED,
             json -> {
-              json.writeStringField("id", created.id());
-              json.writeStringField("token", created.onCallToken());
-              json.writeFieldName("drill");
-              JsonText.object(json, briefing::writeTo);
+              json.put("id", created.id()).put("token", created.onCallToken());
+              briefing.writeTo(json.putObject("drill"));
             })
         .addHeader(Location.create("/api/sandboxes/" + created.id()));
   }

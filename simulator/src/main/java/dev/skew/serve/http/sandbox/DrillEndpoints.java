@@ -3,8 +3,7 @@ package dev.skew.serve.http.sandbox;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.course.Responder;
@@ -33,7 +32,6 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.ClaimOrHint;
 import dev.skew.serve.sandbox.ResponderActivity;
@@ -44,9 +42,7 @@ import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.training.Attempt;
 import dev.skew.serve.training.Briefing;
-import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -93,17 +89,14 @@ public final class DrillEndpoints {
   /** Lists all registered classes, whatever the scenario, so that the list reveals no fault. */
   private static HttpResponse classes() {
     return Bodies.json(
-        json -> {
-          json.writeArrayFieldStart("classes");
-          for (FaultClass each : FaultTypes.classes()) {
-            json.writeStartObject();
-            json.writeStringField("name", each.label());
-            json.writeObjectField("aliases", each.aliases());
-            json.writeStringField("description", each.description());
-            json.writeEndObject();
-          }
-          json.writeEndArray();
-        });
+        json ->
+            json.putObjects(
+                "classes",
+                FaultTypes.classes(),
+                (out, each) ->
+                    out.put("name", each.label())
+                        .put("aliases", each.aliases())
+                        .put("description", each.description())));
   }
 
   /** Lists the claims and hints so far, without revealing whether the claims are correct. */
@@ -117,25 +110,21 @@ public final class DrillEndpoints {
           return Bodies.json(
               json -> {
                 writeCourse(json, call.sandbox().plan(), log, run);
-                json.writeArrayFieldStart("claims");
-                for (Claim each : log.claims()) {
-                  json.writeStartObject();
-                  json.writeNumberField("at", JsonNumbers.seconds(each.atNanos()));
-                  json.writeStringField("who", each.who());
-                  json.writeStringField("claim", each.line().replaceFirst("^claim ", ""));
-                  json.writeEndObject();
-                }
-                json.writeEndArray();
-                json.writeArrayFieldStart("hints");
-                for (Hint each : hints) {
-                  json.writeStartObject();
-                  json.writeNumberField("at", JsonNumbers.seconds(each.request().atNanos()));
-                  json.writeStringField("who", each.request().who());
-                  json.writeNumberField("level", each.level());
-                  json.writeStringField("hint", each.text());
-                  json.writeEndObject();
-                }
-                json.writeEndArray();
+                json.putObjects(
+                    "claims",
+                    log.claims(),
+                    (out, each) ->
+                        out.putSeconds("at", each.atNanos())
+                            .put("who", each.who())
+                            .put("claim", each.line().replaceFirst("^claim ", "")));
+                json.putObjects(
+                    "hints",
+                    hints,
+                    (out, each) ->
+                        out.putSeconds("at", each.request().atNanos())
+                            .put("who", each.request().who())
+                            .put("level", each.level())
+                            .put("hint", each.text()));
               });
         });
   }
@@ -145,7 +134,7 @@ public final class DrillEndpoints {
    * cause is added only after the end.
    */
   private static void writeCourse(
-      JsonGenerator json, SandboxDefinition plan, DrillLog log, SandboxRun run) throws IOException {
+      JsonObject json, SandboxDefinition plan, DrillLog log, SandboxRun run) {
     SelfPacedSettings training = plan.training();
     if (training == null) {
       return;
@@ -163,25 +152,20 @@ public final class DrillEndpoints {
     if (briefing.isEmpty()) {
       return;
     }
-    json.writeObjectFieldStart("course");
-    briefing.get().writeTo(json);
-    json.writeStringField("trainee", training.trainee());
+    JsonObject course = json.putObject("course");
+    briefing.get().writeTo(course);
+    course.put("trainee", training.trainee());
     if (isOver) {
-      json.writeNumberField("seed", plan.seed());
-      JsonText.strings(
-          json,
-          "debrief",
-          drill == null ? scenario.debrief(plan.seed()) : drill.debrief(plan.seed()));
-      JsonText.objects(json, "path", log.typed(), DrillEndpoints::writeCommand);
+      course
+          .put("seed", plan.seed())
+          .put(
+              "debrief", drill == null ? scenario.debrief(plan.seed()) : drill.debrief(plan.seed()))
+          .putObjects("path", log.typed(), DrillEndpoints::writeCommand);
     }
-    json.writeEndObject();
   }
 
-  private static void writeCommand(JsonGenerator json, DrillScript.ShellLine typed)
-      throws IOException {
-    json.writeNumberField("at", JsonNumbers.seconds(typed.atNanos()));
-    json.writeStringField("who", typed.who());
-    json.writeStringField("line", typed.line());
+  private static void writeCommand(JsonObject json, DrillScript.ShellLine typed) {
+    json.putSeconds("at", typed.atNanos()).put("who", typed.who()).put("line", typed.line());
   }
 
   /**
@@ -207,11 +191,10 @@ public final class DrillEndpoints {
         .thenApply(
             claim ->
                 Bodies.json(
-                    json -> {
-                      json.writeStringField("who", claim.who());
-                      json.writeNumberField("at", JsonNumbers.seconds(claim.atNanos()));
-                      json.writeStringField("claim", claim.line());
-                    }));
+                    json ->
+                        json.put("who", claim.who())
+                            .putSeconds("at", claim.atNanos())
+                            .put("claim", claim.line())));
   }
 
   CompletionStage<Claim> claim(Call call, String who, String words) {
@@ -295,12 +278,7 @@ public final class DrillEndpoints {
         .thenCompose(request -> hint(call, responderName(call, request.who())))
         .thenCompose(hint -> addToPath(call, hint.request().who(), "hint", hint))
         .thenApply(
-            hint ->
-                Bodies.json(
-                    json -> {
-                      json.writeNumberField("level", hint.level());
-                      json.writeStringField("hint", hint.text());
-                    }));
+            hint -> Bodies.json(json -> json.put("level", hint.level()).put("hint", hint.text())));
   }
 
   CompletionStage<Hint> hint(Call call, String who) {
@@ -395,8 +373,7 @@ public final class DrillEndpoints {
         .thenApplyAsync(inputs -> Responder.reference(inputs.request()), blocking)
         .thenApply(
             path ->
-                Bodies.json(
-                    json -> JsonText.objects(json, "path", path, DrillEndpoints::writeCommand)));
+                Bodies.json(json -> json.putObjects("path", path, DrillEndpoints::writeCommand)));
   }
 
   /** Builds the debrief, which takes one run per action to measure the effect of omitting it. */

@@ -7,7 +7,6 @@ import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
@@ -17,7 +16,6 @@ import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.team.Team;
 import dev.skew.serve.training.Attempt;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,7 +54,7 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
     if (training == null || training.trainee().isEmpty()) {
       return CompletableFuture.completedFuture(id);
     }
-    JsonNode json = Bodies.read(score.getBytes(StandardCharsets.UTF_8), JsonNode.class);
+    JsonNode json = JsonText.parse(score);
     return team.add(Attempt.of(id, training.trainee(), training.drill(), plan.seed(), json));
   }
 

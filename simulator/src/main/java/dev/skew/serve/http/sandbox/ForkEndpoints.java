@@ -3,7 +3,6 @@ package dev.skew.serve.http.sandbox;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.AlertingConfig;
@@ -20,7 +19,6 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.result.RunJson;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.InheritedHistory;
@@ -28,7 +26,6 @@ import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -116,22 +113,15 @@ public final class ForkEndpoints {
             request ->
                 Bodies.json(
                     json -> {
-                      json.writeArrayFieldStart("acts");
-                      for (ScheduledAction action :
-                          ScheduledAction.from(0, untilEnd(request, call.sandbox().plan()))) {
-                        json.writeStartObject();
-                        json.writeStringField("name", action.name());
-                        json.writeNumberField("at", JsonNumbers.seconds(action.atNanos()));
-                        json.writeStringField("command", action.line());
-                        json.writeEndObject();
-                      }
-                      json.writeEndArray();
+                      json.putObjects(
+                          "acts",
+                          ScheduledAction.from(0, untilEnd(request, call.sandbox().plan())),
+                          (out, action) ->
+                              out.put("name", action.name())
+                                  .putSeconds("at", action.atNanos())
+                                  .put("command", action.line()));
                       ComparisonProgress progress = comparisons.get(call.id());
-                      if (progress == null) {
-                        json.writeNullField("compared");
-                      } else {
-                        json.writeNumberField("compared", progress.fraction());
-                      }
+                      json.put("compared", progress == null ? null : progress.fraction());
                     }));
   }
 
@@ -177,7 +167,8 @@ public final class ForkEndpoints {
         return factory.createAndRespond(spec, pace, past);
       }
       RunComparison comparison = compare(call.id(), fork, base.alerting());
-      return factory.createAndRespond(spec, pace, past, json -> comparison(json, comparison));
+      return factory.createAndRespond(
+          spec, pace, past, json -> RunJson.comparison(json.putObject("comparison"), comparison));
     } catch (ForkException e) {
       throw HttpProblem.invalid("fork", e.problems());
     }
@@ -243,11 +234,5 @@ public final class ForkEndpoints {
           "this sandbox is a branch that already omits faults; fork the original sandbox");
     }
     return new SandboxDefinition.Omission(fork.atNanos(), names);
-  }
-
-  private static void comparison(JsonGenerator json, RunComparison comparison) throws IOException {
-    json.writeObjectFieldStart("comparison");
-    RunJson.comparison(json, comparison);
-    json.writeEndObject();
   }
 }

@@ -170,8 +170,7 @@ public record HistoryEndpoints(
         pace,
         new InheritedHistory(recording.commands(), 0, recording.checkpoints()),
         json -> {
-          json.writeBooleanField("verified", isVerified);
-          Bodies.optional(json, "divergence", verifier.divergence());
+          json.put("verified", isVerified).putIfPresent("divergence", verifier.divergence());
           setup.notes().writeTo(json);
         });
   }

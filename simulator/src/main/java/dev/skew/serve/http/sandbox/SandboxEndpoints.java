@@ -5,11 +5,12 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceJson;
+import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.scenario.Scenario;
@@ -24,7 +25,6 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.InheritedHistory;
@@ -41,7 +41,6 @@ import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.PlannedEntry;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -247,34 +246,29 @@ public final class SandboxEndpoints {
   }
 
   private CompletionStage<HttpResponse> list(List<Directory.Entry> entries) {
-    List<CompletableFuture<String>> problems =
-        entries.stream().map(entry -> sandboxes.problem(entry.id()).toCompletableFuture()).toList();
-    return CompletableFuture.allOf(problems.toArray(CompletableFuture<?>[]::new))
+    List<CompletableFuture<JsonObject.Fields>> rows =
+        entries.stream().map(entry -> row(entry).toCompletableFuture()).toList();
+    return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
         .thenApply(
             inspected ->
                 Bodies.json(
-                    json -> {
-                      json.writeArrayFieldStart("sandboxes");
-                      for (int i = 0; i < entries.size(); i++) {
-                        writeEntry(json, entries.get(i), problems.get(i).join());
-                      }
-                      json.writeEndArray();
-                    }));
+                    json -> json.put("sandboxes", rows.stream().map(CompletableFuture::join))));
   }
 
-  private static void writeEntry(JsonGenerator json, Directory.Entry entry, String problem)
-      throws IOException {
-    json.writeStartObject();
-    json.writeStringField("id", entry.id());
-    if (!entry.isDrill()) {
-      json.writeStringField("scenario", entry.scenario());
-    }
-    json.writeBooleanField("drill", entry.isDrill());
-    json.writeStringField("created", entry.created().toString());
-    if (!problem.isEmpty()) {
-      json.writeStringField("unreadable", problem);
-    }
-    json.writeEndObject();
+  private CompletionStage<JsonObject.Fields> row(Directory.Entry entry) {
+    return sandboxes
+        .problem(entry.id())
+        .thenApply(
+            problem ->
+                json -> {
+                  json.put("id", entry.id());
+                  if (!entry.isDrill()) {
+                    json.put("scenario", entry.scenario());
+                  }
+                  json.put("drill", entry.isDrill())
+                      .put("created", entry.created().toString())
+                      .putUnlessEmpty("unreadable", problem);
+                });
   }
 
   private CompletionStage<HttpResponse> show(Call call) {
@@ -286,30 +280,28 @@ public final class SandboxEndpoints {
         run ->
             Bodies.json(
                 json -> {
-                  json.writeStringField("id", call.id());
+                  json.put("id", call.id());
                   writeTime(json, run, status.limit().isPresent() ? pace.paused() : pace);
-                  json.writeNumberField("model", plan.model());
-                  Bodies.optional(json, "limit", status.limit());
-                  Bodies.optional(json, "divergence", status.divergence());
-                  json.writeStringField(
-                      "date", Instant.EPOCH.plusNanos(run.dateNanos()).toString());
+                  json.put("model", plan.model())
+                      .putIfPresent("limit", status.limit())
+                      .putIfPresent("divergence", status.divergence())
+                      .put("date", Instant.EPOCH.plusNanos(run.dateNanos()).toString());
                   if (call.isTrainer()) {
-                    json.writeStringField("scenario", plan.scenarioFile());
-                    json.writeNumberField("seed", plan.seed());
-                    json.writeNumberField("endSeconds", JsonNumbers.seconds(run.endNanos()));
-                    json.writeStringField("traceHash", run.checkpoint().hash());
-                    json.writeNumberField(
-                        "traceHashAt", JsonNumbers.seconds(run.checkpoint().atNanos()));
+                    json.put("scenario", plan.scenarioFile())
+                        .put("seed", plan.seed())
+                        .putSeconds("endSeconds", run.endNanos())
+                        .put("traceHash", run.checkpoint().hash())
+                        .putSeconds("traceHashAt", run.checkpoint().atNanos());
                   }
                 }));
   }
 
-  private static void writeTime(JsonGenerator json, SandboxRun run, Pace pace) throws IOException {
+  private static void writeTime(JsonObject json, SandboxRun run, Pace pace) {
     String state =
         run.isOver() ? "over" : pace.stateAt(run.nowNanos()).name().toLowerCase(Locale.ROOT);
-    json.writeStringField("state", state);
-    json.writeNumberField("speed", pace.speed());
-    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
+    json.put("state", state)
+        .put("speed", pace.speed())
+        .putSeconds("virtualSeconds", run.nowNanos());
   }
 
   private CompletionStage<HttpResponse> delete(Call call) {
@@ -436,15 +428,14 @@ public final class SandboxEndpoints {
     boolean isRejected = result.outcome().stream().anyMatch(FaultEvent.Refused.class::isInstance);
     return Bodies.json(
         json -> {
-          json.writeStringField("id", id);
-          json.writeStringField("command", result.line());
-          json.writeNumberField("at", JsonNumbers.seconds(result.atNanos()));
-          json.writeBooleanField("refused", isRejected);
-          json.writeArrayFieldStart("outcome");
-          for (FaultEvent event : result.outcome()) {
-            json.writeRawValue(new TraceJson().fieldsOf(event).toString());
-          }
-          json.writeEndArray();
+          json.put("id", id)
+              .put("command", result.line())
+              .putSeconds("at", result.atNanos())
+              .put("refused", isRejected);
+          json.put(
+              "outcome",
+              result.outcome().stream()
+                  .map(event -> new JsonObject.Raw(new TraceJson().fieldsOf(event).toString())));
         });
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.http.sandbox;
 
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Model;
@@ -94,7 +95,7 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
   public MonitoringSetup monitoring(MonitoringRequest request, Scenario scenario) {
     MonitoringSetup setup = request.read(scenario);
     // A recording can be larger than a message between servers.
-    if (Bodies.text(setup.files()).getBytes(StandardCharsets.UTF_8).length > limits.bodyBytes()) {
+    if (JsonText.of(setup.files()).getBytes(StandardCharsets.UTF_8).length > limits.bodyBytes()) {
       throw HttpProblem.badRequest(
               "the rules, routing and profile exceed skew.limits.body (%d bytes)"
                   .formatted(limits.bodyBytes()))
@@ -121,21 +122,20 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
    * @param extraFields writes additional response fields
    */
   CompletionStage<HttpResponse> createAndRespond(
-      SandboxSpec spec, Pace pace, InheritedHistory past, JsonText.Content extraFields) {
+      SandboxSpec spec, Pace pace, InheritedHistory past, JsonObject.Fields extraFields) {
     return create(spec, pace, past)
         .thenApply(
             created ->
                 Bodies.json(
                         StatusCodes.CREATED,
                         json -> {
-                          json.writeStringField("id", created.id());
-                          json.writeStringField("scenario", spec.scenarioFile());
-                          json.writeNumberField("seed", spec.seed());
-                          json.writeNumberField("model", spec.model().number());
-                          json.writeObjectFieldStart("tokens");
-                          json.writeStringField("trainer", created.trainerToken());
-                          json.writeStringField("onCall", created.onCallToken());
-                          json.writeEndObject();
+                          json.put("id", created.id())
+                              .put("scenario", spec.scenarioFile())
+                              .put("seed", spec.seed())
+                              .put("model", spec.model().number());
+                          json.putObject("tokens")
+                              .put("trainer", created.trainerToken())
+                              .put("onCall", created.onCallToken());
                           extraFields.writeTo(json);
                         })
                     .addHeader(Location.create("/api/sandboxes/" + created.id())));

@@ -3,7 +3,7 @@ package dev.skew.serve.http.sandbox;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Shell;
@@ -15,9 +15,7 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.sandbox.ShellSession.ShellReply;
 import dev.skew.serve.http.telemetry.SqlQueue;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.training.Notice;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +67,7 @@ public record ShellEndpoints(
         .thenApply(Bodies::json);
   }
 
-  private CompletionStage<JsonText.Content> execute(Call call, ExecuteRequest request) {
+  private CompletionStage<JsonObject.Fields> execute(Call call, ExecuteRequest request) {
     String line = request.line();
     if (line == null) {
       throw HttpProblem.badRequest("line is required; send help to list the shell commands");
@@ -86,7 +84,7 @@ public record ShellEndpoints(
               output ->
                   json -> {
                     write(json, output, true);
-                    json.writeBooleanField("incomplete", true);
+                    json.put("incomplete", true);
                   });
     }
     return session.execute(line).thenCompose(output -> reply(call, output, request.interactive()));
@@ -126,10 +124,9 @@ public record ShellEndpoints(
         .thenApply(
             completion ->
                 Bodies.json(
-                    json -> {
-                      json.writeNumberField("start", completion.start());
-                      JsonText.strings(json, "candidates", completion.candidates());
-                    }));
+                    json ->
+                        json.put("start", completion.start())
+                            .put("candidates", completion.candidates())));
   }
 
   private CompletionStage<HttpResponse> notices(Call call) {
@@ -188,7 +185,7 @@ public record ShellEndpoints(
   }
 
   /** Adds the score once a self-paced drill has ended. */
-  private CompletionStage<JsonText.Content> reply(
+  private CompletionStage<JsonObject.Fields> reply(
       Call call, ShellReply output, boolean isInteractive) {
     CompletionStage<Optional<String>> score =
         output.isOver() && !isInteractive && call.sandbox().plan().training() != null
@@ -198,36 +195,31 @@ public record ShellEndpoints(
         stored ->
             json -> {
               write(json, output, isInteractive);
-              if (stored.isPresent()) {
-                json.writeFieldName("score");
-                json.writeRawValue(stored.get());
-              }
+              json.putIfPresent("score", stored.map(JsonObject.Raw::new));
             });
   }
 
-  private static void write(JsonGenerator json, ShellReply output, boolean isInteractive)
-      throws IOException {
-    json.writeStringField("out", output.output().out());
-    json.writeStringField("err", output.output().err());
-    json.writeNumberField("exitCode", output.output().exitCode());
-    json.writeStringField("prompt", output.prompt());
-    json.writeBooleanField("left", output.hasExited());
-    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(output.nowNanos()));
-    json.writeBooleanField("over", output.isOver());
+  private static void write(JsonObject json, ShellReply output, boolean isInteractive) {
+    json.put("out", output.output().out())
+        .put("err", output.output().err())
+        .put("exitCode", output.output().exitCode())
+        .put("prompt", output.prompt())
+        .put("left", output.hasExited())
+        .putSeconds("virtualSeconds", output.nowNanos())
+        .put("over", output.isOver());
     if (isInteractive) {
-      json.writeBooleanField("running", output.isRunning());
-      JsonText.objects(json, "chunks", output.output().chunks(), ShellEndpoints::write);
+      json.put("running", output.isRunning())
+          .putObjects("chunks", output.output().chunks(), ShellEndpoints::write);
     } else {
       write(json, output.notices());
     }
   }
 
-  private static void write(JsonGenerator json, ShellAnswer.Chunk chunk) throws IOException {
-    json.writeStringField("stream", chunk.isError() ? "err" : "out");
-    json.writeStringField("text", chunk.text());
+  private static void write(JsonObject json, ShellAnswer.Chunk chunk) {
+    json.put("stream", chunk.isError() ? "err" : "out").put("text", chunk.text());
   }
 
-  private static void write(JsonGenerator json, List<Notice> notices) throws IOException {
-    JsonText.objects(json, "notices", notices, (out, notice) -> notice.writeTo(out));
+  private static void write(JsonObject json, List<Notice> notices) {
+    json.putObjects("notices", notices, (out, notice) -> notice.writeTo(out));
   }
 }

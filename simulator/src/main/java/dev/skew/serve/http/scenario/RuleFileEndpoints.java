@@ -41,10 +41,7 @@ public record RuleFileEndpoints(Executor blocking) {
             .map(entry -> new RuleSource(entry.fileName(), entry.text()))
             .toList();
     return Bodies.json(
-        json -> {
-          json.writeObjectField("files", files);
-          json.writeObjectField("profiles", MonitoringProfile.BUILT_IN);
-        });
+        json -> json.put("files", files).put("profiles", MonitoringProfile.BUILT_IN));
   }
 
   private static HttpResponse check(MonitoringRequest request) {
@@ -59,7 +56,7 @@ public record RuleFileEndpoints(Executor blocking) {
               json,
               RuleLint.findings(
                   setup.rules(), ReferenceSeries.lintContext(setup.rules().groups(), profile)));
-          json.writeObjectField("notes", setup.notes().notes());
+          json.put("notes", setup.notes().notes());
           checked.writeCoverage(json, setup.rules());
           if (setup.routing().isPresent()) {
             checked.writeDelivery(json, setup.routing().get(), System.currentTimeMillis());

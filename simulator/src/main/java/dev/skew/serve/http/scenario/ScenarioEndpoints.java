@@ -3,7 +3,7 @@ package dev.skew.serve.http.scenario;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -15,14 +15,12 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.Responses;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.plugin.Plugins;
-import java.io.IOException;
-import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,7 +66,7 @@ public final class ScenarioEndpoints {
         Bodies.json(
             json -> {
               for (SceneSource each : Plugins.of(SceneSource.class)) {
-                json.writeObjectField(each.name(), each.exampleCommands("NODE"));
+                json.put(each.name(), each.exampleCommands("NODE"));
               }
             }));
   }
@@ -85,9 +83,7 @@ public final class ScenarioEndpoints {
                 return Bodies.json(
                     json -> {
                       writeProblems(List.of(), json);
-                      json.writeObjectFieldStart("outline");
-                      writeOutline(scenario, json);
-                      json.writeEndObject();
+                      writeOutline(scenario, json.putObject("outline"));
                     });
               } catch (ScenarioException e) {
                 return Bodies.json(json -> writeProblems(e.problems(), json));
@@ -95,37 +91,29 @@ public final class ScenarioEndpoints {
             });
   }
 
-  private static void writeProblems(List<Problem> problems, JsonGenerator json) throws IOException {
-    json.writeArrayFieldStart("problems");
-    for (Problem each : problems) {
-      json.writeStartObject();
-      json.writeNumberField("line", each.line());
-      json.writeNumberField("column", each.column());
-      json.writeStringField("field", each.path());
-      json.writeStringField("message", each.message());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void writeProblems(List<Problem> problems, JsonObject json) {
+    json.putObjects(
+        "problems",
+        problems,
+        (out, each) ->
+            out.put("line", each.line())
+                .put("column", each.column())
+                .put("field", each.path())
+                .put("message", each.message()));
   }
 
-  private static void writeOutline(Scenario scenario, JsonGenerator json) throws IOException {
-    json.writeStringField("name", scenario.name());
-    json.writeNumberField("durationSeconds", seconds(scenario.duration()));
-    json.writeObjectFieldStart("nodes");
-    for (var each : countByRole(scenario).entrySet()) {
-      json.writeNumberField(each.getKey(), each.getValue());
-    }
-    json.writeEndObject();
-    json.writeNumberField("expectations", scenario.expect().size());
-    json.writeArrayFieldStart("faults");
+  private static void writeOutline(Scenario scenario, JsonObject json) {
+    json.put("name", scenario.name())
+        .putSeconds("durationSeconds", scenario.duration().toNanos())
+        .put("nodes", countByRole(scenario))
+        .put("expectations", scenario.expect().size());
+    List<JsonObject.Fields> faults = new ArrayList<>();
     for (TimelineEntry entry : scenario.timeline()) {
       for (FaultScript.Step step : entry.script().steps()) {
-        json.writeStartObject();
-        writeFault(entry, step, scenario.duration(), json);
-        json.writeEndObject();
+        faults.add(out -> writeFault(entry, step, scenario.duration(), out));
       }
     }
-    json.writeEndArray();
+    json.put("faults", faults);
   }
 
   private static Map<String, Long> countByRole(Scenario scenario) {
@@ -135,25 +123,18 @@ public final class ScenarioEndpoints {
   }
 
   private static void writeFault(
-      TimelineEntry entry, FaultScript.Step step, Duration end, JsonGenerator json)
-      throws IOException {
-    json.writeStringField("command", FaultGrammar.render(step.command()));
-    json.writeNumberField("atSeconds", seconds(entry.window().from().plus(step.after())));
+      TimelineEntry entry, FaultScript.Step step, Duration end, JsonObject json) {
+    json.put("command", FaultGrammar.render(step.command()))
+        .putSeconds("atSeconds", entry.window().from().plus(step.after()).toNanos());
     if (!entry.window().from().equals(entry.window().to())) {
-      json.writeNumberField("latestSeconds", seconds(entry.window().to().plus(step.after())));
+      json.putSeconds("latestSeconds", entry.window().to().plus(step.after()).toNanos());
     }
-    if (step.command().duration().isPresent()) {
-      json.writeNumberField("forSeconds", seconds(step.command().duration().get()));
-    }
+    step.command().duration().ifPresent(length -> json.putSeconds("forSeconds", length.toNanos()));
     TimelineEntry.Repeat repeat = entry.repeat();
     if (repeat != null) {
       Duration until = repeat.until().compareTo(end) < 0 ? repeat.until() : end;
-      json.writeNumberField("everySeconds", seconds(repeat.every()));
-      json.writeNumberField("untilSeconds", seconds(until));
+      json.putSeconds("everySeconds", repeat.every().toNanos())
+          .putSeconds("untilSeconds", until.toNanos());
     }
-  }
-
-  private static BigDecimal seconds(Duration time) {
-    return JsonNumbers.seconds(time.toNanos());
   }
 }

@@ -1,14 +1,11 @@
 package dev.skew.serve.http.scenario;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.Topology.Role;
-import dev.skew.serve.result.JsonNumbers;
-import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -34,31 +31,30 @@ final class ScenarioSummaries {
   private record Entry(
       String teaches,
       String description,
-      BigDecimal durationSeconds,
+      long durationNanos,
       int nodes,
       boolean isDetection,
-      String problem) {}
-
-  void writeTo(JsonGenerator json) throws IOException {
-    UnaryOperator<String> kinds = directory.kinds();
-    json.writeArrayFieldStart("scenarios");
-    for (ScenarioDirectory.ScenarioSource each : directory.all()) {
-      String name = each.file();
-      Entry entry = cache.computeIfAbsent(each.text(), text -> read(name, text));
-      json.writeStartObject();
-      json.writeStringField("name", name);
-      json.writeStringField("kind", kinds.apply(name));
-      json.writeStringField("teaches", entry.teaches());
-      json.writeStringField("description", entry.description());
-      json.writeNumberField("durationSeconds", entry.durationSeconds());
-      json.writeNumberField("nodes", entry.nodes());
-      json.writeBooleanField("detectionExercise", entry.isDetection());
-      if (!entry.problem().isEmpty()) {
-        json.writeStringField("problem", entry.problem());
-      }
-      json.writeEndObject();
+      String problem) {
+    void writeTo(JsonObject json) {
+      json.put("teaches", teaches)
+          .put("description", description)
+          .putSeconds("durationSeconds", durationNanos)
+          .put("nodes", nodes)
+          .put("detectionExercise", isDetection)
+          .putUnlessEmpty("problem", problem);
     }
-    json.writeEndArray();
+  }
+
+  void writeTo(JsonObject json) {
+    UnaryOperator<String> kinds = directory.kinds();
+    json.putObjects(
+        "scenarios",
+        directory.all(),
+        (out, each) -> {
+          String name = each.file();
+          out.put("name", name).put("kind", kinds.apply(name));
+          cache.computeIfAbsent(each.text(), text -> read(name, text)).writeTo(out);
+        });
   }
 
   private static Entry read(String name, String text) {
@@ -67,12 +63,12 @@ final class ScenarioSummaries {
       return new Entry(
           scenario.teaches(),
           scenario.description().strip(),
-          JsonNumbers.seconds(scenario.duration().toNanos()),
+          scenario.duration().toNanos(),
           scenario.topology().nodes().size() - scenario.topology().ofRole(Role.CLIENT).size(),
           scenario.drill().filter(DrillPart::detection).isPresent(),
           "");
     } catch (ScenarioException e) {
-      return new Entry("", "", BigDecimal.ZERO, 0, false, String.valueOf(e.getMessage()));
+      return new Entry("", "", 0, 0, false, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -1,16 +1,13 @@
 package dev.skew.serve.http.telemetry;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.TraceJson;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.log.LogRecord;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.EventFeed;
 import dev.skew.serve.sandbox.EventFeed.Batch;
 import dev.skew.serve.sandbox.EventFeed.Entry;
 import dev.skew.serve.sandbox.EventFeed.Position;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -87,28 +84,25 @@ final class EventPages {
   }
 
   private static String json(Entry entry) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    JsonText.object(out, json -> write(json, entry));
-    return out.toString(StandardCharsets.UTF_8);
+    return new String(
+        JsonText.utf8(JsonObject.of(entry, EventPages::write)), StandardCharsets.UTF_8);
   }
 
   /** Writes the fields of a log line or a fault. */
-  static void write(JsonGenerator json, Entry entry) throws IOException {
-    json.writeNumberField("at", JsonNumbers.seconds(entry.atNanos()));
+  static void write(JsonObject json, Entry entry) {
+    json.putSeconds("at", entry.atNanos());
     LogRecord record = entry.line();
     if (record != null) {
-      json.writeStringField("timestamp", Instant.EPOCH.plusNanos(record.writtenNanos()).toString());
-      json.writeStringField("node", record.node());
-      json.writeStringField("level", record.line().level().label());
-      json.writeStringField("component", record.line().component());
-      json.writeStringField("kind", record.line().kind());
-      json.writeStringField("message", record.line().message());
-      json.writeFieldName("fields");
-      json.writeRawValue(record.line().fields());
+      json.put("timestamp", Instant.EPOCH.plusNanos(record.writtenNanos()).toString())
+          .put("node", record.node())
+          .put("level", record.line().level().label())
+          .put("component", record.line().component())
+          .put("kind", record.line().kind())
+          .put("message", record.line().message())
+          .putRaw("fields", record.line().fields());
     } else if (entry.fault() != null) {
-      json.writeStringField("kind", entry.fault().kind());
-      json.writeFieldName("fields");
-      json.writeRawValue(new TraceJson().fieldsOf(entry.fault()).toString());
+      json.put("kind", entry.fault().kind())
+          .putRaw("fields", new TraceJson().fieldsOf(entry.fault()).toString());
     }
   }
 }

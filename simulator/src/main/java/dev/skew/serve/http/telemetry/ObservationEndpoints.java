@@ -4,7 +4,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
@@ -22,7 +22,6 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.result.AlertJson;
 import dev.skew.serve.result.DashboardJson;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.result.SqlJson;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.ResponderActivity.Acknowledgement;
@@ -33,10 +32,8 @@ import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.fault.Quantities;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -87,16 +84,11 @@ public final class ObservationEndpoints {
   private CompletionStage<HttpResponse> dashboards(Call call) {
     return CompletableFuture.completedFuture(
         Bodies.json(
-            json -> {
-              json.writeArrayFieldStart("dashboards");
-              for (Map.Entry<String, String> each : Dashboards.titles().entrySet()) {
-                json.writeStartObject();
-                json.writeStringField("name", each.getKey());
-                json.writeStringField("title", each.getValue());
-                json.writeEndObject();
-              }
-              json.writeEndArray();
-            }));
+            json ->
+                json.putObjects(
+                    "dashboards",
+                    Dashboards.titles().entrySet(),
+                    (out, each) -> out.put("name", each.getKey()).put("title", each.getValue()))));
   }
 
   private CompletionStage<HttpResponse> dashboard(Call call) {
@@ -121,8 +113,7 @@ public final class ObservationEndpoints {
           return Bodies.json(
               json -> {
                 DashboardJson.write(json, view);
-                Bodies.optional(
-                    json,
+                json.putIfPresent(
                     "warning",
                     run.monitoring().dashboardWarning(name, run.monitoring().millisAt(atNanos)));
               });
@@ -137,7 +128,7 @@ public final class ObservationEndpoints {
           AlertHistory alerts = run.alerts(activity, run.nowNanos());
           return Bodies.json(
               json -> {
-                json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
+                json.putSeconds("virtualSeconds", run.nowNanos());
                 AlertJson.write(json, alerts);
                 run.setup().notes().writeTo(json);
                 writeAcknowledgements(json, activity);
@@ -146,16 +137,13 @@ public final class ObservationEndpoints {
         });
   }
 
-  private static void writeAcknowledgements(JsonGenerator json, ResponderActivity activity)
-      throws IOException {
-    json.writeObjectFieldStart("acknowledged");
-    for (Map.Entry<String, Acknowledgement> each : activity.acknowledged().entrySet()) {
-      json.writeObjectFieldStart(each.getKey());
-      json.writeNumberField("at", JsonNumbers.seconds(each.getValue().atNanos()));
-      json.writeStringField("by", each.getValue().by());
-      json.writeEndObject();
-    }
-    json.writeEndObject();
+  private static void writeAcknowledgements(JsonObject json, ResponderActivity activity) {
+    JsonObject all = json.putObject("acknowledged");
+    activity
+        .acknowledged()
+        .forEach(
+            (alert, each) ->
+                all.putObject(alert).putSeconds("at", each.atNanos()).put("by", each.by()));
   }
 
   record AcknowledgeRequest(@Nullable String by) {}
@@ -199,28 +187,25 @@ public final class ObservationEndpoints {
     return Bodies.json(json -> silences(json, activity));
   }
 
-  private static void silences(JsonGenerator json, ResponderActivity activity) throws IOException {
-    json.writeArrayFieldStart("silences");
-    for (StoredSilence each : activity.silences()) {
-      json.writeStartObject();
-      json.writeStringField("id", each.id());
-      json.writeArrayFieldStart("matchers");
-      for (Matcher matcher : each.matchers()) {
-        json.writeStartObject();
-        json.writeStringField("name", matcher.name());
-        json.writeStringField("value", matcher.value());
-        json.writeBooleanField("isRegex", matcher.isRegex());
-        json.writeBooleanField("isEqual", matcher.isEqual());
-        json.writeEndObject();
-      }
-      json.writeEndArray();
-      json.writeNumberField("from", JsonNumbers.seconds(each.fromNanos()));
-      json.writeNumberField("until", JsonNumbers.seconds(each.untilNanos()));
-      json.writeStringField("createdBy", each.by());
-      json.writeStringField("comment", each.why());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void silences(JsonObject json, ResponderActivity activity) {
+    json.putObjects(
+        "silences",
+        activity.silences(),
+        (entry, each) -> {
+          entry.put("id", each.id());
+          entry.putObjects(
+              "matchers",
+              each.matchers(),
+              (out, matcher) ->
+                  out.put("name", matcher.name())
+                      .put("value", matcher.value())
+                      .put("isRegex", matcher.isRegex())
+                      .put("isEqual", matcher.isEqual()));
+          entry.putSeconds("from", each.fromNanos());
+          entry.putSeconds("until", each.untilNanos());
+          entry.put("createdBy", each.by());
+          entry.put("comment", each.why());
+        });
   }
 
   /**

@@ -2,10 +2,9 @@ package dev.skew.serve.http.telemetry;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.scene.MessageTap.Delivery;
 import dev.skew.rehearse.scene.MessageTap.Loss;
 import dev.skew.rehearse.scene.Scene;
@@ -18,7 +17,6 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
@@ -27,7 +25,6 @@ import dev.skew.world.network.NetworkEvent.MessageDropped;
 import dev.skew.world.network.TouchedLink;
 import dev.skew.world.node.PeerStatus.Consensus;
 import dev.skew.world.topology.NodeId;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,38 +59,35 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
         .thenApply(scene -> Bodies.json(json -> write(json, scene)));
   }
 
-  private static void write(JsonGenerator json, Scene scene) throws IOException {
+  private static void write(JsonObject json, Scene scene) {
     Set<NodeId> quarantined = new TreeSet<>();
     scene.nodes().forEach(node -> quarantined.addAll(node.quarantined()));
-    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(scene.atNanos()));
-    json.writeArrayFieldStart("nodes");
-    for (SceneNode node : scene.nodes()) {
-      json.writeStartObject();
-      json.writeStringField("name", node.id().name());
-      json.writeStringField("role", node.role());
-      json.writeStringField("roleLabel", node.source().roleLabel());
-      json.writeStringField("shape", node.source().nodeShape().label());
-      json.writeStringField("region", node.region());
-      json.writeStringField("status", node.status());
-      json.writeStringField("version", node.version());
-      json.writeNumberField("clockOffsetSeconds", JsonNumbers.seconds(node.clockOffsetNanos()));
-      json.writeNumberField("queueSeconds", JsonNumbers.seconds(node.queueNanos()));
-      json.writeBooleanField("cordoned", node.isCordoned());
-      json.writeBooleanField("quarantined", quarantined.contains(node.id()));
-      JsonText.strings(json, "misses", node.missingPeers().stream().map(NodeId::name).toList());
-      Consensus consensus = node.consensus();
-      if (consensus != null) {
-        json.writeObjectFieldStart("consensus");
-        json.writeStringField("role", consensus.role());
-        json.writeNumberField("term", consensus.term());
-        json.writeNumberField("commitIndex", consensus.commitIndex());
-        NodeId leader = consensus.leader();
-        json.writeStringField("leader", leader == null ? null : leader.name());
-        json.writeEndObject();
-      }
-      json.writeEndObject();
+    json.putSeconds("virtualSeconds", scene.atNanos());
+    json.putObjects("nodes", scene.nodes(), (out, node) -> write(out, node, quarantined));
+  }
+
+  private static void write(JsonObject json, SceneNode node, Set<NodeId> quarantined) {
+    json.put("name", node.id().name())
+        .put("role", node.role())
+        .put("roleLabel", node.source().roleLabel())
+        .put("shape", node.source().nodeShape().label())
+        .put("region", node.region())
+        .put("status", node.status())
+        .put("version", node.version())
+        .putSeconds("clockOffsetSeconds", node.clockOffsetNanos())
+        .putSeconds("queueSeconds", node.queueNanos())
+        .put("cordoned", node.isCordoned())
+        .put("quarantined", quarantined.contains(node.id()))
+        .put("misses", node.missingPeers().stream().map(NodeId::name).toList());
+    Consensus consensus = node.consensus();
+    if (consensus != null) {
+      NodeId leader = consensus.leader();
+      json.putObject("consensus")
+          .put("role", consensus.role())
+          .put("term", consensus.term())
+          .put("commitIndex", consensus.commitIndex())
+          .put("leader", leader == null ? null : leader.name());
     }
-    json.writeEndArray();
   }
 
   /** The links affected by faults, and the messages delivered and lost. */
@@ -173,60 +167,52 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
     return past;
   }
 
-  private static void write(JsonGenerator json, Traffic traffic) throws IOException {
-    json.writeNumberField("virtualSeconds", JsonNumbers.seconds(traffic.atNanos()));
-    json.writeArrayFieldStart("links");
-    for (TouchedLink link : traffic.links()) {
-      json.writeStartObject();
-      json.writeStringField("from", link.from().name());
-      json.writeStringField("to", link.to().name());
-      json.writeBooleanField("cut", link.isCut());
-      json.writeNumberField("delaySeconds", JsonNumbers.seconds(link.delayNanos()));
-      json.writeNumberField("lossRatio", link.lossRatio());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("messages");
-    for (Delivery message : traffic.messages()) {
-      json.writeStartObject();
-      json.writeStringField("from", message.from().name());
-      json.writeStringField("to", message.to().name());
-      json.writeStringField("channel", message.channel());
-      json.writeStringField("kind", message.kind());
-      json.writeNumberField("sent", JsonNumbers.seconds(message.sentNanos()));
-      json.writeNumberField("arrived", JsonNumbers.seconds(message.arrivedNanos()));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("lost");
-    for (Loss message : traffic.lost()) {
-      json.writeStartObject();
-      json.writeStringField("from", message.from().name());
-      json.writeStringField("to", message.to().name());
-      json.writeStringField("channel", message.channel());
-      json.writeStringField("kind", message.kind());
-      json.writeNumberField("at", JsonNumbers.seconds(message.atNanos()));
-      json.writeStringField("reason", message.reason());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    JsonText.objects(json, "writes", traffic.writes(), SceneEndpoints::writeQuorumWrite);
+  private static void write(JsonObject json, Traffic traffic) {
+    json.putSeconds("virtualSeconds", traffic.atNanos());
+    json.putObjects(
+        "links",
+        traffic.links(),
+        (out, link) ->
+            out.put("from", link.from().name())
+                .put("to", link.to().name())
+                .put("cut", link.isCut())
+                .putSeconds("delaySeconds", link.delayNanos())
+                .put("lossRatio", link.lossRatio()));
+    json.putObjects(
+        "messages",
+        traffic.messages(),
+        (out, message) ->
+            out.put("from", message.from().name())
+                .put("to", message.to().name())
+                .put("channel", message.channel())
+                .put("kind", message.kind())
+                .putSeconds("sent", message.sentNanos())
+                .putSeconds("arrived", message.arrivedNanos()));
+    json.putObjects(
+        "lost",
+        traffic.lost(),
+        (out, message) ->
+            out.put("from", message.from().name())
+                .put("to", message.to().name())
+                .put("channel", message.channel())
+                .put("kind", message.kind())
+                .putSeconds("at", message.atNanos())
+                .put("reason", message.reason()));
+    json.putObjects("writes", traffic.writes(), SceneEndpoints::writeQuorumWrite);
   }
 
-  private static void writeQuorumWrite(JsonGenerator json, WriteTrace story) throws IOException {
-    json.writeStringField("coordinator", story.coordinator().name());
-    json.writeStringField("what", story.subject());
-    json.writeNumberField("begun", JsonNumbers.seconds(story.startNanos()));
-    json.writeNumberField("quorum", JsonNumbers.seconds(story.quorumNanos()));
-    json.writeArrayFieldStart("copies");
-    for (WriteTrace.Copy copy : story.copies()) {
-      json.writeStartObject();
-      json.writeStringField("to", copy.to().name());
-      json.writeNumberField("sent", JsonNumbers.seconds(copy.sentNanos()));
-      json.writeNumberField("arrived", JsonNumbers.seconds(copy.arrivedNanos()));
-      json.writeNumberField("heard", JsonNumbers.seconds(copy.acknowledgedNanos()));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void writeQuorumWrite(JsonObject json, WriteTrace story) {
+    json.put("coordinator", story.coordinator().name())
+        .put("what", story.subject())
+        .putSeconds("begun", story.startNanos())
+        .putSeconds("quorum", story.quorumNanos());
+    json.putObjects(
+        "copies",
+        story.copies(),
+        (out, copy) ->
+            out.put("to", copy.to().name())
+                .putSeconds("sent", copy.sentNanos())
+                .putSeconds("arrived", copy.arrivedNanos())
+                .putSeconds("heard", copy.acknowledgedNanos()));
   }
 }

@@ -2,8 +2,7 @@ package dev.skew.serve.http.telemetry;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.rehearse.scene.Chronicle;
@@ -16,13 +15,10 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
-import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.ClaimOrHint;
-import dev.skew.serve.sandbox.EventFeed.Entry;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.topology.NodeId;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
@@ -51,60 +47,48 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
         run ->
             Bodies.json(
                 json -> {
-                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
+                  json.putSeconds("virtualSeconds", run.nowNanos());
                   counts(json, run.chronicle(), run.nowNanos());
-                  JsonText.objects(
-                      json, "phases", run.chronicle().phases(), TimelineEndpoints::phase);
-                  JsonText.objects(
-                      json, "landmarks", run.chronicle().landmarks(), TimelineEndpoints::landmark);
-                  JsonText.objects(json, "acts", sandbox.actions(), TimelineEndpoints::writeAction);
-                  JsonText.objects(
-                      json,
-                      "said",
-                      sandbox.activity().sayings(),
-                      TimelineEndpoints::writeClaimOrHint);
+                  json.putObjects("phases", run.chronicle().phases(), TimelineEndpoints::phase)
+                      .putObjects(
+                          "landmarks", run.chronicle().landmarks(), TimelineEndpoints::landmark)
+                      .putObjects("acts", sandbox.actions(), TimelineEndpoints::writeAction)
+                      .putObjects(
+                          "said",
+                          sandbox.activity().sayings(),
+                          TimelineEndpoints::writeClaimOrHint);
                 }));
   }
 
-  private static void counts(JsonGenerator json, Chronicle chronicle, long nowNanos)
-      throws IOException {
-    json.writeNumberField("binSeconds", JsonNumbers.seconds(chronicle.binNanos()));
-    json.writeObjectFieldStart("lines");
+  private static void counts(JsonObject json, Chronicle chronicle, long nowNanos) {
+    JsonObject lines = json.putSeconds("binSeconds", chronicle.binNanos()).putObject("lines");
     for (Level level : Level.values()) {
-      numbers(json, level.label(), chronicle.lines(level, nowNanos));
+      lines.put(level.label(), chronicle.lines(level, nowNanos));
     }
-    json.writeEndObject();
-    numbers(json, "campaigns", chronicle.campaigns(nowNanos));
+    json.put("campaigns", chronicle.campaigns(nowNanos));
   }
 
-  private static void numbers(JsonGenerator json, String field, int[] numbers) throws IOException {
-    json.writeFieldName(field);
-    json.writeArray(numbers, 0, numbers.length);
-  }
-
-  private static void phase(JsonGenerator json, Phase phase) throws IOException {
-    json.writeStringField("node", phase.node().name());
-    json.writeStringField("state", phase.state());
+  private static void phase(JsonObject json, Phase phase) {
+    json.put("node", phase.node().name()).put("state", phase.state());
     span(json, phase.fromNanos(), phase.toNanos());
   }
 
-  private static void landmark(JsonGenerator json, Landmark landmark) throws IOException {
+  private static void landmark(JsonObject json, Landmark landmark) {
     LogLine line = landmark.line().line();
-    json.writeNumberField("at", JsonNumbers.seconds(landmark.atNanos()));
-    json.writeStringField("node", landmark.line().node());
-    json.writeStringField("kind", line.kind());
-    json.writeStringField("message", line.message());
+    json.putSeconds("at", landmark.atNanos())
+        .put("node", landmark.line().node())
+        .put("kind", line.kind())
+        .put("message", line.message());
   }
 
-  private static void writeAction(JsonGenerator json, TimedCommand action) throws IOException {
-    json.writeNumberField("at", JsonNumbers.seconds(action.atNanos()));
-    json.writeStringField("command", action.line());
+  private static void writeAction(JsonObject json, TimedCommand action) {
+    json.putSeconds("at", action.atNanos()).put("command", action.line());
   }
 
-  private static void writeClaimOrHint(JsonGenerator json, ClaimOrHint each) throws IOException {
-    json.writeNumberField("at", JsonNumbers.seconds(each.atNanos()));
-    json.writeStringField("who", each.who());
-    json.writeStringField("claim", each.claim().isEmpty() ? null : each.claim());
+  private static void writeClaimOrHint(JsonObject json, ClaimOrHint each) {
+    json.putSeconds("at", each.atNanos())
+        .put("who", each.who())
+        .put("claim", each.claim().isEmpty() ? null : each.claim());
   }
 
   private CompletionStage<HttpResponse> faults(Call call) {
@@ -112,25 +96,24 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
         call.sandbox().actions().stream().map(TimedCommand::atNanos).collect(Collectors.toSet());
     return sandboxes.query(
         call.id(),
-        run ->
-            Bodies.json(
-                json -> {
-                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
-                  json.writeArrayFieldStart("faults");
-                  for (FaultPeriod each : run.faultHistory().periods()) {
-                    if (actionNanos.contains(each.fromNanos())) {
-                      continue; // An operator action, not a fault.
-                    }
-                    json.writeStartObject();
-                    json.writeStringField("entry", each.entry());
-                    json.writeStringField("command", each.command());
-                    JsonText.strings(
-                        json, "nodes", each.nodes().stream().map(NodeId::name).toList());
-                    span(json, each.fromNanos(), each.toNanos());
-                    json.writeEndObject();
-                  }
-                  json.writeEndArray();
-                }));
+        run -> {
+          // An operator action is not a fault.
+          List<FaultPeriod> faults =
+              run.faultHistory().periods().stream()
+                  .filter(each -> !actionNanos.contains(each.fromNanos()))
+                  .toList();
+          return Bodies.json(
+              json ->
+                  json.putSeconds("virtualSeconds", run.nowNanos())
+                      .putObjects("faults", faults, TimelineEndpoints::fault));
+        });
+  }
+
+  private static void fault(JsonObject json, FaultPeriod fault) {
+    json.put("entry", fault.entry())
+        .put("command", fault.command())
+        .put("nodes", fault.nodes().stream().map(NodeId::name));
+    span(json, fault.fromNanos(), fault.toNanos());
   }
 
   private CompletionStage<HttpResponse> log(Call call) {
@@ -149,24 +132,20 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
         run ->
             Bodies.json(
                 json -> {
-                  json.writeNumberField("virtualSeconds", JsonNumbers.seconds(run.nowNanos()));
-                  json.writeArrayFieldStart("lines");
-                  for (Entry line :
+                  json.putSeconds("virtualSeconds", run.nowNanos());
+                  json.putObjects(
+                      "lines",
                       run.feed()
-                          .around(at.orElse(run.nowNanos()), minLevel, LINES_BEFORE, LINES_AFTER)) {
-                    json.writeStartObject();
-                    json.writeStringField("id", line.position().toString());
-                    EventPages.write(json, line);
-                    json.writeEndObject();
-                  }
-                  json.writeEndArray();
+                          .around(at.orElse(run.nowNanos()), minLevel, LINES_BEFORE, LINES_AFTER),
+                      (out, line) -> {
+                        out.put("id", line.position().toString());
+                        EventPages.write(out, line);
+                      });
                 }));
   }
 
   /** Writes a time range; {@code to} is null while it is open. */
-  private static void span(JsonGenerator json, long fromNanos, OptionalLong toNanos)
-      throws IOException {
-    json.writeNumberField("from", JsonNumbers.seconds(fromNanos));
-    json.writeNumberField("to", JsonNumbers.seconds(toNanos));
+  private static void span(JsonObject json, long fromNanos, OptionalLong toNanos) {
+    json.putSeconds("from", fromNanos).putSeconds("to", toNanos);
   }
 }

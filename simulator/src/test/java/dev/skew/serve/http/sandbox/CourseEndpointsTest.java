@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.serve.http.Contract;
 import dev.skew.serve.http.OpenApi;
 import dev.skew.serve.http.RunningServer;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.serve.training.MemberDown;
 import dev.skew.testkit.Poll;
@@ -43,7 +43,7 @@ class CourseEndpointsTest {
       return new DrillClient(
           server,
           RunningServer.json(
-              server.send("POST", "/api/course/attempts", Bodies.text(request), SERVER_TOKEN)));
+              server.send("POST", "/api/course/attempts", JsonText.of(request), SERVER_TOKEN)));
     }
 
     String id() {
@@ -55,7 +55,7 @@ class CourseEndpointsTest {
           server.send(
               method,
               "/api/sandboxes/" + id() + path,
-              body.isEmpty() ? "" : Bodies.text(body),
+              body.isEmpty() ? "" : JsonText.of(body),
               started.required("token").asText()));
     }
 
@@ -153,7 +153,7 @@ class CourseEndpointsTest {
             server.send(
                 "POST",
                 "/api/sandboxes/" + drill.id() + "/forks",
-                Bodies.text(request),
+                JsonText.of(request),
                 SERVER_TOKEN));
 
     assertThat(fork.has("comparison")).as(fork.toString()).isTrue();

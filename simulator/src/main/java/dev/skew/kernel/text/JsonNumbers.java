@@ -1,8 +1,7 @@
-package dev.skew.serve.result;
+package dev.skew.kernel.text;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Formats numbers for JSON, identically on every JVM. */
@@ -13,11 +12,6 @@ public final class JsonNumbers {
   /** Seconds without trailing zeros, exact to the nanosecond. */
   public static BigDecimal seconds(long nanos) {
     return plain(BigDecimal.valueOf(nanos, 9));
-  }
-
-  /** The same, or null if there is no value. */
-  public static @Nullable BigDecimal seconds(OptionalLong nanos) {
-    return nanos.isPresent() ? seconds(nanos.getAsLong()) : null;
   }
 
   /** Seconds to the millisecond. */
@@ -31,6 +25,11 @@ public final class JsonNumbers {
       return BigDecimal.valueOf(value.longValue());
     }
     return plain(BigDecimal.valueOf(value.doubleValue()).setScale(6, RoundingMode.HALF_UP));
+  }
+
+  /** The same, or null unless the value is finite. */
+  public static @Nullable BigDecimal finite(Number value) {
+    return Double.isFinite(value.doubleValue()) ? number(value) : null;
   }
 
   private static BigDecimal plain(BigDecimal value) {

@@ -1,4 +1,4 @@
-package dev.skew.serve.result;
+package dev.skew.kernel.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
