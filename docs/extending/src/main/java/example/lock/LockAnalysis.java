@@ -1,5 +1,6 @@
 package example.lock;
 
+import dev.skew.kernel.text.YamlBlock;
 import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.incident.metrics.DetectedFault;
@@ -29,6 +30,7 @@ final class LockAnalysis {
     return new AnalysisSpec("the lock service", "lock_", List.of(LEASES, EXPIRED))
         .counters(EXPIRED)
         .signals(out -> out.add("held locks", "", 20, out.server().target().max(LEASES)))
+        .section("locks", cluster -> new YamlBlock().put("lease", "10s").remark("assumed"))
         .detector(Detector.Stage.SYMPTOMS, LockAnalysis::detectStalls);
   }
 

@@ -53,6 +53,7 @@ class LockAnalysisTest {
 
     Fit fit = Fitter.fit(analysis, found -> draft.withMetrics(analysis, found).scenario(), 1, 1);
 
+    assertThat(draft.withMetrics(analysis, List.of()).yaml()).contains("locks:\n  lease: 10s");
     assertThat(fit.series()).anyMatch(each -> each.name().equals("held locks"));
     assertThat(fit.unexplained()).noneMatch(each -> each.contains("stalled expiry"));
   }

@@ -2,6 +2,10 @@ package dev.skew.kernel.text;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A YAML mapping that is being written. A string is quoted if it would otherwise be read as
@@ -9,11 +13,13 @@ import java.time.Instant;
  *
  * @param <T> the implementing type
  */
-public abstract sealed class YamlEntries<T> permits YamlWriter, YamlFlow {
+public abstract sealed class YamlEntries<T> permits YamlWriter, YamlBlock, YamlFlow {
 
   abstract T add(String key, String source);
 
-  abstract String scalar(String text);
+  String scalar(String text) {
+    return YamlText.scalar(text);
+  }
 
   public T put(String key, String text) {
     return add(key, scalar(text));
@@ -42,5 +48,25 @@ public abstract sealed class YamlEntries<T> permits YamlWriter, YamlFlow {
   /** A string in double quotes, whether or not it needs them. */
   public T quoted(String key, String text) {
     return add(key, YamlText.json(text));
+  }
+
+  /** The same in single quotes, unless it needs escape sequences. */
+  public T singleQuoted(String key, String text) {
+    return add(key, YamlText.quoted(text));
+  }
+
+  /** A mapping of strings in JSON syntax. */
+  public T quoted(String key, Map<String, String> mapping) {
+    return add(key, YamlText.json(mapping));
+  }
+
+  /** A list on one line, as in {@code [east, west]}. */
+  public T list(String key, List<String> items) {
+    return add(
+        key, items.stream().map(YamlFlow::flowScalar).collect(Collectors.joining(", ", "[", "]")));
+  }
+
+  public T list(String key, YamlFlow... items) {
+    return add(key, Arrays.toString(items));
   }
 }

@@ -18,6 +18,10 @@ public final class YamlFlow extends YamlEntries<YamlFlow> {
 
   @Override
   String scalar(String text) {
+    return flowScalar(text);
+  }
+
+  static String flowScalar(String text) {
     return INDICATOR.matcher(text).find() ? YamlText.quoted(text) : YamlText.scalar(text);
   }
 

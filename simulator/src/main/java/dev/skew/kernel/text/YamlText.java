@@ -15,8 +15,6 @@ public final class YamlText {
   private static final Pattern NEEDS_QUOTES =
       Pattern.compile("^(?![A-Za-z_(])|: | #|[: ]$|^(?i:null|true|false|yes|no|on|off|y|n)$");
 
-  private static final Pattern DURATION = Pattern.compile("\\d[\\dsmhdwy]*[smhdwy]");
-
   /** A duration, a rate or a version, which starts like a number but is read as a string. */
   private static final Pattern QUANTITY =
       Pattern.compile("[+-]?\\d[\\d.nusmhdwy]*(/s|[smhdwy])|\\d+\\.\\d+\\.\\d+");
@@ -57,7 +55,7 @@ public final class YamlText {
     } else if (value instanceof List<?> list && !list.isEmpty()) {
       list.forEach(each -> out.append('-').append(block(each).indent(2).substring(1)));
     } else if (value instanceof String text) {
-      out.append(DURATION.matcher(text).matches() ? text : blockValue(text)).append('\n');
+      out.append(scalar(text)).append('\n');
     } else {
       out.append(json(value)).append('\n');
     }

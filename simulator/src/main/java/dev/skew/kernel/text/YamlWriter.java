@@ -33,16 +33,16 @@ public final class YamlWriter extends YamlEntries<YamlWriter> {
     return line(scalar(key) + ": " + source);
   }
 
-  @Override
-  String scalar(String value) {
-    return YamlText.scalar(value);
-  }
-
   /** Starts a nested mapping or list, which lasts until {@link #end}. */
   public YamlWriter begin(String key) {
     line(scalar(key) + ":");
     indent += "  ";
     return this;
+  }
+
+  public YamlWriter put(String key, YamlBlock block) {
+    block.writeTo(begin(key));
+    return end();
   }
 
   /** Starts a list item that is a mapping, which lasts until {@link #end}. */
@@ -102,7 +102,7 @@ public final class YamlWriter extends YamlEntries<YamlWriter> {
     return this;
   }
 
-  private YamlWriter line(String line) {
+  YamlWriter line(String line) {
     text.append(startsItem ? indent.substring(2) + "- " : indent).append(line).append('\n');
     startsItem = false;
     return this;

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The files in a directory, which is listed again for each call. A missing directory is empty.
@@ -24,15 +25,29 @@ record DirectoryCatalog(Path root, int maxDepth, Set<String> skipped, List<LinkO
 
   @Override
   public List<Entry> list(EntryKind kind) {
+    return list(kind, directory -> true);
+  }
+
+  /** Lists only the directories on the way to the file. */
+  @Override
+  public Optional<Entry> find(EntryKind kind, String name) {
+    return list(kind, (kind.directory() + name)::startsWith).stream()
+        .filter(entry -> entry.name().equals(name))
+        .findFirst();
+  }
+
+  private List<Entry> list(EntryKind kind, Predicate<String> isEntered) {
     List<Entry> entries = new ArrayList<>();
     if (Files.isDirectory(root.resolve(kind.directory()))) {
-      collect(kind, kind.directory(), kind.directory().isEmpty() ? 1 : 2, entries);
+      collect(kind, kind.directory(), isEntered, entries);
     }
     entries.sort(Comparator.comparing(Entry::name));
     return entries;
   }
 
-  private void collect(EntryKind kind, String parent, int depth, List<Entry> entries) {
+  private void collect(
+      EntryKind kind, String parent, Predicate<String> isEntered, List<Entry> entries) {
+    long depth = 1 + parent.chars().filter(each -> each == '/').count();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve(parent))) {
       for (Path file : files) {
         String path = parent + file.getFileName();
@@ -41,8 +56,9 @@ record DirectoryCatalog(Path root, int maxDepth, Set<String> skipped, List<LinkO
           entries.add(new Entry(kind, name.get(), file.toString(), false));
         } else if (depth < maxDepth
             && !skipped.contains(path)
+            && isEntered.test(path + "/")
             && Files.isDirectory(file, links.toArray(LinkOption[]::new))) {
-          collect(kind, path + "/", depth + 1, entries);
+          collect(kind, path + "/", isEntered, entries);
         }
       }
     } catch (IOException e) {

@@ -14,6 +14,7 @@ import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Scenario.Machinery;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -190,6 +191,14 @@ public enum Model {
         .filter(entry -> !entry.fileName().equals(RulePack.AS_PRINTED.fileName()))
         .map(entry -> new RuleSource(entry.fileName(), entry.text()))
         .toList();
+  }
+
+  /** The text of one of its {@linkplain #ruleFiles rule files}, by its name without a suffix. */
+  public Optional<String> ruleFile(String name) {
+    return Catalog.onClassPath(ruleRoot)
+        .find(EntryKind.RULES, name)
+        .filter(entry -> !entry.fileName().equals(RulePack.AS_PRINTED.fileName()))
+        .map(Catalog.Entry::text);
   }
 
   /** Those of its {@linkplain #ruleFiles rule files} that {@link RulePack} names. */

@@ -1,10 +1,7 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.plugin.Plugin;
-import dev.skew.world.plugin.Plugins;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,12 +14,6 @@ import java.util.Locale;
 public record PlannedSystem(
     String label, Subject subject, String job, String resource, List<PlannedFault> faults)
     implements Comparable<PlannedSystem> {
-
-  private static final List<PlannedSystem> ALL =
-      Plugins.of(TuningSupport.class).stream()
-          .flatMap(each -> each.plans().stream())
-          .sorted(Comparator.comparing(PlannedSystem::subject))
-          .toList();
 
   /** What its faults are about. */
   public enum Subject {
@@ -48,25 +39,8 @@ public record PlannedSystem(
         List.of(faults));
   }
 
-  public static List<PlannedSystem> all() {
-    return ALL;
-  }
-
-  public static PlannedSystem about(Subject subject) {
-    return ALL.stream().filter(each -> each.subject == subject).findFirst().orElseThrow();
-  }
-
-  /** All scrape jobs of the topology. */
-  public List<String> jobs() {
-    return List.of(subject == Subject.SERVERS ? job : "service", "node", "client");
-  }
-
-  public String topology() {
-    return BundledText.read(PlannedSystem.class, resource);
-  }
-
   @Override
   public int compareTo(PlannedSystem other) {
-    return Integer.compare(ALL.indexOf(this), ALL.indexOf(other));
+    return Integer.compare(Plans.ALL.indexOf(this), Plans.ALL.indexOf(other));
   }
 }

@@ -2,6 +2,9 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.world.fault.TimelineEntry;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /** Events of normal operation, on which no alert should fire. */
@@ -23,5 +26,26 @@ public enum RoutineEvent implements Keyword {
   public double perWeek(Scenario scenario, Map<String, Double> overrides) {
     return overrides.getOrDefault(
         label(), scenario.baseline().getOrDefault(label(), defaultPerWeek));
+  }
+
+  /**
+   * One occurrence, which starts at time zero.
+   *
+   * @param missedScrapes the nodes whose targets each miss one scrape
+   */
+  public record Occurrence(
+      List<TimelineEntry> entries, List<String> missedScrapes, Duration duration) {
+    public boolean isApplicable() {
+      return !entries.isEmpty() || !missedScrapes.isEmpty();
+    }
+  }
+
+  /**
+   * Draws an occurrence.
+   *
+   * @param number counted from 0; the first two are large, so that few runs give safe bounds
+   */
+  public Occurrence draw(Scenario scenario, long seed, int number) {
+    return new RoutineScript(scenario, this, seed, number).result();
   }
 }

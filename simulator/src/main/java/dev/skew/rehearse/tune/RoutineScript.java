@@ -37,12 +37,7 @@ public final class RoutineScript {
   private final List<String> missedScrapes = new ArrayList<>();
   private long seconds;
 
-  /**
-   * Draws an occurrence that starts at time zero.
-   *
-   * @param occurrence counted from 0; the first two are large, so that few runs give safe bounds
-   */
-  public RoutineScript(Scenario scenario, RoutineEvent event, long seed, int occurrence) {
+  RoutineScript(Scenario scenario, RoutineEvent event, long seed, int occurrence) {
     this.scenario = scenario;
     this.event = event;
     this.random = new Seed(seed).fork(event.label(), Integer.toString(occurrence)).random();
@@ -58,21 +53,9 @@ public final class RoutineScript {
     }
   }
 
-  public List<TimelineEntry> entries() {
-    return List.copyOf(entries);
-  }
-
-  /** The nodes whose targets each miss one scrape. */
-  public List<String> missedScrapes() {
-    return List.copyOf(missedScrapes);
-  }
-
-  public Duration duration() {
-    return Duration.ofSeconds(seconds);
-  }
-
-  public boolean isApplicable() {
-    return !entries.isEmpty() || !missedScrapes.isEmpty();
+  RoutineEvent.Occurrence result() {
+    return new RoutineEvent.Occurrence(
+        List.copyOf(entries), List.copyOf(missedScrapes), Duration.ofSeconds(seconds));
   }
 
   /** The servers of each role or service. */

@@ -1,7 +1,9 @@
 package dev.skew.kernel.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,43 @@ class YamlWriterTest {
                 start: 5s
               - { name: "c", count: 2 } # the last
             """);
+  }
+
+  @Test
+  void mergesBlocksAndReportsConflicts() {
+    YamlBlock first =
+        new YamlBlock().put("a", new YamlBlock().put("x", 1).remark("kept").put("y", 2));
+    first.put("list", new YamlBlock().item(new YamlFlow().list("in", List.of("east", "a,b"))));
+    YamlBlock second =
+        new YamlBlock()
+            .put("a", new YamlBlock().put("x", 5).put("y", 2).comment("new").put("z", 3));
+    second.put("list", new YamlBlock().item(new YamlFlow().put("n", 1))).put("no", new YamlBlock());
+    List<String> conflicts = new ArrayList<>();
+
+    YamlBlock merged = first.merged(second, "top", conflicts::add);
+
+    assertThat(conflicts).containsExactly("top.a.x");
+    assertThat(new YamlWriter().put("top", merged).toString())
+        .isEqualTo(
+            """
+            top:
+              a:
+                x: 1 # kept
+                'y': 2
+                # new
+                z: 3
+              list:
+                - { in: [east, 'a,b'] }
+                - { 'n': 1 }
+            """);
+  }
+
+  @Test
+  void aBlockHasDistinctKeysOrItems() {
+    YamlBlock block = new YamlBlock().put("a", 1);
+
+    assertThatIllegalStateException().isThrownBy(() -> block.put("a", 2));
+    assertThatIllegalStateException().isThrownBy(() -> block.item(new YamlFlow().put("b", 2)));
   }
 
   @ParameterizedTest

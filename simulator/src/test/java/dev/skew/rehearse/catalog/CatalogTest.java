@@ -48,6 +48,9 @@ class CatalogTest {
             "README.md");
 
     assertThat(catalog.names(SCENARIO)).containsExactly("a/c", "b", "debt/d");
+    assertThat(catalog.find(SCENARIO, "a/c").map(Catalog.Entry::text)).contains("a/c.yaml");
+    assertThat(catalog.find(SCENARIO, "a/too/deep")).isEmpty();
+    assertThat(catalog.find(SCENARIO, "target/t")).isEmpty();
     assertThat(catalog.names(RULES)).containsExactly("r");
     assertThat(catalog.names(RUNBOOK)).isEmpty();
     assertThat(catalog.find(DECISION, "d").map(Catalog.Entry::text)).contains("debt/d.yml");

@@ -111,7 +111,7 @@ record AlignedMetrics(
   }
 
   void writeCluster(YamlWriter yaml) {
-    analysis.cluster().sections().values().forEach(section -> yaml.blankLine().source(section));
+    analysis.cluster().sections().forEach((key, value) -> yaml.blankLine().put(key, value));
   }
 
   /** The recorded nodes, with the timeline's hosts matched to their names and addresses. */

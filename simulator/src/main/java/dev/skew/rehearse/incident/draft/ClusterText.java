@@ -6,6 +6,7 @@ import static dev.skew.rehearse.incident.draft.DraftInventory.ENTRY_SERVICE;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.world.fault.Quantities;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -93,7 +94,8 @@ final class ClusterText {
     }
     yaml.blankLine().begin("workloads");
     for (SystemTerms system : inventory.systems()) {
-      workload(yaml, system.words(Setting.WORKLOAD).get(0), system.words(Setting.WORKLOAD).get(1));
+      String target = SystemSchema.of(system.role()).target().orElseThrow().name();
+      workload(yaml, target, system.text(Setting.READ));
     }
     if (!inventory.services().isEmpty()) {
       workload(yaml, "services", "read");

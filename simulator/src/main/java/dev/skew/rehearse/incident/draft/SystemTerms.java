@@ -16,7 +16,7 @@ record SystemTerms(String role, Map<SystemTerms.Setting, List<String>> settings)
     OWN_WORDS,
     ALARMS,
     COMMANDS,
-    WORKLOAD,
+    READ,
     INVARIANTS,
     PRIMARY,
     LEADER,
@@ -42,7 +42,7 @@ record SystemTerms(String role, Map<SystemTerms.Setting, List<String>> settings)
   }
 
   static boolean isRole(String group) {
-    return of(group).has(Setting.WORKLOAD);
+    return of(group).has(Setting.READ);
   }
 
   static String defaultRole() {

@@ -63,8 +63,8 @@ final class Vocabulary {
           List<String> words = List.of(definition.group(2).split(" +"));
           if (name.startsWith("$")) {
             sets.computeIfAbsent(name, absent -> new ArrayList<>()).addAll(words);
-          } else if (name.equals("workload") && words.size() != 2) {
-            throw new IllegalArgumentException("expected a target and an operation");
+          } else if (name.equals("read") && words.size() != 1) {
+            throw new IllegalArgumentException("expected one operation");
           } else {
             settings.put(Setting.valueOf(constant(name)), words);
           }
@@ -79,7 +79,7 @@ final class Vocabulary {
         throw new IllegalStateException("invalid vocabulary of " + system + ": " + line, e);
       }
     }
-    if (settings.containsKey(Setting.WORKLOAD)) {
+    if (settings.containsKey(Setting.READ)) {
       systems.add(new SystemTerms(system, settings));
     }
     return declared;

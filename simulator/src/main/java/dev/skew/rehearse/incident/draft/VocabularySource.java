@@ -6,7 +6,7 @@ import dev.skew.world.plugin.Plugin;
 public interface VocabularySource extends Plugin {
 
   /**
-   * The system's names, default workload, node selectors and phrases, in the syntax that the {@code
+   * The system's names, read operation, node selectors and phrases, in the syntax that the {@code
    * vocabulary.txt} of this package describes.
    */
   default String vocabulary() {

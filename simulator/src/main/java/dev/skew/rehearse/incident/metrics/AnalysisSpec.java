@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.metrics;
 
+import dev.skew.kernel.text.YamlBlock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ public final class AnalysisSpec {
   final List<String> metrics;
   final List<String> clusterLabels = new ArrayList<>();
   final List<String> counters = new ArrayList<>(List.of(MetricNames.CPU));
-  final Map<String, Function<RecordedCluster, String>> sections = new LinkedHashMap<>();
+  final Map<String, Function<RecordedCluster, YamlBlock>> sections = new LinkedHashMap<>();
   final List<Map.Entry<Detector.Stage, Detector>> detectors = new ArrayList<>();
 
   // An empty name matches no series.
@@ -133,11 +134,12 @@ public final class AnalysisSpec {
   }
 
   /**
-   * Adds the indented YAML of a top-level scenario key; empty text omits the key. Measured round
-   * trips take precedence over a {@code links} section.
+   * Adds the value of a top-level scenario key; an empty block omits the key. Blocks with the same
+   * key are merged. Of two values for one setting, a measurement of the analysis, such as a round
+   * trip, is used, or else that of the first system.
    */
-  public AnalysisSpec section(String key, Function<RecordedCluster, String> yaml) {
-    sections.put(key, yaml);
+  public AnalysisSpec section(String key, Function<RecordedCluster, YamlBlock> value) {
+    sections.put(key, value);
     return this;
   }
 

@@ -1,19 +1,18 @@
 package dev.skew.rehearse.incident.metrics;
 
-import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlBlock;
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.plugin.Plugins;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The recorded cluster in normal operation, as sections of a scenario. */
@@ -32,10 +31,12 @@ public final class ClusterDescription {
 
   private final ServerInventory inventory;
   private final Map<ServerRole, RecordedLoad> loads = new LinkedHashMap<>();
+  private final Map<String, YamlBlock> systemSections = new LinkedHashMap<>();
 
   ClusterDescription(ServerInventory inventory, DetectorResults evidence) {
     this.inventory = inventory;
     for (ServerRole role : inventory.roles()) {
+      addSections(role, evidence);
       Optional<WorkloadTarget> target =
           Plugins.named(SystemSchema.class, role.name()).flatMap(SystemSchema::target);
       if (!role.isHost() && target.isPresent()) {
@@ -47,6 +48,21 @@ public final class ClusterDescription {
                   .formatted(Units.number(load.factor()), role.name()));
         }
       }
+    }
+  }
+
+  private void addSections(ServerRole role, DetectorResults evidence) {
+    Consumer<String> onConflict =
+        path ->
+            evidence.note(
+                "The %s metrics imply another value for %s than the scenario has."
+                    .formatted(role.name(), path));
+    for (var section : role.spec().sections.entrySet()) {
+      String key = section.getKey();
+      systemSections.merge(
+          key,
+          section.getValue().apply(inventory.cluster(role)),
+          (first, second) -> first.merged(second, key, onConflict));
     }
   }
 
@@ -63,24 +79,23 @@ public final class ClusterDescription {
         .toList();
   }
 
-  /** The YAML text of each top-level key that the metrics determine, in the order of a file. */
-  public Map<String, String> sections() {
-    Map<String, String> sections = new LinkedHashMap<>();
-    sections.put("topology", topology());
-    for (ServerRole role : inventory.roles()) {
-      role.spec()
-          .sections
-          .forEach((key, yaml) -> sections.put(key, yaml.apply(inventory.cluster(role))));
-    }
-    String estimatedLinks = Objects.requireNonNullElse(sections.remove("links"), "");
-    sections.put("clocks", clocks());
-    sections.put("links", measuredLinks().orElse(estimatedLinks));
-    sections.put("nodes", disks());
-    sections.put(
-        "workloads", loads.values().stream().map(RecordedLoad::yaml).collect(Collectors.joining()));
-    sections.put("monitoring", ProfileSection.of(inventory));
-    sections.values().removeIf(String::isEmpty);
-    sections.replaceAll((key, body) -> key + ":\n" + body);
+  /** The value of each top-level key that the metrics determine, in the order of a file. */
+  public Map<String, YamlBlock> sections() {
+    Map<String, YamlBlock> measured = new LinkedHashMap<>();
+    measured.put("clocks", clocks());
+    measured.put("links", links());
+    measured.put("nodes", disks());
+    measured.put("workloads", workloads());
+    measured.put("monitoring", ProfileSection.of(inventory));
+    Map<String, YamlBlock> sections = new LinkedHashMap<>(Map.of("topology", topology()));
+    systemSections.keySet().stream()
+        .filter(key -> !measured.containsKey(key))
+        .forEach(key -> sections.putIfAbsent(key, new YamlBlock()));
+    sections.putAll(measured);
+    systemSections.forEach(
+        (key, estimate) ->
+            sections.merge(key, estimate, (own, other) -> own.merged(other, key, path -> {})));
+    sections.values().removeIf(YamlBlock::isEmpty);
     return sections;
   }
 
@@ -89,31 +104,34 @@ public final class ClusterDescription {
     return load == null ? 1 : load.factor();
   }
 
-  private String topology() {
-    List<String> regions = inventory.servers().stream().map(ClusterDescription::region).toList();
-    Set<String> distinct = new LinkedHashSet<>(regions);
-    boolean hasRegions = distinct.size() > 1 && !distinct.contains("");
-    StringBuilder yaml = new StringBuilder();
-    if (hasRegions) {
-      yaml.append("  regions: [").append(String.join(", ", distinct)).append("]\n");
-    }
-    yaml.append("  nodes:\n");
+  private YamlBlock topology() {
+    List<String> regions =
+        inventory.servers().stream().map(ClusterDescription::region).distinct().toList();
+    boolean hasRegions = regions.size() > 1 && !regions.contains("");
+    YamlBlock nodes = new YamlBlock();
     for (RecordedServer each : inventory.servers()) {
       String version = each.version();
-      boolean isSimulated = each.role().spec().isSimulatedVersion.test(version);
-      yaml.append("    - { role: ")
-          .append(each.role().name())
-          .append(hasRegions ? ", regions: [" + region(each) + "]" : "")
-          .append(isSimulated ? ", version: " + version : "")
-          .append(" } ")
-          .append(
-              YamlText.comment(
-                  each.name()
-                      + " is "
-                      + each.target().instance()
-                      + (version.isEmpty() ? "" : ", version " + version)));
+      YamlFlow node = new YamlFlow().put("role", each.role().name());
+      if (hasRegions) {
+        node.list("regions", List.of(region(each)));
+      }
+      if (each.role().spec().isSimulatedVersion.test(version)) {
+        node.put("version", version);
+      }
+      String origin = each.name() + " is " + each.target().instance();
+      nodes.item(node).remark(version.isEmpty() ? origin : origin + ", version " + version);
     }
-    return yaml + (loads.isEmpty() ? "" : "    - { role: client }\n");
+    if (!loads.isEmpty()) {
+      nodes.item(new YamlFlow().put("role", "client"));
+    }
+    YamlBlock topology = hasRegions ? new YamlBlock().list("regions", regions) : new YamlBlock();
+    return topology.put("nodes", nodes);
+  }
+
+  private YamlBlock workloads() {
+    YamlBlock workloads = new YamlBlock();
+    loads.values().forEach(load -> load.addTo(workloads));
+    return workloads;
   }
 
   /** The value of a location label, if it is a valid name. */
@@ -126,79 +144,84 @@ public final class ClusterDescription {
   }
 
   /** Offsets that exist from the start. */
-  private String clocks() {
-    StringBuilder yaml = new StringBuilder();
+  private YamlBlock clocks() {
+    YamlBlock byNode = new YamlBlock();
     for (RecordedServer each : inventory.servers()) {
       Curve offset = each.clockOffset();
       double noise = 1 + (inventory.isResampled() ? each.host().intervalMillis() / 1000.0 : 0);
       if (offset.size() > 1
           && Math.min(Math.abs(offset.value(0)), Math.abs(offset.value(1))) > noise
           && Math.abs(offset.value(0)) < Duration.ofDays(365).toSeconds()) {
-        yaml.append(
-            "    %s: { offset: %s, ntp: { enabled: false } }\n"
-                .formatted(each.name(), Units.duration(offset.value(0))));
+        byNode.put(
+            each.name(),
+            new YamlFlow()
+                .put("offset", Units.duration(offset.value(0)))
+                .put("ntp", new YamlFlow().put("enabled", false)));
       }
     }
-    return yaml.isEmpty() ? "" : "  byNode:\n" + yaml;
+    return new YamlBlock().put("byNode", byNode);
   }
 
   /** From the first system that measures round trips between its servers. */
-  private Optional<String> measuredLinks() {
+  private YamlBlock links() {
     for (ServerRole role : inventory.roles()) {
       if (role.spec().roundTrip != null && inventory.of(role).size() > 1) {
-        return Optional.of(links(role, role.spec().roundTrip));
+        return links(role, role.spec().roundTrip);
       }
     }
-    return Optional.empty();
+    return new YamlBlock();
   }
 
-  private String links(
+  private YamlBlock links(
       ServerRole role, BiFunction<RecordedServer, RecordedServer, Curve> roundTrip) {
-    Map<String, Double> latencies = new LinkedHashMap<>();
+    Map<YamlFlow, Double> latencies = new LinkedHashMap<>();
     List<RecordedServer> members = inventory.of(role);
     for (int i = 0; i < members.size(); i++) {
       for (RecordedServer to : members.subList(i + 1, members.size())) {
         RecordedServer from = members.get(i);
         latencies.put(
-            "from: " + from.name() + ", to: " + to.name(),
+            new YamlFlow().put("from", from.name()).put("to", to.name()),
             roundTrip.apply(from, to).orElse(roundTrip.apply(to, from)).baseline() / 2);
       }
     }
-    return withOverrides(
+    YamlBlock links = new YamlBlock();
+    YamlBlock overrides = new YamlBlock();
+    summarize(
         latencies,
-        "  default: { latency: %s } # half of the round-trip time between "
-            + role.name()
-            + " members\n",
-        "  betweenNodes:\n",
-        "    - { %s, latency: %s }\n");
+        usual ->
+            links
+                .put("default", new YamlFlow().put("latency", usual))
+                .remark("half of the round-trip time between " + role.name() + " members"),
+        (link, latency) -> overrides.item(link.put("latency", latency)));
+    return links.put("betweenNodes", overrides);
   }
 
-  private String disks() {
+  private YamlBlock disks() {
     Map<String, Double> latencies = new LinkedHashMap<>();
     inventory.servers().forEach(each -> latencies.put(each.name(), each.baselineDiskLatency()));
-    return withOverrides(
+    YamlBlock nodes = new YamlBlock();
+    YamlBlock overrides = new YamlBlock();
+    summarize(
         latencies,
-        "  default: { disk: { fsync: %s } }\n",
-        "  byNode:\n",
-        "    %s: { disk: { fsync: %s } }\n");
+        usual -> nodes.put("default", disk(usual)),
+        (node, fsync) -> overrides.put(node, disk(fsync)));
+    return nodes.put("byNode", overrides);
   }
 
-  /** The median as the default, followed by the values that differ notably from it. */
-  private static String withOverrides(
-      Map<String, Double> seconds, String defaultLine, String heading, String overrideLine) {
+  private static YamlFlow disk(String fsync) {
+    return new YamlFlow().put("disk", new YamlFlow().put("fsync", fsync));
+  }
+
+  /** Reports the median as the default, followed by the values that differ notably from it. */
+  private static <K> void summarize(
+      Map<K, Double> seconds, Consumer<String> onDefault, BiConsumer<K, String> onOverride) {
     seconds.values().removeIf(value -> !(value > 0 && value < MAX_LATENCY_SECONDS));
-    if (seconds.isEmpty()) {
-      return "";
+    if (!seconds.isEmpty()) {
+      double usual = seconds.values().stream().sorted().toList().get((seconds.size() - 1) / 2);
+      double notable = Math.max(MIN_NOTABLE_SECONDS, usual / 4);
+      onDefault.accept(Units.duration(usual));
+      seconds.values().removeIf(value -> Math.abs(value - usual) <= notable);
+      seconds.forEach((key, value) -> onOverride.accept(key, Units.duration(value)));
     }
-    double usual = seconds.values().stream().sorted().toList().get((seconds.size() - 1) / 2);
-    String overrides =
-        seconds.entrySet().stream()
-            .filter(
-                each ->
-                    Math.abs(each.getValue() - usual) > Math.max(MIN_NOTABLE_SECONDS, usual / 4))
-            .map(each -> overrideLine.formatted(each.getKey(), Units.duration(each.getValue())))
-            .collect(Collectors.joining());
-    return defaultLine.formatted(Units.duration(usual))
-        + (overrides.isEmpty() ? "" : heading + overrides);
   }
 }

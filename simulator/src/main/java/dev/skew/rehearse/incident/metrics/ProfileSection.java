@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.metrics;
 
-import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlBlock;
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +17,7 @@ final class ProfileSection {
 
   private ProfileSection() {}
 
-  static String of(ServerInventory inventory) {
+  static YamlBlock of(ServerInventory inventory) {
     Map<String, Map<String, RecordedTarget>> jobs = new LinkedHashMap<>();
     for (RecordedServer each : inventory.servers()) {
       if (!each.role().isHost()) {
@@ -31,14 +32,15 @@ final class ProfileSection {
       }
     }
     jobs.values().removeIf(Map::isEmpty);
-    StringBuilder yaml = new StringBuilder();
-    yaml.append("  scrape_interval: ").append(interval(inventory.intervalMillis())).append('\n');
-    yaml.append("  labels: { region: '' }\n  jobs:\n");
-    jobs.forEach((job, targets) -> yaml.append("    " + job + ":\n" + job(targets).indent(6)));
-    return yaml.toString();
+    YamlBlock byName = new YamlBlock();
+    jobs.forEach((job, targets) -> byName.put(job, job(targets)));
+    return new YamlBlock()
+        .put("scrape_interval", interval(inventory.intervalMillis()))
+        .put("labels", new YamlFlow().put("region", ""))
+        .put("jobs", byName);
   }
 
-  private static String job(Map<String, RecordedTarget> targets) {
+  private static YamlBlock job(Map<String, RecordedTarget> targets) {
     RecordedTarget first = targets.values().iterator().next();
     Map<String, String> common = new TreeMap<>(first.labels().toMap());
     // In the labels of a profile, a dollar sign starts a variable.
@@ -52,37 +54,40 @@ final class ProfileSection {
                     || !targets.values().stream()
                         .allMatch(
                             each -> each.labels().get(label.getKey()).equals(label.getValue())));
-    List<String> steps = steps(targets, name -> !common.containsKey(name));
+    List<YamlFlow> steps = steps(targets, name -> !common.containsKey(name));
     if (steps.size() > MAX_STEPS) {
       steps = steps(targets, "instance"::equals);
     }
-    StringBuilder yaml = new StringBuilder();
+    YamlBlock job = new YamlBlock();
     String name = common.remove("job");
     if (name != null) {
-      yaml.append("job_name: ").append(YamlText.blockValue(name)).append('\n');
+      job.put("job_name", name);
     }
-    yaml.append("scrape_interval: ").append(interval(first.intervalMillis())).append('\n');
+    job.put("scrape_interval", interval(first.intervalMillis()));
     if (!common.isEmpty()) {
-      yaml.append("labels: ").append(YamlText.json(common)).append('\n');
+      job.quoted("labels", common);
     }
-    return steps.isEmpty() ? yaml.toString() : yaml + "relabel_configs:\n" + String.join("", steps);
+    YamlBlock relabeling = new YamlBlock();
+    steps.forEach(relabeling::item);
+    return job.put("relabel_configs", relabeling);
   }
 
-  private static List<String> steps(
+  private static List<YamlFlow> steps(
       Map<String, RecordedTarget> targets, Predicate<String> isIncluded) {
-    List<String> steps = new ArrayList<>();
-    targets.forEach(
-        (node, target) ->
-            target
-                .labels()
-                .forEach(
-                    (name, value) -> {
-                      if (isIncluded.test(name) && isWritable(name)) {
-                        steps.add(
-                            "  - { source_labels: [__meta_skew_node], regex: %s, target_label: %s, replacement: %s }\n"
-                                .formatted(node, name, YamlText.quoted(value.replace("$", "$$"))));
-                      }
-                    }));
+    List<YamlFlow> steps = new ArrayList<>();
+    for (var target : targets.entrySet()) {
+      Labels labels = target.getValue().labels();
+      for (String name : labels.names()) {
+        if (isIncluded.test(name) && isWritable(name)) {
+          steps.add(
+              new YamlFlow()
+                  .list("source_labels", List.of("__meta_skew_node"))
+                  .put("regex", target.getKey())
+                  .put("target_label", name)
+                  .singleQuoted("replacement", labels.get(name).replace("$", "$$")));
+        }
+      }
+    }
     return steps;
   }
 

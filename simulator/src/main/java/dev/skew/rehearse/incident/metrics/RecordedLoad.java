@@ -1,9 +1,10 @@
 package dev.skew.rehearse.incident.metrics;
 
+import dev.skew.kernel.text.YamlBlock;
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The baseline request rates of one system.
@@ -35,11 +36,11 @@ record RecordedLoad(
     return new RecordedLoad(target, rates, source, Math.max(1, total / limit));
   }
 
-  /** An entry of the scenario's {@code workloads}; empty if the system was idle. */
-  String yaml() {
+  /** Adds its item to the scenario's {@code workloads}, unless the system was idle. */
+  void addTo(YamlBlock workloads) {
     double total = rates.values().stream().mapToDouble(Double::doubleValue).sum();
     if (total == 0) {
-      return "";
+      return;
     }
     String comment =
         source.isEmpty()
@@ -49,11 +50,10 @@ record RecordedLoad(
                     Units.number(total),
                     source,
                     factor > 1 ? "; scaled down to keep runs short" : "");
-    String mix =
-        rates.entrySet().stream()
-            .map(each -> each.getKey() + ": " + Units.number(100 * each.getValue() / total))
-            .collect(Collectors.joining(", "));
-    return "  # %s\n  - { name: %s, target: %s, open: { rate: %s/s }, mix: { %s } }\n"
-        .formatted(comment, target.role(), target.name(), Units.number(total / factor), mix);
+    YamlFlow mix = new YamlFlow();
+    rates.forEach((operation, rate) -> mix.put(operation, Units.round(100 * rate / total)));
+    YamlFlow open = new YamlFlow().put("rate", Units.number(total / factor) + "/s");
+    YamlFlow workload = new YamlFlow().put("name", target.role()).put("target", target.name());
+    workloads.comment(comment).item(workload.put("open", open).put("mix", mix));
   }
 }

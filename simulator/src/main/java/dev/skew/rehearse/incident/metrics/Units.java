@@ -37,7 +37,7 @@ public final class Units {
     return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  private static BigDecimal round(double value) {
+  static BigDecimal round(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros();
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune.advice;
 
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
@@ -15,6 +16,7 @@ import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.PlannedSystem.Subject;
+import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.advice.UntestedRule.Cause;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleInputs;
@@ -36,9 +38,9 @@ final class Planner {
   /** A selector that matches this many jobs, such as {@code up}, is about no particular system. */
   private static final int GENERIC_JOBS = 4;
 
-  private static final PlannedSystem CLIENTS = PlannedSystem.about(Subject.CLIENTS);
-  private static final PlannedSystem CLOCKS = PlannedSystem.about(Subject.CLOCKS);
-  private static final PlannedSystem HOSTS = PlannedSystem.about(Subject.HOSTS);
+  private static final PlannedSystem CLIENTS = Plans.about(Subject.CLIENTS);
+  private static final PlannedSystem CLOCKS = Plans.about(Subject.CLOCKS);
+  private static final PlannedSystem HOSTS = Plans.about(Subject.HOSTS);
 
   private final Map<String, List<Labels>> seriesByJob;
   private final Map<String, Long> scrapeMillisByJob;
@@ -62,10 +64,11 @@ final class Planner {
     RuleInputs.Resolver resolver = new RuleInputs.Resolver(ruleSet.groups());
     SelectorCoverage everything = coverage(ruleSet, seriesByJob.keySet());
     SelectorCoverage planned =
-        coverage(ruleSet, PlannedSystem.all().stream().map(PlannedSystem::job).distinct().toList());
+        coverage(ruleSet, Plans.ALL.stream().map(PlannedSystem::job).distinct().toList());
     Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();
-    for (PlannedSystem system : PlannedSystem.all()) {
-      bySystem.put(system, coverage(ruleSet, system.jobs()));
+    for (PlannedSystem system : Plans.ALL) {
+      String servers = system.subject() == Subject.SERVERS ? system.job() : "service";
+      bySystem.put(system, coverage(ruleSet, List.of(servers, "node", "client")));
     }
     List<String> names = ruleSet.names();
     for (int i = 0; i < names.size(); i++) {
@@ -126,7 +129,7 @@ final class Planner {
   private Set<PlannedSystem> systemsOf(VectorSelector selector) {
     List<LabelMatcher> matchers = selector.allMatchers();
     Set<PlannedSystem> systems = new TreeSet<>();
-    for (PlannedSystem system : PlannedSystem.all()) {
+    for (PlannedSystem system : Plans.ALL) {
       if (series(system.job()).stream()
           .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
         systems.add(system);
@@ -150,7 +153,7 @@ final class Planner {
 
   private static PlannedSystem backend(Labels client) {
     String destination = client.get(client.has("destination") ? "destination" : "server_address");
-    return PlannedSystem.all().stream()
+    return Plans.ALL.stream()
         .filter(system -> system.subject() == Subject.SERVERS && system.job().equals(destination))
         .findFirst()
         .orElse(CLIENTS);
@@ -194,7 +197,7 @@ final class Planner {
                 new PlannedScenario(
                     system.label(),
                     model,
-                    system.topology(),
+                    BundledText.read(PlannedSystem.class, system.resource()),
                     PlanTiming.of(evaluated.getOrDefault(system, List.of())),
                     system.faults()))
         .toList();

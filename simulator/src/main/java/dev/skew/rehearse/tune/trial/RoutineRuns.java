@@ -3,7 +3,6 @@ package dev.skew.rehearse.tune.trial;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.tune.RoutineEvent;
-import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.world.fault.TimelineEntry;
 import java.time.Duration;
@@ -41,7 +40,7 @@ public record RoutineRuns(
       long count = event == RoutineEvent.ROLLING_RESTART ? 2 * occurrences : occurrences;
       for (int i = 0; perWeek > 0 && i < count; i++) {
         long seed = first + trials.size() % seeds;
-        RoutineScript script = new RoutineScript(scenario, event, seed, i);
+        RoutineEvent.Occurrence script = event.draw(scenario, seed, i);
         if (script.isApplicable()) {
           TuningTrial.Event planned =
               new TuningTrial.Event(

@@ -4,16 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.skew.observe.alert.RuleRedaction;
-import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.SandboxDefinition;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,25 +107,20 @@ public final class RuleField {
     if (name.isEmpty()) {
       throw invalid(location + " is empty; send the contents of a rule file or a built-in name");
     }
-    List<String> names = new ArrayList<>();
-    for (Catalog.Entry entry : Catalog.bundled().list(EntryKind.RULES)) {
-      if (entry.fileName().equals(name) || entry.name().equals(name)) {
-        return new SandboxDefinition.RuleText(entry.fileName(), text(entry, model));
-      }
-      names.add(entry.name());
+    Optional<Catalog.Entry> entry =
+        Catalog.bundled().find(EntryKind.RULES, name.replaceFirst("\\.yml$", ""));
+    if (entry.isPresent()) {
+      return new SandboxDefinition.RuleText(entry.get().fileName(), text(entry.get(), model));
     }
     throw invalid(
         "%s: unknown built-in rules '%s'; send the contents of a file, or one of %s"
-            .formatted(location, name, String.join(", ", names)));
+            .formatted(
+                location, name, String.join(", ", Catalog.bundled().names(EntryKind.RULES))));
   }
 
   /** The model's version of a file, or the current one if the model lacks it. */
   private static String text(Catalog.Entry entry, Model model) {
-    return model.ruleFiles().stream()
-        .filter(file -> file.name().equals(entry.fileName()))
-        .findFirst()
-        .map(RuleSource::text)
-        .orElseGet(entry::text);
+    return model.ruleFile(entry.name()).orElseGet(entry::text);
   }
 
   private static HttpProblem invalid(String problem) {

@@ -1,5 +1,6 @@
 package dev.skew.system.etcd.incident;
 
+import dev.skew.kernel.text.YamlBlock;
 import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.incident.metrics.Detector.Stage;
@@ -10,6 +11,7 @@ import dev.skew.rehearse.incident.metrics.RecordedTarget;
 import dev.skew.rehearse.incident.metrics.RequestRates;
 import dev.skew.rehearse.incident.metrics.Signal;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -123,17 +125,22 @@ public final class EtcdAnalysis {
     return cluster.usualRate(each -> each.sum(GRPC_STARTED, "grpc_method", method));
   }
 
-  private static String settings(RecordedCluster cluster) {
-    return cluster.servers().stream()
-        .map(RecordedServer::version)
-        .filter(version -> !version.isEmpty())
-        .findFirst()
-        .map(
-            version ->
-                version.matches("3\\.[0-4]\\..*")
-                    ? "  release: etcd-3.4\n"
-                    : "  release: etcd-3.5\n  preVote: true # the default since etcd 3.5\n")
-        .orElse("");
+  private static YamlBlock settings(RecordedCluster cluster) {
+    Optional<String> version =
+        cluster.servers().stream()
+            .map(RecordedServer::version)
+            .filter(each -> !each.isEmpty())
+            .findFirst();
+    YamlBlock settings = new YamlBlock();
+    if (version.isEmpty()) {
+      return settings;
+    }
+    return version.get().matches("3\\.[0-4]\\..*")
+        ? settings.put("release", "etcd-3.4")
+        : settings
+            .put("release", "etcd-3.5")
+            .put("preVote", true)
+            .remark("the default since etcd 3.5");
   }
 
   private static void noteBlindSpots(RecordedCluster cluster, DetectorResults results) {

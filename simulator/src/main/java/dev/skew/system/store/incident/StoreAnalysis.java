@@ -1,5 +1,7 @@
 package dev.skew.system.store.incident;
 
+import dev.skew.kernel.text.YamlBlock;
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.incident.metrics.Detector.Stage;
@@ -72,14 +74,15 @@ public final class StoreAnalysis {
         .add("write", cluster.usualRate(each -> each.sum(REQUESTS, "clientrequest", "Write")));
   }
 
-  private static String settings(RecordedCluster cluster) {
-    return "  # Assumed: the metrics do not show the replication factor.\n"
-        + "  keyspaces: [{ name: data, versioning: last-write-wins, replicas: %d }]\n"
-            .formatted(Math.min(3, cluster.servers().size()));
+  private static YamlBlock settings(RecordedCluster cluster) {
+    YamlFlow keyspace = new YamlFlow().put("name", "data").put("versioning", "last-write-wins");
+    return new YamlBlock()
+        .comment("Assumed: the metrics do not show the replication factor.")
+        .list("keyspaces", keyspace.put("replicas", Math.min(3, cluster.servers().size())));
   }
 
   /** A quorum read takes one round trip, so its latency bounds that of the links. */
-  private static String links(RecordedCluster cluster) {
+  private static YamlBlock links(RecordedCluster cluster) {
     double read =
         cluster.servers().stream()
             .mapToDouble(each -> coordinatorLatency(each).baseline())
@@ -87,9 +90,10 @@ public final class StoreAnalysis {
             .min()
             .orElse(0);
     return read == 0
-        ? ""
-        : "  default: { latency: %s } # at most: half of the coordinator latency\n"
-            .formatted(Units.duration(read / 2));
+        ? new YamlBlock()
+        : new YamlBlock()
+            .put("default", new YamlFlow().put("latency", Units.duration(read / 2)))
+            .remark("at most: half of the coordinator latency");
   }
 
   private static void noteBlindSpots(RecordedCluster cluster, DetectorResults results) {

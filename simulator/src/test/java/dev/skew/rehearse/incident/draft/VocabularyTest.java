@@ -90,7 +90,7 @@ class VocabularyTest {
                 new Source(
                     "queue",
                     """
-                    workload = queues read
+                    read = read
                     $system = broker
                     priority 999
                     fault late server:
@@ -107,8 +107,7 @@ class VocabularyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"worklaod = a b", "workload = a", "priority high", "fault a etcd:", "  a phrase"})
+  @ValueSource(strings = {"raed = a", "read = a b", "priority high", "fault a etcd:", "  a phrase"})
   void anInvalidLineNamesItsSystem(String line) {
     assertThatIllegalStateException()
         .isThrownBy(() -> new Vocabulary(List.of(new Source("queue", line))))

@@ -49,7 +49,7 @@ class RealEtcdIncidentTest {
         .containsExactly("3.4.23", "3.4.23", "3.4.23");
     assertThat(ANALYSIS.scrapeInterval()).hasSeconds(5);
     assertThat(ANALYSIS.setup().get(0).command()).endsWith("move-leader --to etcd-0");
-    assertThat(ANALYSIS.cluster().sections().get("workloads"))
+    assertThat(SimulatedIncident.draft(ANALYSIS, List.of()).yaml())
         .contains("rate: 12/s", "mix: { write: 100 }");
   }
 

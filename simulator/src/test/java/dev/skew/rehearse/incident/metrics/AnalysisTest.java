@@ -41,7 +41,8 @@ class AnalysisTest {
     Analysis analysis = SimulatedIncident.analyze(ETCD);
 
     assertThat(analysis.findings()).extracting(Finding::summary).isEqualTo(SUMMARIES);
-    assertThat(analysis.cluster().sections().get("links")).contains("latency: 4ms");
+    assertThat(SimulatedIncident.draft(analysis, List.of()).yaml())
+        .contains("links:\n  default: { latency: 4ms }");
   }
 
   @Test
