@@ -80,10 +80,8 @@ public final class YamlTree {
   private List<Node> roots(String text) {
     int limit = isStream ? MAX_STREAM_CHARACTERS : MAX_CHARACTERS;
     if (text.length() > limit) {
-      problems.add(
-          1,
-          1,
-          "",
+      report(
+          Optional.empty(),
           "%s is limited to %d characters, got %d".formatted(kind.name(), limit, text.length()));
       return List.of();
     }
@@ -91,11 +89,8 @@ public final class YamlTree {
       // JSON may be indented with tabs, and has none inside strings.
       return compose(JSON.matcher(text).lookingAt() ? text.replace('\t', ' ') : text);
     } catch (MarkedYamlEngineException e) {
-      Mark mark = e.getProblemMark().or(e::getContextMark).orElse(null);
-      problems.add(
-          mark == null ? 1 : mark.getLine() + 1,
-          mark == null ? 1 : mark.getColumn() + 1,
-          "",
+      report(
+          e.getProblemMark().or(e::getContextMark),
           "invalid YAML: " + e.getProblem() + hint(e.getProblem()));
       return List.of();
     } catch (YamlEngineException e) {
@@ -205,10 +200,7 @@ public final class YamlTree {
   }
 
   private void report(Optional<Mark> mark, String message) {
-    problems.add(
-        mark.map(Mark::getLine).orElse(0) + 1,
-        mark.map(Mark::getColumn).orElse(0) + 1,
-        "",
-        message);
+    int line = mark.map(Mark::getLine).orElse(0) + 1;
+    problems.add(line, mark.map(Mark::getColumn).orElse(0) + 1, "", message);
   }
 }

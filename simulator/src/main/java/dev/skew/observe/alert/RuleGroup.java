@@ -29,4 +29,9 @@ public record RuleGroup(
   public RuleGroup every(long otherIntervalMillis) {
     return new RuleGroup(file, name, otherIntervalMillis, queryOffsetMillis, limit, rules);
   }
+
+  /** Returns a copy with different rules. */
+  public RuleGroup with(List<Rule> otherRules) {
+    return new RuleGroup(file, name, intervalMillis, queryOffsetMillis, limit, otherRules);
+  }
 }

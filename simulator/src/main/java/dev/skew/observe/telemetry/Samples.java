@@ -1,6 +1,8 @@
 package dev.skew.observe.telemetry;
 
 import java.util.Arrays;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** The samples of one series in time order, stored as two columns. */
 public final class Samples {
@@ -65,5 +67,9 @@ public final class Samples {
   public int countUpTo(long atMillis) {
     int index = Arrays.binarySearch(millis, 0, size, atMillis);
     return index >= 0 ? index + 1 : -index - 1;
+  }
+
+  public DoubleStream values() {
+    return IntStream.range(0, size()).mapToDouble(this::valueAt);
   }
 }

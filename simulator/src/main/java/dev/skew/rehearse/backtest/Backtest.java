@@ -9,9 +9,9 @@ import dev.skew.observe.pager.Pager;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.DoubleStream;
 
 /** Determines when alert rules, and alternatives to them, would have fired on a history. */
 public final class Backtest {
@@ -33,11 +33,6 @@ public final class Backtest {
     this.history = history;
     this.replay = replay;
     this.storedRecordings = storedRecordings;
-  }
-
-  public static Backtest run(
-      History history, List<RuleGroup> groups, RuleReplay.Alternatives alternatives) {
-    return run(history, groups, alternatives, rule -> {});
   }
 
   /**
@@ -113,13 +108,10 @@ public final class Backtest {
   }
 
   /** The values of a part of a rule's expression in tested time outside known incidents. */
-  public DoubleSummaryStatistics range(Rule.Alerting rule, Expr expression) {
+  public DoubleStream values(Rule.Alerting rule, Expr expression) {
     return replay
         .query(rule, expression, of(rule).orElseThrow().evidence().shift(1, 0))
-        .flatMapToDouble(
-            samples -> IntStream.range(0, samples.size()).mapToDouble(samples::valueAt))
-        .filter(value -> !Double.isNaN(value))
-        .summaryStatistics();
+        .flatMapToDouble(Samples::values);
   }
 
   /** The notifications that Alertmanager would have delivered in the range. */

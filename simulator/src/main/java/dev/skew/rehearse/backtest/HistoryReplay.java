@@ -43,14 +43,7 @@ final class HistoryReplay implements TransitionSink {
     Set<Rule> wanted = Collections.newSetFromMap(new IdentityHashMap<>());
     wanted.addAll(rules);
     for (RuleGroup each : all) {
-      RuleGroup group =
-          new RuleGroup(
-              each.file(),
-              each.name(),
-              each.intervalMillis(),
-              each.queryOffsetMillis(),
-              each.limit(),
-              each.rules().stream().filter(wanted::contains).toList());
+      RuleGroup group = each.with(each.rules().stream().filter(wanted::contains).toList());
       groups.add(group);
       phases.put(group, serverPhase(each, history));
       group.rules().forEach(rule -> register(rule, group, false));

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public record IncidentComparison(List<Entry> entries) {
 
   public IncidentComparison {
-    entries = List.copyOf(entries);
+    entries = entries.stream().sorted(Comparator.comparingLong(Entry::atNanos)).toList();
   }
 
   /**
@@ -121,24 +121,18 @@ public record IncidentComparison(List<Entry> entries) {
     }
     entries.addAll(alerts(monitoring.alerts(Routing.usual(), report.virtualNanos())));
     entries.add(new Entry(report.virtualNanos(), null, "end of the run", null));
-    entries.sort(Comparator.comparingLong(Entry::atNanos));
+
     return new IncidentComparison(entries);
   }
 
   /** The same comparison with the notifications of the run. */
   public IncidentComparison withNotifications(AlertHistory alerts) {
     List<Entry> all = new ArrayList<>(entries);
-    alerts
-        .pages()
-        .forEach(
-            page ->
-                all.add(
-                    new Entry(
-                        alerts.nanosAt(page.atMillis()),
-                        null,
-                        "notified " + AlertSummary.of(page),
-                        null)));
-    all.sort(Comparator.comparingLong(Entry::atNanos));
+    for (var page : alerts.pages()) {
+      String text = "notified " + AlertSummary.of(page);
+      all.add(new Entry(alerts.nanosAt(page.atMillis()), null, text, null));
+    }
+
     return new IncidentComparison(all);
   }
 
@@ -171,23 +165,17 @@ public record IncidentComparison(List<Entry> entries) {
       }
       if (result instanceof PromqlResult.Vector vector) {
         int seriesCount = vector.samples().size();
-        return seriesCount == 1
-            ? withValue(row, atNanos, vector.samples().get(0).value())
-            : new Entry(
-                atNanos,
-                row,
-                seriesCount == 0 ? "no such series" : ambiguityMessage(seriesCount),
-                null);
+        if (seriesCount == 1) {
+          return withValue(row, atNanos, vector.samples().get(0).value());
+        }
+        String ambiguity = seriesCount + " series match; add label matchers or aggregate them";
+        return new Entry(atNanos, row, seriesCount == 0 ? "no such series" : ambiguity, null);
       }
       return new Entry(
           atNanos, row, "expected a single value, got a " + result.type().words(), null);
     } catch (PromqlException e) {
       return new Entry(atNanos, row, String.valueOf(e.getMessage()), null);
     }
-  }
-
-  private static String ambiguityMessage(int seriesCount) {
-    return seriesCount + " series match; add label matchers or aggregate them";
   }
 
   private static Entry withValue(Row row, long atNanos, double value) {

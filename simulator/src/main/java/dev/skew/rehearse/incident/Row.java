@@ -32,36 +32,9 @@ public record Row(
   /** A PromQL expression and its value during the incident. */
   public record Measurement(String expression, double value) {}
 
-  /** The same row at another time. */
-  public Row at(@Nullable Instant newDatetime, long newOffsetNanos) {
+  /** The same row at another time, and possibly in another incident. */
+  public Row moved(String name, @Nullable Instant time, long nanos) {
     return new Row(
-        file,
-        line,
-        incident,
-        newDatetime,
-        newOffsetNanos,
-        kind,
-        actor,
-        message,
-        fault,
-        measured,
-        grade,
-        source);
-  }
-
-  public Row inIncident(String name) {
-    return new Row(
-        file,
-        line,
-        name,
-        datetime,
-        offsetNanos,
-        kind,
-        actor,
-        message,
-        fault,
-        measured,
-        grade,
-        source);
+        file, line, name, time, nanos, kind, actor, message, fault, measured, grade, source);
   }
 }

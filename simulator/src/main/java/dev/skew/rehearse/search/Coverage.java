@@ -1,6 +1,5 @@
 package dev.skew.rehearse.search;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +14,20 @@ final class Coverage {
   private final Map<Pair, Count> pairs = new LinkedHashMap<>();
 
   /** Two kinds, in candidate order. */
-  private record Pair(FaultKind first, FaultKind second) {}
+  private record Pair(FaultKind first, FaultKind second) {
+    PairCoverage coverage(Count count) {
+      return new PairCoverage(first.name(), second.name(), count.runs, count.violations);
+    }
+  }
 
-  private record Variant(FaultKind kind, int target, int strength) {}
+  private record Variant(FaultKind kind, int target, int strength) {
+    FaultCoverage coverage(Count count) {
+      String nodes = kind.targets().get(target);
+      String flags = kind.strengths().get(strength);
+      return new FaultCoverage(
+          kind.name(), nodes, flags, count.runs, count.outages, count.violations);
+    }
+  }
 
   private static final class Count {
 
@@ -66,28 +76,11 @@ final class Coverage {
 
   /** One entry per pair of kinds. */
   List<PairCoverage> pairs() {
-    List<PairCoverage> all = new ArrayList<>();
-    pairs.forEach(
-        (pair, count) ->
-            all.add(
-                new PairCoverage(
-                    pair.first().name(), pair.second().name(), count.runs, count.violations)));
-    return all;
+    return pairs.entrySet().stream().map(each -> each.getKey().coverage(each.getValue())).toList();
   }
 
   /** One entry per variant, including untried ones, ordered by kind. */
   List<FaultCoverage> variants() {
-    List<FaultCoverage> all = new ArrayList<>();
-    counts.forEach(
-        (each, count) ->
-            all.add(
-                new FaultCoverage(
-                    each.kind.name(),
-                    each.kind.targets().get(each.target),
-                    each.kind.strengths().get(each.strength),
-                    count.runs,
-                    count.outages,
-                    count.violations)));
-    return all;
+    return counts.entrySet().stream().map(each -> each.getKey().coverage(each.getValue())).toList();
   }
 }

@@ -11,16 +11,11 @@ import java.util.List;
  * @param targetFlag the flag that takes a target
  * @param targets node selectors, smallest first
  */
-public record FaultKind(
+record FaultKind(
     String name, String command, List<String> strengths, String targetFlag, List<String> targets) {
 
-  public FaultKind {
-    strengths = List.copyOf(strengths);
-    targets = List.copyOf(targets);
-  }
-
   /** The command for a timeline entry. */
-  public String line(int strength, int target) {
+  String line(int strength, int target) {
     String flags = strengths.get(strength);
     return command
         + " "

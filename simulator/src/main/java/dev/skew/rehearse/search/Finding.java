@@ -28,12 +28,4 @@ public record Finding(
     long seed,
     String scenario,
     List<TimelineEntry> timeline,
-    List<SilentAlert> silent) {
-
-  public Finding {
-    kinds = List.copyOf(kinds);
-    faults = List.copyOf(faults);
-    timeline = List.copyOf(timeline);
-    silent = List.copyOf(silent);
-  }
-}
+    List<SilentAlert> silent) {}

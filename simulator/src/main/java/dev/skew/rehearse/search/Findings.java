@@ -1,6 +1,7 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.measure.Outage;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
@@ -125,12 +126,12 @@ final class Findings {
 
   /** All findings, most frequent first. */
   List<Finding> all() {
-    List<Finding> all = new ArrayList<>();
+
     Set<String> names = new HashSet<>();
-    entries.stream()
+    return entries.stream()
         .sorted(Comparator.comparingInt(each -> -each.runs))
-        .forEach(each -> all.add(finding(each, names)));
-    return all;
+        .map(each -> finding(each, names))
+        .toList();
   }
 
   private Finding finding(Entry each, Set<String> names) {
@@ -159,27 +160,20 @@ final class Findings {
     List<TimelineEntry> timeline = new ArrayList<>(trial.report().timeline());
     for (Outage each : trial.outages()) {
       if (each.nanos() > SimTime.SECOND) {
+        String length = ScheduledFault.seconds(Math.toIntExact(each.nanos() / SimTime.SECOND));
         timeline.add(new TimelineEntry(each.fromNanos(), Level.VIOLATION, "SLO violation starts"));
         timeline.add(
-            new TimelineEntry(
-                each.toNanos(), Level.NOTE, "SLO violation ends after " + formatDuration(each)));
+            new TimelineEntry(each.toNanos(), Level.NOTE, "SLO violation ends after " + length));
       }
     }
-    trial.alerts().episodes().stream()
-        .filter(each -> each.firedAtMillis().isPresent())
-        .forEach(
-            each ->
-                timeline.add(
-                    new TimelineEntry(
-                        trial.alerts().nanosAt(each.firedAtMillis().getAsLong()),
-                        Level.NOTE,
-                        "%s fires (%s)"
-                            .formatted(each.alertName(), trial.paging().outcome(each)))));
+    for (AlertEpisode each : trial.alerts().episodes()) {
+      if (each.firedAtMillis().isPresent()) {
+        long atNanos = trial.alerts().nanosAt(each.firedAtMillis().getAsLong());
+        String text = "%s fires (%s)".formatted(each.alertName(), trial.paging().outcome(each));
+        timeline.add(new TimelineEntry(atNanos, Level.NOTE, text));
+      }
+    }
     timeline.sort(Comparator.comparingLong(TimelineEntry::atNanos));
     return timeline;
-  }
-
-  private static String formatDuration(Outage outage) {
-    return ScheduledFault.seconds(Math.toIntExact(outage.nanos() / SimTime.SECOND));
   }
 }

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Shrinks a schedule while it still violates the same property with its seed: fewer, narrower,
@@ -54,10 +56,7 @@ final class Minimizer {
       hasShrunk = false;
       dropFaults();
       for (int i = 0; i < smallest.faults().size(); i++) {
-        int index = i;
-        narrow(index);
-        weaken(index);
-        startEarlier(index);
+        shrinkFault(i);
       }
       removeNodes();
       shorten();
@@ -68,33 +67,27 @@ final class Minimizer {
   private void dropFaults() {
     boolean dropped = true;
     while (dropped && smallest.faults().size() > 1) {
-      List<Schedule> fewer = new ArrayList<>();
-      for (ScheduledFault each : smallest.faults()) {
-        fewer.add(smallest.without(each::equals));
-      }
-      dropped = adoptFirstFailing(fewer);
+      dropped =
+          adoptFirstFailing(
+              smallest.faults().stream().map(each -> smallest.without(each::equals)).toList());
     }
   }
 
-  private void narrow(int index) {
-    ScheduledFault fault = smallest.faults().get(index);
-    adoptFirstFailing(below(fault.target(), i -> smallest.withFault(index, fault.withTarget(i))));
+  /** Tries fewer targets, then a lower strength, then an earlier start. */
+  private void shrinkFault(int index) {
+    replaceFault(index, fault -> IntStream.range(0, fault.target()).mapToObj(fault::withTarget));
+    replaceFault(
+        index, fault -> IntStream.range(0, fault.strength()).mapToObj(fault::withStrength));
+    replaceFault(
+        index,
+        fault ->
+            Stream.of(fault.withTime(2 * STEP_SECONDS, fault.durationSeconds()))
+                .filter(early -> early.atSeconds() < fault.atSeconds()));
   }
 
-  private void weaken(int index) {
-    ScheduledFault fault = smallest.faults().get(index);
-    adoptFirstFailing(
-        below(fault.strength(), i -> smallest.withFault(index, fault.withStrength(i))));
-  }
-
-  private void startEarlier(int index) {
-    ScheduledFault fault = smallest.faults().get(index);
-    if (fault.atSeconds() > 2 * STEP_SECONDS) {
-      adoptFirstFailing(
-          List.of(
-              smallest.withFault(
-                  index, fault.withTime(2 * STEP_SECONDS, fault.durationSeconds()))));
-    }
+  private void replaceFault(int index, Function<ScheduledFault, Stream<ScheduledFault>> smaller) {
+    Stream<ScheduledFault> candidates = smaller.apply(smallest.faults().get(index));
+    adoptFirstFailing(candidates.map(each -> smallest.withFault(index, each)).toList());
   }
 
   private void removeNodes() {
@@ -139,10 +132,6 @@ final class Minimizer {
         tooShort = middle;
       }
     }
-  }
-
-  private static List<Schedule> below(int end, IntFunction<Schedule> of) {
-    return IntStream.range(0, end).mapToObj(of).toList();
   }
 
   /** Adopts the first candidate that still fails, if any. */

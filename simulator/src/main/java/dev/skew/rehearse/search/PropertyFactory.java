@@ -8,10 +8,8 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Builds the properties of a search request for a scenario. */
 record PropertyFactory(SearchRequest request, Scenario scenario, ScenarioTemplate template) {
@@ -23,31 +21,23 @@ record PropertyFactory(SearchRequest request, Scenario scenario, ScenarioTemplat
    * @param noise alerts that fire without a fault
    */
   List<SearchProperty> all(Set<String> noise) {
-    List<SearchProperty> properties = new ArrayList<>();
-    for (PropertyKind kind : PropertyKind.values()) {
-      if (request.properties().contains(kind)) {
-        properties.addAll(of(kind, noise));
-      }
-    }
-    return properties;
+    return request.properties().stream()
+        .sorted()
+        .flatMap(kind -> of(kind, noise).stream())
+        .toList();
   }
 
   private List<SearchProperty> of(PropertyKind kind, Set<String> noise) {
     return switch (kind) {
       case INVARIANT ->
-          List.of(
-              new SafetyProperty(
-                  expectations(true),
-                  Arrays.stream(Invariant.values())
-                      .map(Invariant::label)
-                      .collect(Collectors.toSet())));
+          List.of(new SafetyProperty(expectations(true), List.of(Invariant.values())));
       case SERVICE_LEVEL ->
           List.of(
               new ServiceLevelProperty(
                   expectations(false), Math.toIntExact(scenario.duration().toSeconds())));
       case MEDAL ->
           List.of(
-              new SafetyProperty(List.of(), Set.of(Invariant.ACKNOWLEDGED_WRITES.label())),
+              new SafetyProperty(List.of(), List.of(Invariant.ACKNOWLEDGED_WRITES)),
               new PagingProperty(GOLD, noise));
       case ALERT -> List.of(new PagingProperty(request.grace(), noise));
     };

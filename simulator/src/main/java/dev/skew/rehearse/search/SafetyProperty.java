@@ -3,9 +3,7 @@ package dev.skew.rehearse.search;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Requires that invariants hold.
@@ -13,35 +11,22 @@ import java.util.Set;
  * @param expectations the scenario's expectations that name an invariant
  * @param invariants the invariants to check
  */
-record SafetyProperty(List<String> expectations, Set<String> invariants) implements SearchProperty {
-
-  SafetyProperty {
-    expectations = List.copyOf(expectations);
-    invariants = Set.copyOf(invariants);
-  }
+record SafetyProperty(List<String> expectations, List<Invariant> invariants)
+    implements SearchProperty {
 
   @Override
   public List<PropertyViolation> violations(SearchTrial trial) {
-    List<PropertyViolation> violations = new ArrayList<>();
-    for (ViolationReport each : trial.report().violations()) {
-      PropertyViolation violation =
-          new PropertyViolation(
-              meaning(each.invariant()),
-              new YamlFlow().put("invariant", each.invariant()).toString());
-      if (invariants.contains(each.invariant()) && !violations.contains(violation)) {
-        violations.add(violation);
-      }
-    }
-    return violations;
+    return trial.report().violations().stream()
+        .map(ViolationReport::invariant)
+        .distinct()
+        .flatMap(label -> invariants.stream().filter(each -> each.label().equals(label)))
+        .map(SafetyProperty::violation)
+        .toList();
   }
 
-  private static String meaning(String label) {
-    for (Invariant each : Invariant.values()) {
-      if (each.label().equals(label)) {
-        return each.meaning();
-      }
-    }
-    return label;
+  private static PropertyViolation violation(Invariant invariant) {
+    return new PropertyViolation(
+        invariant.meaning(), new YamlFlow().put("invariant", invariant.label()).toString());
   }
 
   /** Safety has no gradient, so only new behavior guides the search. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -75,7 +76,9 @@ final class ScenarioTemplate {
       List<Node> items = list.getValue();
       for (int i = 0; i < items.size(); i++) {
         int next = i + 1 < items.size() ? start(items.get(i + 1)) : end;
-        expectations.add(item(start(items.get(i)), next));
+        boolean isFlow = list.getFlowStyle() == FlowStyle.FLOW;
+        int own = items.get(i).getEndMark().map(Mark::getIndex).orElse(next);
+        expectations.add(item(start(items.get(i)), isFlow ? own : next));
       }
     }
   }
@@ -153,8 +156,6 @@ final class ScenarioTemplate {
 
   private List<YamlValue> groups() {
     YamlValue root = YamlValue.read(text, KIND, new Problems(""));
-    YamlValue topology = root == null ? null : root.entries().get("topology");
-    YamlValue nodes = topology == null ? null : topology.entries().get("nodes");
-    return nodes == null ? List.of() : nodes.items();
+    return root == null ? List.of() : root.itemsAt("topology", "nodes");
   }
 }

@@ -17,12 +17,7 @@ record ScheduleGenerator(List<FaultKind> kinds, int seconds) {
 
   /** Generates new faults. */
   List<ScheduledFault> generate(RandomSource random) {
-    List<FaultKind> swarm = new ArrayList<>();
-    for (FaultKind each : kinds) {
-      if (random.nextBoolean(0.5)) {
-        swarm.add(each);
-      }
-    }
+    List<FaultKind> swarm = kinds.stream().filter(each -> random.nextBoolean(0.5)).toList();
     List<FaultKind> choice = swarm.isEmpty() ? kinds : swarm;
     List<ScheduledFault> faults = new ArrayList<>();
     do {
@@ -39,8 +34,9 @@ record ScheduleGenerator(List<FaultKind> kinds, int seconds) {
       ScheduledFault fault = faults.get(index);
       switch (random.nextInt(5)) {
         case 0 ->
-            faults.set(index, fault.withStrength(randomIndex(fault.kind().strengths(), random)));
-        case 1 -> faults.set(index, fault.withTarget(randomIndex(fault.kind().targets(), random)));
+            faults.set(index, fault.withStrength(random.nextInt(fault.kind().strengths().size())));
+        case 1 ->
+            faults.set(index, fault.withTarget(random.nextInt(fault.kind().targets().size())));
         case 2 -> faults.set(index, withRandomTiming(fault, random));
         case 3 -> faults.set(index, fault.withTime(fault.atSeconds(), seconds - fault.atSeconds()));
         default -> {
@@ -55,8 +51,8 @@ record ScheduleGenerator(List<FaultKind> kinds, int seconds) {
 
   private ScheduledFault fault(List<FaultKind> choice, RandomSource random) {
     FaultKind kind = choice.get(random.nextInt(choice.size()));
-    int strength = randomIndex(kind.strengths(), random);
-    int target = randomIndex(kind.targets(), random);
+    int strength = random.nextInt(kind.strengths().size());
+    int target = random.nextInt(kind.targets().size());
     return withRandomTiming(new ScheduledFault(kind, strength, target, 0, 1), random);
   }
 
@@ -66,9 +62,5 @@ record ScheduleGenerator(List<FaultKind> kinds, int seconds) {
     int at = first + random.nextInt(Math.max(1, seconds / 8));
     int halvings = random.nextBoolean(0.5) ? 0 : 1 + random.nextInt(5);
     return fault.withTime(at, Math.max(1, (seconds - at) >> halvings));
-  }
-
-  private static int randomIndex(List<String> options, RandomSource random) {
-    return random.nextInt(options.size());
   }
 }

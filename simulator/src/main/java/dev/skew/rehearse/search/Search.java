@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Runs fault schedules, half of them random and half mutated from earlier ones that came close to a
@@ -38,6 +37,7 @@ public final class Search {
 
   private final SearchRequest request;
   private final Scenario scenario;
+  private final PropertyFactory factory;
   private final ScenarioTemplate template;
   private final TrialRunner runner;
   private final BatchExecutor executor;
@@ -56,27 +56,30 @@ public final class Search {
   private int failedRuns;
 
   private Search(
-      SearchRequest request,
-      Scenario scenario,
-      ScenarioTemplate template,
-      List<FaultKind> kinds,
-      TrialRunner runner,
-      BatchExecutor executor) {
+      SearchRequest request, Scenario scenario, SimulationRunner simulation, BatchExecutor executor)
+      throws NothingToSearchException, BadFileException {
     this.request = request;
     this.scenario = scenario;
-    this.template = template;
-    this.runner = runner;
+    this.template = ScenarioTemplate.of(request.file(), request.text(), scenario.model());
+    this.factory = new PropertyFactory(request, scenario, template);
+    factory.requireFalsifiable();
+    List<FaultKind> kinds = FaultCandidates.of(scenario);
+    if (kinds.isEmpty()) {
+      throw new NothingToSearchException(
+          request.file() + ": no fault targets; add a node that is not a client");
+    }
+    AlertingConfig alerting = new AlertingConfig(request.rules(), List.of(), request.routing());
+    this.runner = new TrialRunner(simulation, alerting, scenario.monitoring());
     this.executor = executor;
     this.seconds = Math.toIntExact(Math.max(1, scenario.duration().toSeconds()));
     this.generator = new ScheduleGenerator(kinds, seconds);
     this.coverage = new Coverage(kinds);
     this.findings = new Findings(runner, executor, scenario.name());
     this.expectations =
-        new PropertyFactory(request, scenario, template)
-            .all(Set.of()).stream()
-                .flatMap(each -> each.expectations().stream())
-                .distinct()
-                .toList();
+        factory.all(Set.of()).stream()
+            .flatMap(each -> each.expectations().stream())
+            .distinct()
+            .toList();
   }
 
   /**
@@ -94,28 +97,14 @@ public final class Search {
       BatchExecutor executor,
       Predicate<SearchResult> shouldContinue)
       throws NothingToSearchException, BadFileException {
-    ScenarioTemplate template =
-        ScenarioTemplate.of(request.file(), request.text(), scenario.model());
-    PropertyFactory properties = new PropertyFactory(request, scenario, template);
-    properties.requireFalsifiable();
-    List<FaultKind> kinds = FaultCandidates.of(scenario);
-    if (kinds.isEmpty()) {
-      throw new NothingToSearchException(
-          request.file() + ": no fault targets; add a node that is not a client");
-    }
-    TrialRunner trials =
-        new TrialRunner(
-            runner,
-            new AlertingConfig(request.rules(), List.of(), request.routing()),
-            scenario.monitoring());
-    Search search = new Search(request, scenario, template, kinds, trials, executor);
-    search.checkBaseline(properties);
+    Search search = new Search(request, scenario, runner, executor);
+    search.checkBaseline();
     search.run(shouldContinue);
     return search.result();
   }
 
   /** Runs a few fault-free schedules, which identify noisy alerts and must violate nothing. */
-  private void checkBaseline(PropertyFactory factory) throws NothingToSearchException {
+  private void checkBaseline() throws NothingToSearchException {
     List<Supplier<SearchTrial>> tasks = new ArrayList<>();
     for (int i = 0; i < BASELINE_SEEDS; i++) {
       Schedule baseline = new Schedule(template, request.seed() + i, seconds, List.of());
@@ -226,13 +215,12 @@ public final class Search {
 
   /** An alert is blind if it was untested in every run. */
   private void retainBlindAlerts(SearchTrial trial) {
-    blind
-        .keySet()
-        .retainAll(
-            trial.paging().silent().stream()
-                .filter(each -> each.cause() == SilentAlert.Cause.BLIND)
-                .map(SilentAlert::name)
-                .collect(Collectors.toSet()));
+    List<String> names =
+        trial.paging().silent().stream()
+            .filter(each -> each.cause() == SilentAlert.Cause.BLIND)
+            .map(SilentAlert::name)
+            .toList();
+    blind.keySet().retainAll(names);
   }
 
   private SearchResult result() {

@@ -34,17 +34,4 @@ public record SearchRequest(
     properties = Set.copyOf(properties);
     rules = List.copyOf(rules);
   }
-
-  /** A request without routing. */
-  public SearchRequest(
-      String file,
-      String text,
-      Set<PropertyKind> properties,
-      List<RuleGroup> rules,
-      String rulesName,
-      Duration grace,
-      int runs,
-      long seed) {
-    this(file, text, properties, rules, rulesName, grace, runs, seed, Optional.empty());
-  }
 }

@@ -27,15 +27,6 @@ public record SearchResult(
     List<String> warnings,
     String failure) {
 
-  public SearchResult {
-    noise = List.copyOf(noise);
-    blind = List.copyOf(blind);
-    findings = List.copyOf(findings);
-    coverage = List.copyOf(coverage);
-    pairs = List.copyOf(pairs);
-    warnings = List.copyOf(warnings);
-  }
-
   public boolean passed() {
     return findings.isEmpty() && failure.isEmpty();
   }

@@ -21,11 +21,6 @@ record SearchTrial(
     AlertHistory alerts,
     Paging paging) {
 
-  SearchTrial {
-    expectationResults = Map.copyOf(expectationResults);
-    outages = List.copyOf(outages);
-  }
-
   /** Whether a violation stopped the run, so that other properties cannot be checked. */
   boolean isStopped() {
     return !report.violations().isEmpty()

@@ -11,10 +11,6 @@ import java.util.List;
  */
 record ServiceLevelProperty(List<String> expectations, int seconds) implements SearchProperty {
 
-  ServiceLevelProperty {
-    expectations = List.copyOf(expectations);
-  }
-
   @Override
   public List<PropertyViolation> violations(SearchTrial trial) {
     List<PropertyViolation> violations = new ArrayList<>();

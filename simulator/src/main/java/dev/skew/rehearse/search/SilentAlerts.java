@@ -7,9 +7,7 @@ import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
-import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.promql.ValueType;
-import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.AlertDelivery;
@@ -24,13 +22,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
 
 /** Diagnoses why alerts did not page in a run. */
 final class SilentAlerts {
 
   private final PromqlEngine engine;
   private final AlertAudit audit;
-  private final List<AlertDelivery> pages;
+
   private final SeriesSource series;
   private final AlertHistory alerts;
   private final long endMillis;
@@ -39,7 +38,7 @@ final class SilentAlerts {
       Monitoring monitoring, AlertAudit audit, AlertHistory alerts, long endNanos) {
     this.engine = monitoring.hindsight().engine();
     this.audit = audit;
-    this.pages = audit.pages();
+
     this.series = monitoring.series();
     this.alerts = alerts;
     this.endMillis = alerts.dates().millisAt(endNanos);
@@ -71,7 +70,9 @@ final class SilentAlerts {
                         && Alarm.isFor(each.labels().get("severity")) == Alarm.mayBeRaisedBy(alert))
             .toList();
     List<AlertDelivery> fired =
-        pages.stream().filter(each -> each.episode().alertName().equals(alert.name())).toList();
+        audit.pages().stream()
+            .filter(each -> each.episode().alertName().equals(alert.name()))
+            .toList();
     if (fired.stream().anyMatch(each -> each.notifiedMillis().isPresent())) {
       return Optional.empty();
     }
@@ -137,7 +138,7 @@ final class SilentAlerts {
         return "%s value was %s (threshold: %s %s)"
             .formatted(
                 isUpwards(binary.operator()) ? "maximum" : "minimum",
-                Quantities.number(rounded(nearest.getAsDouble())),
+                Quantities.number(Math.rint(nearest.getAsDouble() * 10_000) / 10_000),
                 binary.operator().symbol(),
                 formatExpression(binary.right()));
       }
@@ -149,32 +150,20 @@ final class SilentAlerts {
     return operator == BinaryOperator.GREATER || operator == BinaryOperator.GREATER_OR_EQUAL;
   }
 
-  private static double rounded(double value) {
-    return Math.rint(value * 10_000) / 10_000;
-  }
-
   /** The value that came closest to satisfying a comparison; empty if there were no samples. */
   private OptionalDouble nearest(Expr expression, BinaryOperator operator, long stepMillis) {
-    OptionalDouble nearest = OptionalDouble.empty();
     try {
-      PromqlResult.Matrix matrix =
-          engine.range(expression, series, alerts.dates().startMillis(), endMillis, stepMillis);
-      for (PromqlResult.Points points : matrix.series()) {
-        Samples samples = points.samples();
-        for (int i = 0; i < samples.size(); i++) {
-          double value = samples.valueAt(i);
-          boolean isNearer =
-              nearest.isEmpty()
-                  || (isUpwards(operator)
-                      ? value > nearest.getAsDouble()
-                      : value < nearest.getAsDouble());
-          nearest = isNearer && !Double.isNaN(value) ? OptionalDouble.of(value) : nearest;
-        }
-      }
+      DoubleStream values =
+          engine
+              .range(expression, series, alerts.dates().startMillis(), endMillis, stepMillis)
+              .series()
+              .stream()
+              .flatMapToDouble(points -> points.samples().values())
+              .filter(value -> !Double.isNaN(value));
+      return isUpwards(operator) ? values.max() : values.min();
     } catch (PromqlException e) {
       return OptionalDouble.empty(); // the rule could not be evaluated either
     }
-    return nearest;
   }
 
   private static Expr stripParentheses(Expr expression) {

@@ -82,8 +82,9 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
   private static final class TrialListener implements RunListener {
 
     private final @Nullable Monitoring monitoring;
-    private final @Nullable RuleErrors errors;
+
     private final AlertingConfig config;
+    private @Nullable RuleErrors errors;
     private Supplier<List<Outage>> outages = List::of;
 
     TrialListener(RunRequest request, AlertingConfig config) {
@@ -91,8 +92,8 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
       this.monitoring = config.rules().isEmpty() ? null : new Monitoring(request, config.rules());
       if (monitoring != null) {
         monitoring.restrictTo(List.of());
+        errors = new RuleErrors(monitoring);
       }
-      this.errors = monitoring == null ? null : new RuleErrors(monitoring);
     }
 
     @Override

@@ -17,8 +17,10 @@ public record PlannedScenario(
     faults = List.copyOf(faults);
   }
 
-  public PlannedScenario withFaults(List<PlannedFault> others) {
-    return new PlannedScenario(name, model, topology, timing, others);
+  /** The same scenario with only the named faults. */
+  public PlannedScenario only(List<String> names) {
+    List<PlannedFault> kept = faults.stream().filter(each -> names.contains(each.name())).toList();
+    return new PlannedScenario(name, model, topology, timing, kept);
   }
 
   /** The scenario file. */

@@ -236,7 +236,7 @@ class BacktestTest {
             new TimeRange(100 * MINUTE, 300 * MINUTE),
             EvaluationSettings.DEFAULT,
             memory);
-    return Backtest.run(history.excluding(incidents), groups(rules), alternatives);
+    return Backtest.run(history.excluding(incidents), groups(rules), alternatives, rule -> {});
   }
 
   /** The result of the last rule. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +67,8 @@ class PlantedBlindSpotsTest {
             name,
             Duration.ofMinutes(2),
             RUNS,
-            1);
+            1,
+            Optional.empty());
     return Search.run(
         request,
         ScenarioReader.read("plain-cluster.yaml", text),

@@ -3,6 +3,7 @@ package dev.skew.rehearse.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Report;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +100,14 @@ class SearchTest {
         .doesNotContain("minority");
   }
 
+  @Test
+  void splitsExpectationsInFlowStyle() throws BadFileException {
+    String text = "name: a\nexpect: [{ invariant: x }, { invariant: z }]\nduration: 1m\n";
+
+    assertThat(ScenarioTemplate.of("a.yaml", text, Model.DEFAULT).expectations())
+        .containsExactly("{ invariant: x }", "{ invariant: z }");
+  }
+
   private static SearchResult search(String text, BatchExecutor executor)
       throws ScenarioException, BadFileException, NothingToSearchException {
     SearchRequest request =
@@ -109,7 +119,8 @@ class SearchTest {
             "",
             Duration.ofMinutes(2),
             Soak.ENABLED ? 32 : 8,
-            1);
+            1,
+            Optional.empty());
     return Search.run(
         request,
         ScenarioReader.read("small.yaml", text),

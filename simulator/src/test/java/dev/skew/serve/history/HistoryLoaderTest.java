@@ -95,7 +95,11 @@ class HistoryLoaderTest {
       History history =
           new HistoryLoader(client, EvaluationSettings.DEFAULT, memory, text -> {})
               .load(groups, new TimeRange(100 * MINUTE, 300 * MINUTE));
-      return Backtest.run(history, groups, rule -> List.of()).results().get(0).firings().stream()
+      return Backtest.run(history, groups, rule -> List.of(), rule -> {})
+          .results()
+          .get(0)
+          .firings()
+          .stream()
           .map(each -> each.range().fromMillis() / MINUTE + "-" + each.range().toMillis() / MINUTE)
           .toList();
     }

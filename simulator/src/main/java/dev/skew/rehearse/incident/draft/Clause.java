@@ -167,12 +167,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
   }
 
   private static boolean contains(List<RowToken> tokens, Set<String> words) {
-    for (RowToken token : tokens) {
-      if (words.contains(token.word())) {
-        return true;
-      }
-    }
-    return false;
+    return tokens.stream().anyMatch(token -> words.contains(token.word()));
   }
 
   boolean hasAny(Set<String> words) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** Writes the topology, settings and workloads of an inventory. */
-final class ClusterText {
+record ClusterText(DraftInventory inventory, Duration duration) {
 
   static final int SERVICE_WORK_MILLIS = 20;
 
@@ -32,14 +32,6 @@ final class ClusterText {
 
   private static final List<Duration> HEARTBEATS =
       LongStream.of(100, 250, 500, 1_000, 2_500, 5_000).mapToObj(Duration::ofMillis).toList();
-
-  private final DraftInventory inventory;
-  private final Duration duration;
-
-  ClusterText(DraftInventory inventory, Duration duration) {
-    this.inventory = inventory;
-    this.duration = duration;
-  }
 
   List<String> assumptions() {
     List<String> assumptions = new ArrayList<>(inventory.assumptions());

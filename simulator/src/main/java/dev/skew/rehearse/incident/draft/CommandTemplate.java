@@ -156,16 +156,12 @@ final class CommandTemplate {
   }
 
   private static Optional<String> slowdown(String latency) {
-    double millis = Double.parseDouble(latency.replaceAll("[^0-9.]", ""));
-    return Optional.of(latency)
-        .filter(text -> text.endsWith("s"))
-        .map(
-            text ->
-                Math.round(
-                    (text.endsWith("ms") ? millis : millis * 1000)
-                        / ClusterText.SERVICE_WORK_MILLIS))
-        .filter(factor -> factor > 1)
-        .map(String::valueOf);
+    double amount = Double.parseDouble(latency.replaceAll("[^0-9.]", ""));
+    double millis = latency.endsWith("ms") ? amount : amount * 1000;
+    long factor = Math.round(millis / ClusterText.SERVICE_WORK_MILLIS);
+    return latency.endsWith("s") && factor > 1
+        ? Optional.of(Long.toString(factor))
+        : Optional.empty();
   }
 
   private String signed(String size) {

@@ -102,15 +102,10 @@ public final class Draft {
   }
 
   /**
-   * Confirms, changes or, with an empty command, removes the command of a row.
+   * Confirms, changes or, with an empty command, removes the commands of rows.
    *
-   * @throws IllegalArgumentException if the command is invalid or the scenario cannot run it
+   * @throws IllegalArgumentException if a command is invalid or the scenario cannot run it
    */
-  public Draft withCommand(int row, String command) {
-    return withCommands(Map.of(row, command));
-  }
-
-  /** {@link #withCommand} for several rows at once. */
   public Draft withCommands(Map<Integer, String> commands) {
     return build(inputs.withCommands(commands, plan.decisions()));
   }

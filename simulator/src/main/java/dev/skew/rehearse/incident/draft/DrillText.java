@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.incident.Row;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -81,19 +82,16 @@ final class DrillText {
             .filter(row -> !plan.decisions().get(row).parts().isEmpty())
             .mapToObj(plan.rows()::get)
             .limit(MAX_DEBRIEF_ROWS)
-            .map(
-                row ->
-                    " At %s: %s."
-                        .formatted(
-                            Quantities.signedDuration(
-                                Duration.ofNanos(row.offsetNanos() - firstNanos)
-                                    .truncatedTo(ChronoUnit.SECONDS)),
-                            YamlWriter.oneLine(
-                                    row.message().isEmpty() ? row.fault() : row.message(), 200)
-                                .replaceFirst("\\.$", "")))
+            .map(row -> event(row, firstNanos))
             .collect(Collectors.joining());
     return events.isEmpty()
         ? "The faults were derived from the metrics of the real incident."
         : "The real incident, from its first fault." + events;
+  }
+
+  private static String event(Row row, long firstNanos) {
+    Duration at = Duration.ofNanos(row.offsetNanos() - firstNanos).truncatedTo(ChronoUnit.SECONDS);
+    String text = YamlWriter.oneLine(row.message().isEmpty() ? row.fault() : row.message(), 200);
+    return " At %s: %s.".formatted(Quantities.signedDuration(at), text.replaceFirst("\\.$", ""));
   }
 }

@@ -73,14 +73,15 @@ final class MetricsMerge {
   private static boolean isSame(DraftEntry entry, Finding finding) {
     String topic = Vocabulary.STANDARD.topicOf(entry.command());
     List<String> named = DraftInventory.nodesIn(entry.command());
-    return kinds(finding).anyMatch(kind -> topics(kind).contains(topic))
+    return canBe(finding, topic)
         && (entry.part().isAssumed()
             || named.isEmpty()
             || !Collections.disjoint(named, finding.nodes()));
   }
 
-  private static Stream<Finding.Kind> kinds(Finding finding) {
-    return Stream.concat(Stream.of(finding.kind()), finding.alternatives().stream());
+  private static boolean canBe(Finding finding, String topic) {
+    return Stream.concat(Stream.of(finding.kind()), finding.alternatives().stream())
+        .anyMatch(kind -> topics(kind).contains(topic));
   }
 
   /** The topics of the commands that can look like this in metrics. */
@@ -119,8 +120,7 @@ final class MetricsMerge {
    */
   private static String command(String suggested, Finding finding) {
     String topic = Vocabulary.STANDARD.topicOf(suggested);
-    boolean agrees = kinds(finding).anyMatch(kind -> topics(kind).contains(topic));
-    return agrees
+    return canBe(finding, topic)
             && OUTAGES.contains(topic)
             && (finding.flags().isEmpty() || !topics(finding.kind()).contains(topic))
         ? Commands.withoutDuration(suggested)

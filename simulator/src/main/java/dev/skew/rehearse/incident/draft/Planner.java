@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Combines a draft's inputs into a plan. */
 final class Planner {
@@ -63,12 +62,10 @@ final class Planner {
 
   private DraftPlan fromMetrics(AlignedMetrics metrics) {
     MetricsMerge merge = new MetricsMerge(metrics, Schedule.entries(rows, inputs.suggestions()));
-    List<RowDecision> revised =
-        IntStream.range(0, rows.size())
-            .mapToObj(
-                row ->
-                    merge.revise(inputs.suggestions().get(row), row, rows.get(row).offsetNanos()))
-            .toList();
+    List<RowDecision> revised = new ArrayList<>(inputs.suggestions());
+    for (int row = 0; row < rows.size(); row++) {
+      revised.set(row, merge.revise(revised.get(row), row, rows.get(row).offsetNanos()));
+    }
     Schedule.entries(rows, decisions(revised)).stream()
         .filter(
             entry ->
@@ -100,12 +97,11 @@ final class Planner {
   private List<RowDecision> decisions(List<RowDecision> suggestions) {
     List<RowDecision> decisions = new ArrayList<>(suggestions);
     inputs.overrides().forEach(decisions::set);
-    rejected.forEach(
-        (row, reason) ->
-            decisions.set(
-                row,
-                RowDecision.annotation(
-                    "cannot run `%s`: %s".formatted(decisions.get(row).command(), reason))));
+    for (int row : rejected.keySet()) {
+      String reason =
+          "cannot run `%s`: %s".formatted(decisions.get(row).command(), rejected.get(row));
+      decisions.set(row, RowDecision.annotation(reason));
+    }
     return decisions;
   }
 
@@ -162,10 +158,7 @@ final class Planner {
               + String.join(", ", endless)
               + ".");
     }
-    long outside =
-        inputs.timeline().rows().stream()
-            .filter(row -> !window.contains(row.offsetNanos()))
-            .count();
+    long outside = rows.stream().filter(row -> !window.contains(row.offsetNanos())).count();
     if (outside > 0) {
       gaps.add(
           "Rows outside the run, which covers %s: %d."

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -28,15 +29,11 @@ record RowDecision(List<Part> parts, Origin origin, String reason) {
 
   /** Parses user-written commands. Ending a fault counts as an action. */
   static RowDecision parse(String text, Origin origin) {
-    List<Part> parts =
-        Commands.split(text).stream()
-            .map(
-                command ->
-                    new Part(
-                        command,
-                        Commands.isEnd(command) || Commands.parse(command).isOperatorAct(),
-                        false))
-            .toList();
+    List<Part> parts = new ArrayList<>();
+    for (String command : Commands.split(text)) {
+      boolean isAction = Commands.isEnd(command) || Commands.parse(command).isOperatorAct();
+      parts.add(new Part(command, isAction, false));
+    }
     return new RowDecision(parts, origin, "");
   }
 

@@ -37,7 +37,15 @@ final class Suggester {
       String topic,
       ClauseTarget target,
       long atNanos,
-      boolean canEnd) {}
+      boolean canEnd) {
+    boolean isAction() {
+      return kind == PhraseRule.Kind.ACTION;
+    }
+
+    boolean isAbout(String other, ClauseTarget nodes) {
+      return topic.equals(other) && target.overlaps(nodes);
+    }
+  }
 
   private final List<Row> rows;
   private final List<ParsedRow> parsedRows;
@@ -170,17 +178,13 @@ final class Suggester {
     boolean isFinding = mention.clause().mood() == Clause.Mood.FINDING;
     boolean isNew = mention.clause().hasAny(AGAIN) || (target.isStated() && !isFinding);
     Optional<Event> same =
-        latest(
-                isNew ? active : history,
-                event -> event.topic().equals(rule.topic()) && event.target().overlaps(target))
+        latest(isNew ? active : history, event -> event.isAbout(rule.topic(), target))
             .filter(
                 event ->
                     !(mention.clause().has("another") || mention.clause().has("second"))
                         || rule.topic().equals("leap"));
     Optional<Event> cause =
-        latest(
-            active,
-            event -> event.kind() != PhraseRule.Kind.ACTION && explains(event, rule, target));
+        latest(active, event -> !event.isAction() && explains(event, rule, target));
     if (same.isPresent()) {
       notes.add("repeats row " + (same.get().row() + 1));
     } else if (rule.kind() == PhraseRule.Kind.SYMPTOM && cause.isPresent()) {
@@ -216,12 +220,7 @@ final class Suggester {
     }
     List<Event> ended = ParsedRow.isIneffective(rows.get(row)) ? List.of() : endedBy(rule, target);
     Optional<Event> same =
-        latest(
-            history,
-            event ->
-                event.topic().equals(rule.topic())
-                    && event.target().overlaps(target)
-                    && isRecent(event, target));
+        latest(history, event -> event.isAbout(rule.topic(), target) && isRecent(event, target));
     if (!ended.isEmpty()) {
       end(ended, rule.kind() == PhraseRule.Kind.ACTION);
       history.add(new Event("", row, rule.kind(), rule.topic(), target, now(), false));
@@ -240,10 +239,7 @@ final class Suggester {
   private boolean isRecent(Event action, ClauseTarget target) {
     return now() - action.atNanos() < SAME_ACTION_NANOS
         || (!target.isStated()
-            && latest(
-                    history,
-                    event -> event.kind() != PhraseRule.Kind.ACTION && event.row() > action.row())
-                .isEmpty());
+            && latest(history, event -> !event.isAction() && event.row() > action.row()).isEmpty());
   }
 
   /** As when traffic is readmitted in steps. */
@@ -276,7 +272,7 @@ final class Suggester {
     isResolved = true;
     List<Event> faults =
         active.stream()
-            .filter(event -> event.canEnd() && event.kind() != PhraseRule.Kind.ACTION)
+            .filter(event -> event.canEnd() && !event.isAction())
             .filter(
                 event -> !(OUTAGES.contains(event.topic()) && isReplacedPrimary(event.target())))
             .toList();
@@ -293,10 +289,7 @@ final class Suggester {
 
   private void undo(Mention mention, ClauseTarget target) {
     Optional<Event> earlier =
-        latest(
-            active,
-            event ->
-                event.topic().equals(mention.rule().after()) && event.target().overlaps(target));
+        latest(active, event -> event.isAbout(mention.rule().after(), target));
     if (earlier.isEmpty()) {
       PhraseRule rule = mention.rule();
       notes.add(
@@ -312,25 +305,19 @@ final class Suggester {
     PhraseRule rule = mention.rule();
     boolean needsNodes = rule.template().matches(".*\\{nodes?}.*") && !target.isStated();
     Optional<ClauseTarget> resolved =
-        needsNodes
-            ? latest(
-                    history,
-                    event ->
-                        event.kind() != PhraseRule.Kind.ACTION
-                            && event.target().group().equals(target.group()))
-                .map(
-                    event ->
-                        new ClauseTarget(target.group(), event.target().nodes(), List.of(), false))
-                .filter(
-                    found ->
-                        !(rule.scope() == Scope.REPLICA
-                            && found.nodes().contains(targets.primary())))
-            : Optional.of(target);
+        needsNodes ? latestFaultIn(target.group(), rule) : Optional.of(target);
     if (resolved.isEmpty()) {
       notes.add("an action on unknown nodes");
     } else if (emit(mention, resolved.get()) && rule.topic().equals("promote")) {
       targets.promote(resolved.get().nodes().get(0));
     }
+  }
+
+  private Optional<ClauseTarget> latestFaultIn(String group, PhraseRule rule) {
+    return latest(history, event -> !event.isAction() && event.target().group().equals(group))
+        .map(event -> event.target().nodes())
+        .filter(nodes -> rule.scope() != Scope.REPLICA || !nodes.contains(targets.primary()))
+        .map(nodes -> new ClauseTarget(group, nodes, List.of(), false));
   }
 
   private boolean emit(Mention mention, ClauseTarget target) {

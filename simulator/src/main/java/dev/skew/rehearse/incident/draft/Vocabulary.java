@@ -4,6 +4,7 @@ import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -133,13 +135,10 @@ final class Vocabulary {
     Map<Integer, Mention> found = new TreeMap<>();
     for (int position = 0; position < clause.tokens().size(); position++) {
       for (Entry entry : index.getOrDefault(key(clause.word(position)), List.of())) {
-        entry
-            .phrase()
-            .match(clause, position)
-            .ifPresent(
-                matched ->
-                    found.computeIfAbsent(
-                        entry.rule(), rule -> Mention.of(rules.get(rule), clause, matched)));
+        Optional<BitSet> matched = entry.phrase().match(clause, position);
+        if (matched.isPresent() && !found.containsKey(entry.rule())) {
+          found.put(entry.rule(), Mention.of(rules.get(entry.rule()), clause, matched.get()));
+        }
       }
     }
     return found.values().stream()

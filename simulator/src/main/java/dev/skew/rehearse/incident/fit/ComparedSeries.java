@@ -18,10 +18,6 @@ public record ComparedSeries(
     double error,
     boolean varies,
     String mismatch) {
-  public ComparedSeries {
-    recorded = List.copyOf(recorded);
-    simulated = List.copyOf(simulated);
-  }
 
   public boolean explained() {
     return mismatch.isEmpty();

@@ -19,10 +19,4 @@ public record Fit(
     List<String> unexplained,
     double initialError,
     double error,
-    int runs) {
-  public Fit {
-    findings = List.copyOf(findings);
-    series = List.copyOf(series);
-    unexplained = List.copyOf(unexplained);
-  }
-}
+    int runs) {}

@@ -151,12 +151,11 @@ public final class Fitter {
 
   private List<String> unexplained() {
     List<String> sentences = new ArrayList<>();
-    best.stoppedAt()
-        .ifPresent(
-            time ->
-                sentences.add(
-                    "The simulation stopped at %s on an invariant violation; later samples were not compared."
-                        .formatted(Units.time(time.toEpochMilli()))));
+    if (best.stoppedAt().isPresent()) {
+      sentences.add(
+          "The simulation stopped at %s on an invariant violation; later samples were not compared."
+              .formatted(Units.time(best.stoppedAt().get().toEpochMilli())));
+    }
     if (best.series().isEmpty()) {
       sentences.add(
           "The scenario has none of the recorded nodes and times, so nothing was compared.");

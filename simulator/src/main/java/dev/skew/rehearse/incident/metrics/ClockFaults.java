@@ -9,21 +9,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Finds steps of a machine's clock relative to the clock of Prometheus. */
-final class ClockFaults {
+record ClockFaults(ServerInventory inventory, DetectorResults evidence) {
   private static final double MIN_STEP_SECONDS = 0.4;
 
   /** Without scrape durations, a step below this size is indistinguishable from a slow response. */
   private static final double MIN_UNTIMED_STEP_SECONDS = 1;
 
   private static final double SCRAPE_TIMEOUT_SECONDS = 10;
-
-  private final ServerInventory inventory;
-  private final DetectorResults evidence;
-
-  ClockFaults(ServerInventory inventory, DetectorResults evidence) {
-    this.inventory = inventory;
-    this.evidence = evidence;
-  }
 
   void detect() {
     List<DetectedFault> steps = new ArrayList<>();

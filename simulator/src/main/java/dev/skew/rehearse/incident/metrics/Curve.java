@@ -11,6 +11,7 @@ import java.util.function.DoublePredicate;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.LongPredicate;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** An immutable sequence of finite values in time order. Times are milliseconds since the epoch. */
@@ -49,6 +50,10 @@ public final class Curve {
     return samples.valueAt(index);
   }
 
+  public DoubleStream values() {
+    return samples.values();
+  }
+
   /** The last value at or before a time; NaN if there is none within the maximum age. */
   public double at(long millis, long maxAgeMillis) {
     int index = indexAt(millis);
@@ -58,12 +63,6 @@ public final class Curve {
   /** The index of the last sample at or before a time, or -1. */
   public int indexAt(long millis) {
     return samples.countUpTo(millis) - 1;
-  }
-
-  /** The first value at or after a time; NaN if there is none. */
-  double from(long millis) {
-    int index = samples.countUpTo(millis - 1);
-    return index < size() ? value(index) : Double.NaN;
   }
 
   public Curve orElse(Curve other) {
@@ -147,7 +146,7 @@ public final class Curve {
 
   /** The nearest-rank quantile; NaN if the curve is empty. */
   public double quantile(double rank) {
-    double[] sorted = IntStream.range(0, size()).mapToDouble(this::value).sorted().toArray();
+    double[] sorted = values().sorted().toArray();
     return isEmpty() ? Double.NaN : sorted[(int) (rank * (size() - 1) + 0.5)];
   }
 
@@ -160,7 +159,7 @@ public final class Curve {
   }
 
   double sum() {
-    return IntStream.range(0, size()).mapToDouble(this::value).sum();
+    return values().sum();
   }
 
   /** The value in normal operation, for a quantity that faults only increase. */

@@ -7,34 +7,30 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /** Finds slow and stalled disks. */
-final class DiskFaults {
+record DiskFaults(
+    ServerInventory inventory,
+    RecordedServer server,
+    DetectorResults evidence,
+    long intervalMillis,
+    double baselineSeconds) {
   private static final double MIN_ADDED_SECONDS = 0.01;
   private static final long MIN_DURATION_MILLIS = 15_000;
   private static final double MIN_FACTOR = 5;
   private static final double SATURATED_GROWTH = 1.5;
 
-  private final ServerInventory inventory;
-  private final RecordedServer server;
-  private final DetectorResults evidence;
-  private final long intervalMillis;
-  private final double baselineSeconds;
-
-  private DiskFaults(
-      ServerInventory inventory,
-      RecordedServer server,
-      DetectorResults evidence,
-      double baselineSeconds) {
-    this.baselineSeconds = baselineSeconds;
-    this.inventory = inventory;
-    this.server = server;
-    this.evidence = evidence;
-    this.intervalMillis = server.diskTarget().intervalMillis();
+  private DiskFaults(ServerInventory inventory, RecordedServer server, DetectorResults evidence) {
+    this(
+        inventory,
+        server,
+        evidence,
+        server.diskTarget().intervalMillis(),
+        server.baselineDiskLatency());
   }
 
   static void detect(ServerInventory inventory, DetectorResults evidence) {
     List<DiskFaults> disks =
         inventory.servers().stream()
-            .map(each -> new DiskFaults(inventory, each, evidence, each.baselineDiskLatency()))
+            .map(each -> new DiskFaults(inventory, each, evidence))
             .toList();
     for (DiskFaults disk : disks) {
       disk.detectStalls();
@@ -82,20 +78,18 @@ final class DiskFaults {
   /** A fault that covers all the data looks like the server's baseline latency. */
   private void compareWithPeers(List<DiskFaults> disks) {
     List<RecordedServer> others = inventory.peers(server);
-    disks.stream()
-        .filter(disk -> others.contains(disk.server))
-        .mapToDouble(disk -> disk.baselineSeconds)
-        .filter(Double::isFinite)
-        .max()
-        .ifPresent(
-            peers -> {
-              if (baselineSeconds > limit(peers)) {
-                evidence.note(
-                    "Writes on %s took %s throughout, and at most %s on its peers. The scenario treats that as normal; if it is a fault, include earlier data."
-                        .formatted(
-                            server.name(), Units.duration(baselineSeconds), Units.duration(peers)));
-              }
-            });
+    double peers =
+        disks.stream()
+            .filter(disk -> others.contains(disk.server))
+            .mapToDouble(disk -> disk.baselineSeconds)
+            .filter(Double::isFinite)
+            .max()
+            .orElse(Double.NaN);
+    if (baselineSeconds > limit(peers)) {
+      evidence.note(
+          "Writes on %s took %s throughout, and at most %s on its peers. The scenario treats that as normal; if it is a fault, include earlier data."
+              .formatted(server.name(), Units.duration(baselineSeconds), Units.duration(peers)));
+    }
   }
 
   private static double limit(double baselineSeconds) {

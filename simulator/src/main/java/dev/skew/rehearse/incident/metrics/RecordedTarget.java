@@ -207,12 +207,7 @@ public final class RecordedTarget {
     forEach(
         (key, curve) ->
             sampled.put(
-                key,
-                used.compute(
-                    time -> {
-                      long scrape = (long) used.at(time, 0);
-                      return curve.at(scrape, 0) + elapsed(key, time - scrape);
-                    })));
+                key, used.compute(time -> valueAt(key, curve, (long) used.at(time, 0), time))));
     return new RecordedTarget(sampled);
   }
 
@@ -223,8 +218,9 @@ public final class RecordedTarget {
   }
 
   /** Clocks advance between scrapes. */
-  private static double elapsed(Labels series, long millis) {
-    return CLOCKS.contains(series.metric()) ? millis / 1000.0 : 0;
+  private static double valueAt(Labels series, Curve curve, long scrapeMillis, long millis) {
+    double elapsed = CLOCKS.contains(series.metric()) ? (millis - scrapeMillis) / 1000.0 : 0;
+    return curve.at(scrapeMillis, 0) + elapsed;
   }
 
   void forEach(BiConsumer<Labels, Curve> action) {

@@ -32,19 +32,10 @@ final class Resampling {
   /** Keeps every nth step, so that each one has a new scrape. */
   static RecordedTarget withoutRepeats(RecordedTarget target) {
     List<Curve> changes = new ArrayList<>();
-    target.forEach(
-        (labels, curve) ->
-            changes.add(
-                curve
-                    .changes(target.intervalMillis())
-                    .map(change -> change == 0 ? Double.NaN : 1)));
+    target.forEach((labels, curve) -> changes.add(curve.changes(target.intervalMillis())));
+    changes.replaceAll(curve -> curve.map(change -> change == 0 ? Double.NaN : 1));
     Curve fresh = Curve.merge(changes, Math::max);
-    Curve distances =
-        fresh.compute(
-            time -> {
-              int i = fresh.indexAt(time);
-              return i == 0 ? Double.NaN : (double) (time - fresh.time(i - 1));
-            });
+    Curve distances = fresh.compute(time -> (double) time).changes(Episode.OPEN / 2);
     // With few changes, the series are too constant to reveal the scrape interval.
     if (distances.size() < 8) {
       return target;

@@ -46,11 +46,10 @@ record ServerInventory(
     }
     if (servers.isEmpty()) {
       requireWithinLimit(metrics.source(), "hosts", hosts);
-      hosts.forEach(
-          each ->
-              servers.add(
-                  new RecordedServer(
-                      ServerRole.HOST.name() + "-" + servers.size(), ServerRole.HOST, each, each)));
+      for (RecordedTarget each : hosts) {
+        String name = ServerRole.HOST.name() + "-" + servers.size();
+        servers.add(new RecordedServer(name, ServerRole.HOST, each, each));
+      }
     }
     if (servers.isEmpty()) {
       throw noServers(metrics.source());

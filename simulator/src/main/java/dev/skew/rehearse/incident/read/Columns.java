@@ -178,17 +178,13 @@ final class Columns {
               ? Optional.empty()
               : Suggestions.closest(header.toLowerCase(Locale.ROOT), FIELDS);
       if (suggestion.isPresent()) {
-        records
-            .problems()
-            .add(
-                position.line(),
-                position.column(),
-                header,
-                "unknown field; did you mean " + suggestion.get() + "?");
+        records.error(
+            position.line(),
+            position.column(),
+            header,
+            "unknown field; did you mean " + suggestion.get() + "?");
       } else if (canonical.equals("fault") && fields.indexOf(canonical) != i) {
-        records
-            .problems()
-            .add(position.line(), position.column(), header, "duplicate field; remove one");
+        records.error(position.line(), position.column(), header, "duplicate field; remove one");
       }
     }
   }
@@ -199,8 +195,7 @@ final class Columns {
     for (int i = 0; i < values.size(); i++) {
       Field value = values.get(i);
       String field = fields.get(i);
-      if (value.value().isNull()
-          || (value.value().isTextual() && value.value().asText().isBlank())) {
+      if (value.isBlank()) {
         row.byName().putIfAbsent(field, value);
       } else if (field.isEmpty()) {
         String name =
@@ -210,12 +205,8 @@ final class Columns {
         row.put(MESSAGE, row.text(MESSAGE) + "; " + value.value().asText().strip());
       } else {
         boolean isMinutes = field.equals(OFFSET) && MINUTES.matcher(headers.get(i)).matches();
-        row.byName()
-            .put(
-                field,
-                isMinutes
-                    ? new Field(value.line(), value.column(), value.value().asText() + "m")
-                    : value);
+        Field inMinutes = new Field(value.line(), value.column(), value.value().asText() + "m");
+        row.byName().put(field, isMinutes ? inMinutes : value);
       }
     }
     return row;

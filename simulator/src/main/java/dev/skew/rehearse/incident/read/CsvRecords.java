@@ -49,17 +49,8 @@ final class CsvRecords {
   static void read(String text, char separator, FileRecords records) {
     CsvSource source =
         CsvSource.parse(LONE_RETURNS.matcher(text).replaceAll(LONE_RETURN), separator);
-    source
-        .unterminated()
-        .ifPresent(
-            cell ->
-                records
-                    .problems()
-                    .add(
-                        cell.line(),
-                        cell.column(),
-                        "",
-                        "unterminated quote; add the closing quote"));
+    String message = "unterminated quote; add the closing quote";
+    source.unterminated().ifPresent(cell -> records.error(cell.line(), cell.column(), "", message));
     List<List<Cell>> rows =
         source.records().stream()
             .map(row -> row.stream().map(CsvRecords::restored).toList())

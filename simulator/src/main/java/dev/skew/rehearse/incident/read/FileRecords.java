@@ -51,6 +51,15 @@ final class FileRecords {
     return warnings;
   }
 
+  void error(int line, int column, String path, String message) {
+    problems.add(line, column, path, message);
+  }
+
+  /** An error in the file as a whole. */
+  void error(String message) {
+    error(1, 1, "", message);
+  }
+
   void warn(int line, String message) {
     warnings.add(line, 1, "", message);
   }

@@ -109,7 +109,7 @@ final class JsonRecords {
               location.getColumnNr(),
               JSON.<JsonNode>readTree(json));
       if (fields.byName().put(name, field) != null) {
-        records.problems().add(field.line(), field.column(), name, "duplicate field; remove one");
+        records.error(field.line(), field.column(), name, "duplicate field; remove one");
       }
     }
     if (container.isEmpty()) {
@@ -163,12 +163,10 @@ final class JsonRecords {
   }
 
   private void report(JsonLocation location, String message) {
-    records
-        .problems()
-        .add(
-            linesBefore + Math.max(1, location.getLineNr()),
-            Math.max(1, location.getColumnNr()),
-            "",
-            message);
+    records.error(
+        linesBefore + Math.max(1, location.getLineNr()),
+        Math.max(1, location.getColumnNr()),
+        "",
+        message);
   }
 }

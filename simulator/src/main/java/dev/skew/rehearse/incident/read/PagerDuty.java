@@ -11,7 +11,11 @@ final class PagerDuty {
   private static final String SUFFIX = "_log_entry";
 
   /** A response with the entries from {@code offset} to before {@code end}. */
-  record Page(FileRecords file, int line, long offset, long end, boolean hasMore) {}
+  record Page(FileRecords file, int line, long offset, long end, boolean hasMore) {
+    void warn(String message) {
+      file.warn(line, message);
+    }
+  }
 
   private PagerDuty() {}
 
@@ -48,18 +52,14 @@ final class PagerDuty {
     pages.forEach(page -> ends.add(page.end()));
     for (Page page : pages) {
       if (page.hasMore() && !starts.contains(page.end())) {
-        page.file()
-            .warn(
-                page.line(),
-                "PagerDuty has more pages of log entries; fetch offset=%d and import all pages together"
-                    .formatted(page.end()));
+        page.warn(
+            "PagerDuty has more pages of log entries; fetch offset=%d and import all pages together"
+                .formatted(page.end()));
       }
       if (page.offset() > 0 && !ends.contains(page.offset())) {
-        page.file()
-            .warn(
-                page.line(),
-                "PagerDuty has pages before offset=%d; fetch them and import all pages together"
-                    .formatted(page.offset()));
+        page.warn(
+            "PagerDuty has pages before offset=%d; fetch them and import all pages together"
+                .formatted(page.offset()));
       }
     }
   }

@@ -27,19 +27,16 @@ final class PrometheusResult {
 
   static void readResponse(SourceRecord response, FileRecords records) {
     if (response.get("errorType") != null) {
-      records
-          .problems()
-          .add(
-              response.line(),
-              response.column(),
-              "",
-              "is an error response of Prometheus; repeat the query: "
-                  + YamlNodes.shorten(response.text("error")));
+      records.error(
+          response.line(),
+          response.column(),
+          "",
+          "is an error response of Prometheus; repeat the query: "
+              + YamlNodes.shorten(response.text("error")));
     }
-    response
-        .value("warnings")
-        .forEach(
-            warning -> records.warn(response.line(), "Prometheus warned: " + warning.asText()));
+    for (JsonNode warning : response.value("warnings")) {
+      records.warn(response.line(), "Prometheus warned: " + warning.asText());
+    }
     for (JsonNode series : response.value("data").path("result")) {
       if (series.has("histogram") || series.has("histograms")) {
         records.warnOnce(response.line(), "native histograms are ignored");
@@ -74,10 +71,8 @@ final class PrometheusResult {
     for (JsonNode sample : samples) {
       String value = sample.path(1).asText();
       SourceRecord row = position.blank();
-      row.byName()
-          .put(
-              Columns.DATETIME,
-              new SourceRecord.Field(position.line(), position.column(), sample.path(0)));
+      var time = new SourceRecord.Field(position.line(), position.column(), sample.path(0));
+      row.byName().put(Columns.DATETIME, time);
       if (NOT_FINITE.contains(value)) {
         records.warnOnce(position.line(), "samples that are NaN or infinite are ignored");
       } else if (isNamed) {

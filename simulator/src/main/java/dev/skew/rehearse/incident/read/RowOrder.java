@@ -64,7 +64,7 @@ final class RowOrder {
         datetime == null || start == null ? 0 : Duration.between(start, datetime).toNanos();
     Double offset = dated.offsetSeconds();
     if (offset == null) {
-      return row.at(datetime, sinceStartNanos);
+      return row.moved(row.incident(), datetime, sinceStartNanos);
     }
     if (datetime != null && Math.abs(nanos(offset) - sinceStartNanos) >= NANOS) {
       problems.add(
@@ -75,7 +75,7 @@ final class RowOrder {
               .formatted(Seconds.text(nanos(offset)), Seconds.text(sinceStartNanos)));
     }
     Instant dateOfOffset = start == null ? null : start.plusNanos(nanos(offset));
-    return row.at(datetime == null ? dateOfOffset : datetime, nanos(offset));
+    return row.moved(row.incident(), datetime == null ? dateOfOffset : datetime, nanos(offset));
   }
 
   private static long nanos(double seconds) {

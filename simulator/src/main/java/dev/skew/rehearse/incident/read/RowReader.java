@@ -107,15 +107,12 @@ final class RowReader {
   private static String words(JsonNode arguments) {
     List<String> words = new ArrayList<>();
     if (arguments.isObject()) {
-      arguments
-          .properties()
-          .forEach(
-              flag -> {
-                words.add("--" + flag.getKey());
-                if (!flag.getValue().isBoolean()) {
-                  words.add(flag.getValue().asText());
-                }
-              });
+      for (var flag : arguments.properties()) {
+        words.add("--" + flag.getKey());
+        if (!flag.getValue().isBoolean()) {
+          words.add(flag.getValue().asText());
+        }
+      }
     } else if (arguments.isArray()) {
       arguments.forEach(word -> words.add(word.asText()));
     } else {

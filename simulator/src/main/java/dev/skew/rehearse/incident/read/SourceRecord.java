@@ -20,6 +20,10 @@ record SourceRecord(int line, int column, Map<String, Field> byName, TimeContext
     Field(int line, int column, String text) {
       this(line, column, TextNode.valueOf(text));
     }
+
+    boolean isBlank() {
+      return value.isNull() || (value.isTextual() && value.asText().isBlank());
+    }
   }
 
   SourceRecord(int line, int column, TimeContext context) {
@@ -29,11 +33,7 @@ record SourceRecord(int line, int column, Map<String, Field> byName, TimeContext
   /** The field, or null if it is missing or blank. */
   @Nullable Field get(String name) {
     Field field = byName.get(name);
-    boolean isEmpty =
-        field == null
-            || field.value().isNull()
-            || (field.value().isTextual() && field.value().asText().isBlank());
-    return isEmpty ? null : field;
+    return field == null || field.isBlank() ? null : field;
   }
 
   /** The value, or a missing node if there is none. */

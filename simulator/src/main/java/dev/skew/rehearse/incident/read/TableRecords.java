@@ -8,11 +8,11 @@ import static dev.skew.rehearse.incident.read.Columns.OFFSET;
 import dev.skew.kernel.text.CsvSource.Cell;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.rehearse.incident.read.SourceRecord.Field;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -96,16 +96,15 @@ final class TableRecords {
   /** Without a known header, the column with the most text is the message. */
   private static void guessMessage(Columns columns, List<List<Cell>> sample) {
     if (!columns.hasContent() && !columns.isNative()) {
+      ToIntFunction<Integer> length =
+          i ->
+              sample.stream()
+                  .mapToInt(row -> i < row.size() ? row.get(i).text().length() : 0)
+                  .sum();
       IntStream.range(0, columns.size())
           .filter(i -> !columns.isMapped(i))
           .boxed()
-          .max(
-              Comparator.comparingInt(
-                  i ->
-                      sample.stream()
-                          .filter(row -> i < row.size())
-                          .mapToInt(row -> row.get(i).text().length())
-                          .sum()))
+          .max(Comparator.comparingInt(length))
           .ifPresent(i -> columns.assign(i, MESSAGE));
     }
   }
@@ -140,14 +139,12 @@ final class TableRecords {
     }
     int count = Math.min(cells.size(), columns.size());
     if (!filled(texts.subList(count, texts.size())).isEmpty()) {
-      records
-          .problems()
-          .add(
-              first.line(),
-              first.column(),
-              "",
-              "wrong number of fields: got %d, expected %d as in the header; quote fields that contain the separator"
-                  .formatted(cells.size(), columns.size()));
+      records.error(
+          first.line(),
+          first.column(),
+          "",
+          "wrong number of fields: got %d, expected %d as in the header; quote fields that contain the separator"
+              .formatted(cells.size(), columns.size()));
       return;
     }
     SourceRecord position = new SourceRecord(first.line(), first.column(), context);
@@ -167,9 +164,9 @@ final class TableRecords {
   }
 
   private static List<Field> fields(List<Cell> cells) {
-    List<Field> fields = new ArrayList<>();
-    cells.forEach(cell -> fields.add(new Field(cell.line(), cell.column(), cell.text().strip())));
-    return fields;
+    return cells.stream()
+        .map(cell -> new Field(cell.line(), cell.column(), cell.text().strip()))
+        .toList();
   }
 
   private static List<String> texts(List<Cell> cells) {

@@ -91,13 +91,8 @@ final class TimeResolver {
               .filter(name -> !name.isEmpty())
               .findFirst()
               .orElse("");
-      entries.add(
-          new Entry(
-              index,
-              fields,
-              written,
-              written.date() != null || date == null ? written.date() : date.date(),
-              zone));
+      WrittenDate own = written.date() != null || date == null ? written.date() : date.date();
+      entries.add(new Entry(index, fields, written, own, zone));
       if (!written.until().isEmpty()) {
         fields.put(
             Columns.MESSAGE, fields.text(Columns.MESSAGE) + " (until " + written.until() + ")");
@@ -301,6 +296,6 @@ final class TimeResolver {
 
   private void reject(SourceRecord fields, String message) {
     Field field = Objects.requireNonNull(fields.get(DATETIME));
-    records.problems().add(field.line(), field.column(), DATETIME, message);
+    records.error(field.line(), field.column(), DATETIME, message);
   }
 }

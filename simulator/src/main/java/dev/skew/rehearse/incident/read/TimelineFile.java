@@ -1,11 +1,12 @@
 package dev.skew.rehearse.incident.read;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.Problem;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -35,13 +36,9 @@ public record TimelineFile(String name, String text, boolean isEncodingGuessed) 
       file = decodeBytes(name, bytes);
     }
     if (head.startsWith("PK\3\4") || head.startsWith("%PDF") || file.text().indexOf(0) >= 0) {
-      Problems problems = new Problems(name);
-      problems.add(
-          1,
-          1,
-          "",
-          "is not a text file; save a spreadsheet as CSV or a document as text, and unpack an archive");
-      problems.throwIfAny();
+      String message =
+          "is not a text file; save a spreadsheet as CSV or a document as text, and unpack an archive";
+      throw new BadFileException(List.of(new Problem(name, 1, 1, "", message)));
     }
     return file;
   }

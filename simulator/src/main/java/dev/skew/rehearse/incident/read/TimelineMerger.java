@@ -61,14 +61,12 @@ final class TimelineMerger {
     if (parts.size() == files) {
       return List.of(merge(names.isEmpty() ? "" : names.get(0), parts));
     }
-    return names.stream()
-        .map(
-            name ->
-                merge(
-                    name,
-                    parts.stream()
-                        .filter(part -> List.of("", name).contains(part.timeline().incident()))
-                        .toList()))
+    return names.stream().map(name -> merge(name, partsOf(name))).toList();
+  }
+
+  private List<Part> partsOf(String incident) {
+    return parts.stream()
+        .filter(part -> List.of("", incident).contains(part.timeline().incident()))
         .toList();
   }
 
@@ -88,7 +86,7 @@ final class TimelineMerger {
     for (Part part : parts) {
       int before = rows.size();
       for (Row row : part.timeline().rows()) {
-        Row moved = relativeTo(start, row).inIncident(name);
+        Row moved = relativeTo(start, row, name);
         if (seen.contains(Identity.of(moved))) {
           part.file().warnOnce(row.line(), "rows that an earlier file has too are imported once");
         } else {
@@ -107,13 +105,13 @@ final class TimelineMerger {
         .min(Comparator.naturalOrder());
   }
 
-  private static Row relativeTo(@Nullable Instant start, Row row) {
+  private static Row relativeTo(@Nullable Instant start, Row row, String incident) {
     Instant datetime = row.datetime();
     if (start == null) {
-      return row;
+      return row.moved(incident, datetime, row.offsetNanos());
     }
     return datetime == null
-        ? row.at(start.plusNanos(row.offsetNanos()), row.offsetNanos())
-        : row.at(datetime, Duration.between(start, datetime).toNanos());
+        ? row.moved(incident, start.plusNanos(row.offsetNanos()), row.offsetNanos())
+        : row.moved(incident, datetime, Duration.between(start, datetime).toNanos());
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads timeline files of any supported format, and merges them. */
@@ -21,9 +22,6 @@ public final class TimelineReader {
   public static final int MAX_BYTES = 64 << 20;
 
   public static final int MAX_ROWS = 500_000;
-
-  /** Lines of text and of JSONL are counted before anything is parsed. */
-  private static final int MAX_TEXT_LINES = MAX_ROWS;
 
   /**
    * Defaults for information that the files omit.
@@ -41,12 +39,7 @@ public final class TimelineReader {
    * @param incidents in order of first appearance
    * @param warnings warnings, such as about ignored content
    */
-  public record Result(List<Timeline> incidents, List<Problem> warnings) {
-    public Result {
-      incidents = List.copyOf(incidents);
-      warnings = List.copyOf(warnings);
-    }
-  }
+  public record Result(List<Timeline> incidents, List<Problem> warnings) {}
 
   private TimelineReader() {}
 
@@ -88,38 +81,22 @@ public final class TimelineReader {
       records.warn(1, "is not UTF-8, and is read as Windows-1252");
     }
     boolean isJson = JsonRecords.isJson(text);
-    if (count(text, isJson ? "\n{" : "\n") > (isJson ? MAX_ROWS - 1 : MAX_TEXT_LINES)) {
-      records
-          .problems()
-          .add(
-              1,
-              1,
-              "",
-              "exceeds the limit of %d rows; export a shorter time range".formatted(MAX_ROWS));
+    // Lines are counted before anything is parsed.
+    long lines = Pattern.compile(isJson ? "\n\\{" : "\n").matcher(text).results().count();
+    if (lines > (isJson ? MAX_ROWS - 1 : MAX_ROWS)) {
+      records.error(
+          "exceeds the limit of %d rows; export a shorter time range".formatted(MAX_ROWS));
     } else if (isJson) {
       JsonRecords.read(text, records, pages);
     } else {
       parseText(file.name(), text, records);
     }
     if (records.all().isEmpty() && records.problems().count() == 0) {
-      records
-          .problems()
-          .add(
-              1,
-              1,
-              "",
-              text.isEmpty()
-                  ? "is empty; a timeline needs rows with a time and a message"
-                  : "has no timeline rows; write lines that start with a time, such as \"2024-03-05 14:32 UTC A switch fails\", or a table with a time column");
+      records.error(
+          text.isEmpty()
+              ? "is empty; a timeline needs rows with a time and a message"
+              : "has no timeline rows; write lines that start with a time, such as \"2024-03-05 14:32 UTC A switch fails\", or a table with a time column");
     }
-  }
-
-  private static int count(String text, String part) {
-    int count = 0;
-    for (int at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) {
-      count++;
-    }
-    return count;
   }
 
   /** Only the file name distinguishes a table without a header from a list. */

@@ -69,22 +69,21 @@ final class BenignEvidence {
   private Longest longest(int expression) {
     String event = Noise.IDLE;
     long millis = 0;
-    boolean isUnfinished = false;
+    long unfinishedMillis = 0;
     for (TrialOutcome outcome : benign) {
       for (Episode each : episodes(outcome, expression)) {
+        if (each.isUnfinished()) {
+          unfinishedMillis = Math.max(unfinishedMillis, each.millis());
+        }
         if (each.millis() > millis) {
           millis = each.millis();
           event = outcome.sourceAt(each.fromMillis());
         }
       }
     }
-    for (TrialOutcome outcome : benign) {
-      for (Episode each : episodes(outcome, expression)) {
-        // A flapping condition is true at the end of some runs; longer episodes bound it.
-        isUnfinished |= each.isUnfinished() && MARGIN * each.millis() > millis;
-      }
-    }
-    return new Longest(event, millis, isUnfinished);
+
+    // A flapping condition is true at the end of some runs; longer episodes bound it.
+    return new Longest(event, millis, MARGIN * unfinishedMillis > millis);
   }
 
   /**

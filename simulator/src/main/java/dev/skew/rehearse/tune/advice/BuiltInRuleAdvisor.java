@@ -11,7 +11,6 @@ import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.Score;
-import dev.skew.rehearse.tune.trial.Score.Detection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -111,13 +110,9 @@ record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRul
     return detecting.stream()
         .filter(each -> each.selection.undetectedSeconds(fault) <= fastest + TOLERANCE_SECONDS)
         .min(
-            Comparator.<Option>comparingInt(each -> otherFaultDetections(fault, each.selection))
+            Comparator.<Option>comparingInt(
+                    each -> each.selection.detectedCount() - each.selection.detectedCount(fault))
                 .thenComparingDouble(each -> each.selection.undetectedSeconds(fault)))
         .map(Option::addition);
-  }
-
-  private static int otherFaultDetections(NamedFault fault, Score score) {
-    return score.detections().values().stream().mapToInt(Detection::detectedCount).sum()
-        - score.detectedCount(fault);
   }
 }

@@ -23,7 +23,6 @@ import dev.skew.rehearse.tune.trial.TrialOutcome;
 import dev.skew.rehearse.tune.trial.TrialOutcome.RuleSetResult;
 import dev.skew.rehearse.tune.trial.TrialOutcome.SentNotification;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -45,7 +44,10 @@ final class HistoryEvidence {
     rules.candidates().forEach(each -> probes.put(each.rule(), each.probes()));
     this.backtest =
         Backtest.run(
-            history, rules.ruleSet().groups(), rule -> probes.getOrDefault(rule, List.of()));
+            history,
+            rules.ruleSet().groups(),
+            rule -> probes.getOrDefault(rule, List.of()),
+            rule -> {});
   }
 
   static TrialOutcome of(History history, List<RuleEvaluator> evaluators) {
@@ -92,8 +94,7 @@ final class HistoryEvidence {
         FiringPeriod.merged(alarms),
         episodes,
         incidents,
-        new ThresholdProximity(
-            rule.threshold().map(each -> worst(rule.rule(), each)).orElse(Double.NaN), 0, false),
+        new ThresholdProximity(worst(rule), 0, false, false),
         List.of(),
         notes("only partly", rule));
   }
@@ -105,9 +106,12 @@ final class HistoryEvidence {
         .toList();
   }
 
-  private double worst(Rule.Alerting rule, Threshold threshold) {
-    DoubleSummaryStatistics values = backtest.range(rule, threshold.measured());
-    return values.getCount() == 0 ? Double.NaN : threshold.worse(values.getMin(), values.getMax());
+  private double worst(Candidates rule) {
+    if (rule.threshold().isEmpty()) {
+      return Double.NaN;
+    }
+    Threshold threshold = rule.threshold().get();
+    return backtest.values(rule.rule(), threshold.measured()).reduce(Double.NaN, threshold::worse);
   }
 
   private static List<Episode> episodes(List<Firing> firings) {

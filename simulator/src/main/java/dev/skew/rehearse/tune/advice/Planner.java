@@ -94,12 +94,9 @@ final class Planner {
         String reason = "its system has no automatic plan; use a scenario that has it";
         untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
       } else if (possible.isEmpty()) {
-        untested.put(
-            rule,
-            new UntestedRule(
-                names.get(i),
-                Cause.NO_SERIES,
-                "it combines the metrics of several systems; use a scenario that has all of them"));
+        String reason =
+            "it combines the metrics of several systems; use a scenario that has all of them";
+        untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
       } else {
         select(inputs, possible);
         placed.put(
@@ -111,9 +108,9 @@ final class Planner {
 
   private void select(RuleInputs inputs, List<PlannedSystem> possible) {
     Set<PlannedSystem> read = new TreeSet<>();
-    inputs
-        .selectors()
-        .forEach(each -> read.addAll(systemsBySelector.computeIfAbsent(each, this::systemsOf)));
+    for (VectorSelector each : inputs.selectors()) {
+      read.addAll(systemsBySelector.computeIfAbsent(each, this::systemsOf));
+    }
 
     boolean isAboutClocks = read.equals(Set.of(CLOCKS));
     for (PlannedSystem system : possible) {
@@ -181,11 +178,8 @@ final class Planner {
     Placement placement = placed.get(rule);
     if (placement != null
         && scenarios.stream().noneMatch(each -> placement.scenarios.contains(each.name()))) {
-      return Optional.of(
-          new UntestedRule(
-              placement.rule,
-              Cause.NO_SERIES,
-              "no selected fault belongs to a system that it monitors"));
+      String reason = "no selected fault belongs to a system that it monitors";
+      return Optional.of(new UntestedRule(placement.rule, Cause.NO_SERIES, reason));
     }
     return Optional.ofNullable(untested.get(rule));
   }

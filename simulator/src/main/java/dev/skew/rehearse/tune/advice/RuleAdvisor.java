@@ -169,11 +169,7 @@ final class RuleAdvisor {
    * for} or else the threshold, then the one furthest from the noise.
    */
   private Comparator<Setting> fallbackOrder() {
-    return Comparator.<Setting>comparingInt(
-            each ->
-                -tried(each).score().detections().values().stream()
-                    .mapToInt(Score.Detection::detectedCount)
-                    .sum())
+    return Comparator.<Setting>comparingInt(each -> -tried(each).score().detectedCount())
         .thenComparing(each -> each.forMillis() != runs.rule().forMillis())
         .thenComparing(each -> each.expression() != candidates.own())
         .thenComparingInt(each -> -steps(each));
@@ -207,20 +203,18 @@ final class RuleAdvisor {
     }
     Score after = runs.score(setting);
     Severity severity = Severity.of(runs.rule());
+    List<Score> substitutes =
+        others.stream()
+            .filter(
+                each -> !each.isNoisy() && Severity.of(each.runs.rule()).compareTo(severity) >= 0)
+            .map(each -> each.score)
+            .toList();
     return score.detections().keySet().stream()
-        .filter(
-            fault ->
-                score.usuallyDetects(fault)
-                    && after.detectedCount(fault) < score.detectedCount(fault))
+        .filter(score::usuallyDetects)
         .allMatch(
             fault ->
-                others.stream()
-                    .filter(
-                        each ->
-                            !each.isNoisy()
-                                && Severity.of(each.runs.rule()).compareTo(severity) >= 0)
-                    .anyMatch(
-                        each -> each.score.detectedCount(fault) >= score.detectedCount(fault)));
+                Stream.concat(Stream.of(after), substitutes.stream())
+                    .anyMatch(each -> each.detectedCount(fault) >= score.detectedCount(fault)));
   }
 
   private List<Advice> tightened(List<RuleAdvisor> others) {

@@ -22,14 +22,9 @@ public record SettingSweep(
   /** A variant with its score. */
   public record ScoredVariant(RuleVariant variant, Score score) {
 
-    boolean isNoWorseThan(ScoredVariant other) {
+    private boolean isNoWorseThan(ScoredVariant other) {
       return undetectedSeconds() <= other.undetectedSeconds()
           && falsePositivesPerWeek() <= other.falsePositivesPerWeek();
-    }
-
-    private boolean isAsGoodAs(ScoredVariant other) {
-      return undetectedSeconds() == other.undetectedSeconds()
-          && falsePositivesPerWeek() == other.falsePositivesPerWeek();
     }
 
     private double undetectedSeconds() {
@@ -78,17 +73,16 @@ public record SettingSweep(
 
   /** One variant per distinct result, the current one first. */
   public List<ScoredVariant> distinct() {
+    List<ScoredVariant> others = new ArrayList<>(tried.subList(1, tried.size()));
+    others.removeIf(each -> !each.score().detectsAnything());
+    others.sort(Comparator.comparingInt(each -> each.variant().steps()));
     List<ScoredVariant> distinct = new ArrayList<>(tried.subList(0, 1));
-    tried.stream()
-        .skip(1)
-        .sorted(Comparator.comparingInt(each -> each.variant().steps()))
-        .filter(each -> each.score().detectsAnything())
-        .forEach(
-            each -> {
-              if (distinct.stream().noneMatch(each::isAsGoodAs)) {
-                distinct.add(each);
-              }
-            });
+    for (ScoredVariant each : others) {
+      if (distinct.stream()
+          .noneMatch(kept -> kept.isNoWorseThan(each) && each.isNoWorseThan(kept))) {
+        distinct.add(each);
+      }
+    }
     return distinct;
   }
 }

@@ -78,27 +78,13 @@ public final class Tuner {
     }
 
     public Setup quietSeeds(long first, long last) {
-      return new Setup(
-          ruleSet,
-          experiments,
-          seeds,
-          old,
-          Optional.of(Seeds.of(first, last)),
-          rates,
-          history,
-          untested);
+      Optional<Seeds> range = Optional.of(Seeds.of(first, last));
+      return new Setup(ruleSet, experiments, seeds, old, range, rates, history, untested);
     }
 
     public Setup rates(Map<String, Double> overrides) {
-      return new Setup(
-          ruleSet,
-          experiments,
-          seeds,
-          old,
-          quiet,
-          RoutineRates.checked(overrides),
-          history,
-          untested);
+      Map<String, Double> checked = RoutineRates.checked(overrides);
+      return new Setup(ruleSet, experiments, seeds, old, quiet, checked, history, untested);
     }
 
     public Setup history(History evidence) {

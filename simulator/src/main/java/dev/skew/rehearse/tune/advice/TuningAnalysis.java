@@ -38,7 +38,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Turns the outcomes of all runs into a {@link Tuning}. */
 final class TuningAnalysis {
@@ -84,7 +83,7 @@ final class TuningAnalysis {
         (int) outcomes.stream().filter(each -> !each.isComplete()).count(),
         simulated.stream().mapToLong(TrialOutcome::durationMillis).sum(),
         overall,
-        fastestRules(results),
+        fastestRules(overall, results),
         results,
         additions,
         scoreNotifications(page -> true),
@@ -157,15 +156,13 @@ final class TuningAnalysis {
   private List<Routine> baseline() {
     Map<List<String>, Routine> routines = new LinkedHashMap<>();
     for (TrialOutcome outcome : outcomes) {
-      outcome
-          .event()
-          .ifPresent(
-              event ->
-                  routines.merge(
-                      List.of(outcome.scenario(), event.label()),
-                      new Routine(outcome.scenario(), event.label(), event.perWeek(), 1),
-                      (one, other) ->
-                          new Routine(one.scenario(), one.event(), one.perWeek(), one.runs() + 1)));
+      if (outcome.event().isPresent()) {
+        TuningTrial.Event event = outcome.event().get();
+        routines.merge(
+            List.of(outcome.scenario(), event.label()),
+            new Routine(outcome.scenario(), event.label(), event.perWeek(), 1),
+            (one, next) -> new Routine(one.scenario(), one.event(), one.perWeek(), one.runs() + 1));
+      }
     }
     return List.copyOf(routines.values());
   }
@@ -183,16 +180,14 @@ final class TuningAnalysis {
       notes.add(
           "no routine events were run, so false positives are underestimated and no rule is tightened");
     }
-    overall
-        .detections()
+    overall.detections().entrySet().stream()
+        .filter(each -> each.getValue().total() == 0)
+        .map(each -> each.getKey().label())
         .forEach(
-            (fault, found) -> {
-              if (found.total() == 0) {
+            fault ->
                 notes.add(
-                    fault.label()
-                        + " was never injected: its command was refused, or the run ended first");
-              }
-            });
+                    fault
+                        + " was never injected: its command was refused, or the run ended first"));
     return List.copyOf(notes);
   }
 
@@ -201,17 +196,16 @@ final class TuningAnalysis {
     Predicate<Score> isTested =
         score -> score.noise().stream().anyMatch(each -> each.event().equals(Noise.HISTORY));
     long tested = results.stream().map(RuleTuning::score).filter(isTested).count();
-    return Stream.concat(
-            Stream.of(
-                "history: %s, %s; %d of %d rules tested"
-                    .formatted(history.source(), history.range(), tested, results.size())),
-            additions.stream()
-                .filter(each -> !isTested.test(each.score()))
-                .map(
-                    each ->
-                        "the suggested rule " + each.rule().name() + " was not tested on history"))
-        .distinct()
-        .toList();
+    Set<String> notes = new LinkedHashSet<>();
+    notes.add(
+        "history: %s, %s; %d of %d rules tested"
+            .formatted(history.source(), history.range(), tested, results.size()));
+    for (Addition each : additions) {
+      if (!isTested.test(each.score())) {
+        notes.add("the suggested rule " + each.rule().name() + " was not tested on history");
+      }
+    }
+    return List.copyOf(notes);
   }
 
   private List<DetectionError> detectionErrors() {
@@ -227,12 +221,8 @@ final class TuningAnalysis {
         falsePositive(trial, outcome).ifPresent(errors::add);
       }
       for (FaultWindow each : Score.missed(outcome, idle.get(outcome.key()), sources)) {
-        errors.add(
-            new DetectionError(
-                trial,
-                each.startMillis(),
-                each.detectableUntil(outcome.durationMillis()),
-                List.of()));
+        long untilMillis = each.detectableUntil(outcome.durationMillis());
+        errors.add(new DetectionError(trial, each.startMillis(), untilMillis, List.of()));
       }
     }
     return errors;
@@ -257,21 +247,13 @@ final class TuningAnalysis {
                     fired.stream().map(each -> names.get(each.index())).toList()));
   }
 
-  private static Map<NamedFault, String> fastestRules(List<RuleTuning> rules) {
+  private static Map<NamedFault, String> fastestRules(Score overall, List<RuleTuning> rules) {
     Map<NamedFault, String> names = new TreeMap<>();
-    Map<NamedFault, Double> shortest = new TreeMap<>();
-    for (RuleTuning rule : rules) {
-      rule.score()
-          .detections()
-          .forEach(
-              (fault, found) -> {
-                double undetected = found.meanUndetectedSeconds();
-                if (found.detectedCount() > 0
-                    && undetected < shortest.getOrDefault(fault, Double.MAX_VALUE)) {
-                  shortest.put(fault, undetected);
-                  names.put(fault, rule.name());
-                }
-              });
+    for (NamedFault fault : overall.detections().keySet()) {
+      rules.stream()
+          .filter(rule -> rule.score().detectedCount(fault) > 0)
+          .min(Comparator.comparingDouble(rule -> rule.score().undetectedSeconds(fault)))
+          .ifPresent(rule -> names.put(fault, rule.name()));
     }
     return names;
   }

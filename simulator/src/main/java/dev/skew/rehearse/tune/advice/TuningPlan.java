@@ -61,20 +61,12 @@ public final class TuningPlan {
                 .formatted(fault, known.isEmpty() ? "none" : String.join(", ", known)));
       }
     }
-    return faults.isEmpty()
-        ? this
-        : new TuningPlan(
-            planner,
-            profile,
-            scenarios.stream()
-                .map(
-                    each ->
-                        each.withFaults(
-                            each.faults().stream()
-                                .filter(fault -> faults.contains(fault.name()))
-                                .toList()))
-                .filter(each -> !each.faults().isEmpty())
-                .toList());
+    List<PlannedScenario> kept =
+        scenarios.stream()
+            .map(each -> each.only(faults))
+            .filter(each -> !each.faults().isEmpty())
+            .toList();
+    return faults.isEmpty() ? this : new TuningPlan(planner, profile, kept);
   }
 
   public List<Experiment> experiments() {

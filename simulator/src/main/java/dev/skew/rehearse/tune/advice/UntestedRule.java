@@ -34,14 +34,10 @@ public record UntestedRule(
     for (RuleTuning rule : tuning.rules()) {
       plan.flatMap(each -> each.untested(rule.rule())).or(() -> observed(rule)).ifPresent(all::add);
     }
-    file.skipped()
-        .forEach(
-            each ->
-                all.add(
-                    new UntestedRule(
-                        each.name(),
-                        Cause.SKIPPED,
-                        "skipped at " + each.place() + ": " + each.reason())));
+    for (var each : file.skipped()) {
+      String reason = "skipped at " + each.place() + ": " + each.reason();
+      all.add(new UntestedRule(each.name(), Cause.SKIPPED, reason));
+    }
     return all;
   }
 

@@ -9,7 +9,6 @@ import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.Score.Detection;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,26 +69,18 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
   public static List<FaultResponse> matrix(Tuning tuning, List<UntestedRule> untested) {
     Level undetected = evaluated(tuning, untested).isEmpty() ? Level.NOT_TESTED : Level.MISSED;
     List<FaultResponse> rows = new ArrayList<>();
-    tuning
-        .overall()
-        .detections()
-        .forEach(
-            (fault, all) -> {
-              List<Cell> cells = new ArrayList<>();
-              for (RuleTuning rule : tuning.rules()) {
-                if (!rule.isHeartbeat()) {
-                  detection(rule.score(), fault)
-                      .ifPresent(
-                          found -> cells.add(new Cell(rule.name(), level(rule, fault), found)));
-                }
-              }
-              Level level =
-                  cells.stream()
-                      .map(Cell::level)
-                      .min(Comparator.naturalOrder())
-                      .orElse(all.total() == 0 ? Level.NOT_TESTED : undetected);
-              rows.add(new FaultResponse(fault, level, cells));
-            });
+    for (var all : tuning.overall().detections().entrySet()) {
+      NamedFault fault = all.getKey();
+      List<Cell> cells = new ArrayList<>();
+      for (RuleTuning rule : tuning.rules()) {
+        detection(rule.score(), fault)
+            .filter(found -> !rule.isHeartbeat())
+            .ifPresent(found -> cells.add(new Cell(rule.name(), level(rule, fault), found)));
+      }
+      Level otherwise = all.getValue().total() == 0 ? Level.NOT_TESTED : undetected;
+      Level level = cells.stream().map(Cell::level).sorted().findFirst().orElse(otherwise);
+      rows.add(new FaultResponse(fault, level, cells));
+    }
     return rows;
   }
 

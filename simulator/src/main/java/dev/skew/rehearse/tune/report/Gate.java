@@ -57,14 +57,12 @@ public record Gate(
                 each.text(), Status.NOT_TESTED, "no rule could be tested", List.of()));
       } else if (each.isPerFault()) {
         Score counted = each.measure() == Requirement.Measure.PAGE_RECALL ? tuning.paged() : score;
-        counted
-            .detections()
-            .forEach(
-                (fault, found) ->
-                    results.add(
-                        explained(each.evaluate(fault, found), fault, tuning, isIncomplete)));
+        for (var found : counted.detections().entrySet()) {
+          RequirementResult result = each.evaluate(found.getKey(), found.getValue());
+          results.add(explained(result, found.getKey(), tuning, isIncomplete));
+        }
       } else {
-        results.addAll(each.evaluate(score));
+        results.add(each.evaluate(score));
       }
     }
     if (isIncomplete) {

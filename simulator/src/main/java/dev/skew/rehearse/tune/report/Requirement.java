@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A requirement on a rule file as a whole, such as {@code p95-delay<=2m}.
@@ -24,42 +25,39 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   private static final Pattern FRACTION = Pattern.compile("\\d{1,3}(\\.\\d{1,9})?%?");
 
   /** The measures that a requirement can bound. */
-  enum Measure {
-    RECALL("recall", "a ratio such as 0.95 or 95%"),
-    PAGE_RECALL("page-recall", "a ratio such as 0.95 or 95%"),
-    PRECISION("precision", "a ratio such as 0.95 or 95%"),
-    P50_DELAY("p50-delay", "a duration such as 2m"),
-    P95_DELAY("p95-delay", "a duration such as 2m"),
-    P99_DELAY("p99-delay", "a duration such as 2m"),
-    FALSE_PAGES("false-pages", "a rate such as 1/week");
-
-    private final String label;
-    private final String form;
-
-    Measure(String label, String form) {
-      this.label = label;
-      this.form = form;
-    }
+  enum Measure implements Keyword {
+    RECALL,
+    PAGE_RECALL,
+    PRECISION,
+    P50_DELAY,
+    P95_DELAY,
+    P99_DELAY,
+    FALSE_PAGES;
 
     private double read(String text) {
       if (this == FALSE_PAGES) {
         Matcher rate = RATE.matcher(text);
-        if (rate.matches()) {
-          int perWeek = rate.group(2).equals("week") ? 1 : rate.group(2).equals("day") ? 7 : 168;
-          return Double.parseDouble(rate.group(1)) * perWeek;
-        }
-      } else if (this == RECALL || this == PAGE_RECALL || this == PRECISION) {
-        if (FRACTION.matcher(text).matches()) {
-          double value = Double.parseDouble(text.replace("%", ""));
-          double ratio = text.endsWith("%") ? value / 100 : value;
-          if (ratio <= 1) {
-            return ratio;
-          }
-        }
-      } else if (text.matches(Quantities.DURATION_PATTERN)) {
-        return Quantities.duration(text).toMillis() / 1000.0;
+        require(rate.matches(), "a rate such as 1/week", text);
+        int perWeek = rate.group(2).equals("week") ? 1 : rate.group(2).equals("day") ? 7 : 168;
+        return Double.parseDouble(rate.group(1)) * perWeek;
       }
-      throw new IllegalArgumentException(label + " must be " + form + ", got " + text);
+      if (this == RECALL || this == PAGE_RECALL || this == PRECISION) {
+        double value =
+            FRACTION.matcher(text).matches()
+                ? Double.parseDouble(text.replace("%", ""))
+                : Double.NaN;
+        double ratio = text.endsWith("%") ? value / 100 : value;
+        require(ratio <= 1, "a ratio such as 0.95 or 95%", text);
+        return ratio;
+      }
+      require(text.matches(Quantities.DURATION_PATTERN), "a duration such as 2m", text);
+      return Quantities.duration(text).toMillis() / 1000.0;
+    }
+
+    private void require(boolean isValid, String form, String text) {
+      if (!isValid) {
+        throw new IllegalArgumentException(label() + " must be " + form + ", got " + text);
+      }
     }
   }
 
@@ -113,50 +111,34 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
             "invalid requirement '%s'; expected a comparison such as recall>=0.95"
                 .formatted(each.strip()));
       }
-      all.add(
-          new Requirement(
-              each.strip(),
-              measure(form.group(1)),
-              form.group(2).equals("<="),
-              measure(form.group(1)).read(form.group(3))));
+      Measure measure = measure(form.group(1));
+      boolean isUpper = form.group(2).equals("<=");
+      all.add(new Requirement(each.strip(), measure, isUpper, measure.read(form.group(3))));
     }
     return all;
   }
 
   private static Measure measure(String label) {
-    List<String> known = new ArrayList<>();
-    for (Measure each : Measure.values()) {
-      if (each.label.equals(label)) {
-        return each;
-      }
-      known.add(each.label);
+    List<String> known = Stream.of(Measure.values()).map(Measure::label).toList();
+    if (!known.contains(label)) {
+      throw new IllegalArgumentException(
+          "unknown measure '%s'; expected one of %s".formatted(label, String.join(", ", known)));
     }
-    throw new IllegalArgumentException(
-        "unknown measure '%s'; expected one of %s".formatted(label, String.join(", ", known)));
+    return Measure.values()[known.indexOf(label)];
   }
 
   /**
-   * Checks all rules of a file together, per fault for most measures. If no rule fires, the false
-   * positive rate is unknown, not zero.
+   * Checks a measure that is not per fault. If no rule fires, the false positive rate is unknown,
+   * not zero.
    */
-  public List<RequirementResult> evaluate(Score overall) {
-    return switch (measure) {
-      case PRECISION ->
-          List.of(
-              result(
-                  "", overall.precision().value(), TuningFormat.percentage(overall.precision())));
-      case FALSE_PAGES -> {
-        Interval rate = overall.falseAlarmsPerWeek();
-        yield List.of(
-            overall.isSilent() || !Double.isFinite(rate.high())
-                ? result("", Double.NaN, "no data (no alert fired or was delivered)")
-                : result("", rate.value(), TuningFormat.rate(rate) + " per week"));
-      }
-      default ->
-          overall.detections().entrySet().stream()
-              .map(each -> evaluate(each.getKey(), each.getValue()))
-              .toList();
-    };
+  RequirementResult evaluate(Score overall) {
+    if (measure == Measure.PRECISION) {
+      return result("", overall.precision().value(), TuningFormat.percentage(overall.precision()));
+    }
+    Interval rate = overall.falseAlarmsPerWeek();
+    return overall.isSilent() || !Double.isFinite(rate.high())
+        ? result("", Double.NaN, "no data (no alert fired or was delivered)")
+        : result("", rate.value(), TuningFormat.rate(rate) + " per week");
   }
 
   boolean isPerFault() {

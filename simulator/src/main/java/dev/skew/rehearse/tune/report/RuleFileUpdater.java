@@ -29,16 +29,10 @@ public final class RuleFileUpdater {
   private RuleFileUpdater() {}
 
   /**
-   * Edits the file that was tuned.
+   * Edits files whose alerts are those of the tuning, in the same order.
    *
-   * @param name of the file, for error messages
    * @throws BadFileException if a recommendation cannot be applied
    */
-  public static String of(String name, String text, Tuning tuning) throws BadFileException {
-    return of(List.of(new RuleSource(name, text)), tuning).get(0).text();
-  }
-
-  /** Edits several files, whose alerts are those of the tuning, in the same order. */
   public static List<RuleSource> of(List<RuleSource> sources, Tuning tuning)
       throws BadFileException {
     List<RuleEditor> editors = open(sources, Mode.V3);
@@ -72,8 +66,7 @@ public final class RuleFileUpdater {
 
   private static List<RuleEditor> open(List<RuleSource> sources, Mode mode)
       throws BadFileException {
-    RuleFile.Dialect dialect =
-        new RuleFile.Dialect(mode, RuleFile.Dialect.DEFAULT.intervalMillis());
+    var dialect = new RuleFile.Dialect(mode, RuleFile.Dialect.DEFAULT.intervalMillis());
     List<RuleEditor> editors = new ArrayList<>();
     for (RuleSource source : sources) {
       editors.add(new RuleEditor(source, dialect));

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.tune.rule;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
@@ -38,18 +38,14 @@ public record RuleSet(List<RuleGroup> groups, Routing routing, List<Rule.Alertin
   public static RuleSet of(RuleFile file, Routing routing) throws BadFileException {
     RuleSet ruleSet = of(file.groups(), routing);
     int alerts = ruleSet.alerts.size();
-    Problems problems = new Problems(file.name());
-    if (alerts == 0) {
-      problems.add(1, 1, "", "no alerting rules to evaluate; add at least one");
-    } else if (alerts > MAX_ALERTS) {
-      problems.add(
-          1,
-          1,
-          "",
-          "%,d alerting rules exceed the limit of %,d; split the file"
-              .formatted(alerts, MAX_ALERTS));
+    if (alerts == 0 || alerts > MAX_ALERTS) {
+      String message =
+          alerts == 0
+              ? "no alerting rules to evaluate; add at least one"
+              : "%,d alerting rules exceed the limit of %,d; split the file"
+                  .formatted(alerts, MAX_ALERTS);
+      throw new BadFileException(List.of(new Problem(file.name(), 1, 1, "", message)));
     }
-    problems.throwIfAny();
     return ruleSet;
   }
 

@@ -77,13 +77,9 @@ public record Experiment(
       long until = rotates ? Math.max(seeds, all.size()) : all.size();
       for (long turn = from; turn < until; turn += rotates ? seeds : 1) {
         var fault = all.get(Math.floorMod(first + turn, all.size()));
+        Optional<NamedFault> name = Optional.of(fault.getKey());
         trials.add(
-            new TuningTrial(
-                with(fault.getValue()),
-                seed,
-                isHeldOut,
-                Optional.of(fault.getKey()),
-                Optional.empty()));
+            new TuningTrial(with(fault.getValue()), seed, isHeldOut, name, Optional.empty()));
       }
       trials.add(idle(seed, isHeldOut));
     }

@@ -45,13 +45,8 @@ public record RoutineRuns(
           TuningTrial.Event planned =
               new TuningTrial.Event(
                   event.label(), perWeek, warmUp().toMillis(), script.missedScrapes());
-          trials.add(
-              trial(
-                  seed,
-                  isHeldOut,
-                  planned,
-                  shifted(script.entries(), warmUp()),
-                  script.duration()));
+          List<TimelineEntry> timeline = shifted(script.entries(), warmUp());
+          trials.add(trial(seed, isHeldOut, planned, timeline, script.duration()));
         }
       }
     }
@@ -60,13 +55,8 @@ public record RoutineRuns(
       TuningTrial.Event planned =
           new TuningTrial.Event(each.label(), each.perWeek(), from.toMillis(), List.of());
       for (int i = 0; i < Math.min(seeds, 2 * occurrences); i++) {
-        trials.add(
-            trial(
-                first + i,
-                isHeldOut,
-                planned,
-                shifted(each.timeline(), from.minus(each.start())),
-                each.duration()));
+        List<TimelineEntry> timeline = shifted(each.timeline(), from.minus(each.start()));
+        trials.add(trial(first + i, isHeldOut, planned, timeline, each.duration()));
       }
     }
     return trials;

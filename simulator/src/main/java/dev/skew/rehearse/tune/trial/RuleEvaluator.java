@@ -85,7 +85,7 @@ public record RuleEvaluator(
     }
     List<RuleGroup> groups =
         ruleSet.groups().stream()
-            .map(group -> with(group, group.rules().stream().filter(needed::contains).toList()))
+            .map(group -> group.with(group.rules().stream().filter(needed::contains).toList()))
             .filter(group -> !group.rules().isEmpty())
             .toList();
     List<List<AlertTransition>> transitions = replay(groups, ruleSet.alerts(), input.setup, input);
@@ -126,7 +126,7 @@ public record RuleEvaluator(
       List<Rule> only = List.of(probe);
       List<AlertTransition> transitions =
           mayBeTrue
-              ? replay(List.of(with(rule.group(), only)), only, readOnly, input).get(0)
+              ? replay(List.of(rule.group().with(only)), only, readOnly, input).get(0)
               : List.of();
       episodes.add(Episode.of(transitions, input.startMillis, input.endMillis, interval));
       // Later thresholds are less sensitive. Only a group's limit can hide a true condition.
@@ -147,15 +147,5 @@ public record RuleEvaluator(
         (rule, transition) ->
             byRule.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition));
     return alerts.stream().map(rule -> byRule.getOrDefault(rule, List.of())).toList();
-  }
-
-  private static RuleGroup with(RuleGroup group, List<Rule> rules) {
-    return new RuleGroup(
-        group.file(),
-        group.name(),
-        group.intervalMillis(),
-        group.queryOffsetMillis(),
-        group.limit(),
-        rules);
   }
 }

@@ -108,16 +108,11 @@ public record RuleRuns(
 
   /** When a setting fires during the known incidents of history. */
   public List<FiringPeriod> incidentAlarms(Candidates.Setting setting) {
+    Rule.Alerting changed = candidates.variant(setting).rule();
     return outcomes.stream()
         .map(each -> in(each).incidents())
         .filter(each -> !each.isEmpty())
-        .flatMap(
-            each ->
-                Episode.alarms(
-                    each.get(setting.expression()),
-                    candidates.variant(setting).rule(),
-                    candidates.group().intervalMillis())
-                    .stream())
+        .flatMap(each -> alarms(each.get(setting.expression()), changed).stream())
         .toList();
   }
 
@@ -167,6 +162,10 @@ public record RuleRuns(
     return afterStartup(outcome, in(outcome).alarms());
   }
 
+  private List<FiringPeriod> alarms(List<Episode> episodes, Rule.Alerting variant) {
+    return Episode.alarms(episodes, variant, candidates.group().intervalMillis());
+  }
+
   private List<FiringPeriod> afterStartup(TrialOutcome outcome, List<FiringPeriod> alarms) {
     return alarms.stream()
         .filter(each -> !isStartup(outcome, each.activeMillis(), each.untilMillis()))
@@ -191,10 +190,7 @@ public record RuleRuns(
       @Override
       public List<FiringPeriod> includingStartup(TrialOutcome outcome) {
         Observation seen = RuleRuns.this.in(outcome);
-        return isCurrent
-            ? seen.alarms()
-            : Episode.alarms(
-                seen.episodes(setting.expression()), changed, candidates.group().intervalMillis());
+        return isCurrent ? seen.alarms() : alarms(seen.episodes(setting.expression()), changed);
       }
 
       @Override

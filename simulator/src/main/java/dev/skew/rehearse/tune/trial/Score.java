@@ -251,11 +251,16 @@ public record Score(
 
   /** Whether any fault was ever detected. */
   public boolean detectsAnything() {
-    return detections.values().stream().anyMatch(each -> each.detectedCount() > 0);
+    return detectedCount() > 0;
   }
 
   public double reset(int percent) {
     return percentile(resetSeconds, percent);
+  }
+
+  /** The detections of all faults together. */
+  public int detectedCount() {
+    return detections.values().stream().mapToInt(Detection::detectedCount).sum();
   }
 
   private static List<Double> sorted(List<Double> values) {

@@ -4,13 +4,14 @@ import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.promql.PromqlException;
-import dev.skew.observe.promql.PromqlResult.Points;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 
 /**
  * How close a rule came to firing.
@@ -24,7 +25,7 @@ import java.util.Optional;
 public record ThresholdProximity(
     double worst, long pendingMillis, boolean isPendingAtEnd, boolean isWorsening) {
 
-  static final ThresholdProximity NONE = new ThresholdProximity(Double.NaN, 0, false);
+  static final ThresholdProximity NONE = new ThresholdProximity(Double.NaN, 0, false, false);
 
   /** Few enough for the limits of a range query. */
   private static final int STEPS_PER_QUERY = 2_000;
@@ -34,10 +35,6 @@ public record ThresholdProximity(
 
   /** The end of a run in which a value that keeps getting worse sets a new record. */
   private static final long TAIL_MILLIS = 120_000;
-
-  public ThresholdProximity(double worst, long pendingMillis, boolean isPendingAtEnd) {
-    this(worst, pendingMillis, isPendingAtEnd, false);
-  }
 
   static ThresholdProximity of(
       Candidates rule, List<AlertTransition> transitions, RuleEvaluator.Input input) {
@@ -55,8 +52,15 @@ public record ThresholdProximity(
           threshold.worse(before, worstBetween(threshold, input.setup(), tail, endMillis, step));
       isWorsening = Math.abs(worst - before) > MIN_GROWTH * Math.abs(before);
     }
-    Map<Object, Long> since = new HashMap<>();
-    long longest = longestPending(transitions, since);
+    Map<Labels, Long> since = new HashMap<>();
+    long longest = 0;
+    for (AlertTransition each : transitions) {
+      if (each.to() == AlertState.PENDING) {
+        since.put(each.labels(), each.atMillis());
+      } else if (since.containsKey(each.labels())) {
+        longest = Math.max(longest, each.atMillis() - since.remove(each.labels()));
+      }
+    }
     for (long sinceMillis : since.values()) {
       longest = Math.max(longest, endMillis - sinceMillis);
     }
@@ -73,54 +77,28 @@ public record ThresholdProximity(
     return worst;
   }
 
-  private static double worst(
-      Threshold threshold, RuleSetup setup, long startMillis, long endMillis, long stepMillis) {
-    double worst = Double.NaN;
+  private static double worst(Threshold threshold, RuleSetup setup, long from, long to, long step) {
     try {
-      for (Points series :
-          setup
-              .engine()
-              .range(threshold.measured(), setup.source(), startMillis, endMillis, stepMillis)
-              .series()) {
-        for (int i = 0; i < series.samples().size(); i++) {
-          worst = threshold.worse(worst, series.samples().valueAt(i));
-        }
-      }
+      return setup
+          .engine()
+          .range(threshold.measured(), setup.source(), from, to, step)
+          .series()
+          .stream()
+          .flatMapToDouble(points -> points.samples().values())
+          .reduce(Double.NaN, threshold::worse);
     } catch (PromqlException e) {
       return Double.NaN; // the query failed, so there is no value
     }
-    return worst;
-  }
-
-  /** Leaves in {@code since} the start times of alerts that are still pending. */
-  private static long longestPending(List<AlertTransition> transitions, Map<Object, Long> since) {
-    long longest = 0;
-    for (AlertTransition each : transitions) {
-      if (each.to() == AlertState.PENDING) {
-        since.put(each.labels(), each.atMillis());
-      } else {
-        long sinceMillis = Optional.ofNullable(since.remove(each.labels())).orElse(each.atMillis());
-        longest = Math.max(longest, each.atMillis() - sinceMillis);
-      }
-    }
-    return longest;
   }
 
   /** Combines several runs. */
   public static ThresholdProximity worstOf(
-      List<ThresholdProximity> proximities, Optional<Threshold> threshold) {
-    double worst = Double.NaN;
-    long pending = 0;
-    boolean isPendingAtEnd = false;
-    for (ThresholdProximity each : proximities) {
-      worst = threshold.isEmpty() ? worst : threshold.get().worse(worst, each.worst);
-      pending = Math.max(pending, each.pendingMillis);
-      isPendingAtEnd |= each.isPendingAtEnd;
-    }
+      List<ThresholdProximity> runs, Optional<Threshold> threshold) {
+    DoubleStream values = runs.stream().mapToDouble(ThresholdProximity::worst);
     return new ThresholdProximity(
-        worst,
-        pending,
-        isPendingAtEnd,
-        proximities.stream().anyMatch(ThresholdProximity::isWorsening));
+        threshold.map(each -> values.reduce(Double.NaN, each::worse)).orElse(Double.NaN),
+        runs.stream().mapToLong(ThresholdProximity::pendingMillis).max().orElse(0),
+        runs.stream().anyMatch(ThresholdProximity::isPendingAtEnd),
+        runs.stream().anyMatch(ThresholdProximity::isWorsening));
   }
 }

@@ -67,30 +67,19 @@ public record TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluator
     long durationMillis = nanos / SimTime.MILLISECOND;
     List<Labels> series = RunCoverage.series(monitoring);
     Map<String, Long> scrapes = RunCoverage.scrapeMillisByJob(trial.scenario());
+    long end = start + durationMillis;
+    List<TrialOutcome.RuleSetResult> results = new ArrayList<>();
+    for (RuleEvaluator each : evaluators) {
+      results.add(
+          each.evaluate(
+              new RuleEvaluator.Input(monitoring.hindsight(), series, scrapes, start, event, end)));
+    }
+    Optional<String> defect =
+        isComplete
+            ? trial.event().flatMap(each -> listener.defect(each, nanos))
+            : trial.event().map(each -> "an invariant was violated");
     return new TrialOutcome(
-        Optional.of(trial),
-        durationMillis,
-        isComplete,
-        listener.faultWindows(),
-        evaluators.stream()
-            .map(
-                evaluator ->
-                    evaluator.evaluate(
-                        new RuleEvaluator.Input(
-                            monitoring.hindsight(),
-                            series,
-                            scrapes,
-                            start,
-                            event,
-                            start + durationMillis)))
-            .toList(),
-        trial
-            .event()
-            .flatMap(
-                each ->
-                    isComplete
-                        ? listener.defect(each, nanos)
-                        : Optional.of("an invariant was violated")));
+        Optional.of(trial), durationMillis, isComplete, listener.faultWindows(), results, defect);
   }
 
   /** Adds ground truth to monitoring: when faults were present, and whether an event was benign. */

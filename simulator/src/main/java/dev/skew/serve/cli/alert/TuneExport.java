@@ -42,7 +42,7 @@ record TuneExport(Path directory) {
       Path file = directory.resolve(each.name() + ".yaml");
       write(file, each.text());
       for (PlannedFault fault : each.faults()) {
-        write(single.resolve(fault.name() + ".yaml"), each.withFaults(List.of(fault)).text());
+        write(single.resolve(fault.name() + ".yaml"), each.only(List.of(fault.name())).text());
       }
       console
           .err()

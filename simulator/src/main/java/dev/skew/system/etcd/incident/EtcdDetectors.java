@@ -21,7 +21,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /** Finds partitions and link delay between etcd members. */
-final class EtcdDetectors {
+record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
   /** etcd records the round-trip time to each peer at this interval. */
   private static final long PROBE_MILLIS = 30_000;
 
@@ -30,19 +30,9 @@ final class EtcdDetectors {
 
   private static final double MIN_ADDED_ROUND_TRIP_SECONDS = 0.015;
 
-  private final RecordedCluster cluster;
-  private final List<RecordedServer> members;
-  private final DetectorResults evidence;
-
-  EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
-    this.cluster = cluster;
-    this.members = cluster.servers();
-    this.evidence = evidence;
-  }
-
   void detectPartitions() {
-    if (members.stream().noneMatch(each -> each.target().has(ACTIVE_PEERS))) {
-      members.forEach(this::detectLostLeader);
+    if (cluster.servers().stream().noneMatch(each -> each.target().has(ACTIVE_PEERS))) {
+      cluster.servers().forEach(this::detectLostLeader);
       return;
     }
     List<LinkSymptoms.Cut> cuts = cuts(this::disconnections);
@@ -62,7 +52,7 @@ final class EtcdDetectors {
 
   /** Heavy loss also breaks connections, but repeatedly, or well after retransmissions start. */
   private boolean isDuringPacketLoss(LinkSymptoms.Cut cut, List<LinkSymptoms.Cut> all) {
-    return members.stream()
+    return cluster.servers().stream()
         .flatMap(each -> each.packetLoss().stream())
         .filter(loss -> loss.overlaps(cut.when(), 0))
         .anyMatch(
@@ -73,7 +63,7 @@ final class EtcdDetectors {
 
   void detectDelays() {
     for (LinkSymptoms.Cut cut : cuts(this::delays)) {
-      boolean isLossy = members.stream().anyMatch(each -> each.losesPackets(cut.when()));
+      boolean isLossy = cluster.servers().stream().anyMatch(each -> each.losesPackets(cut.when()));
       String text = "The round-trip time to %s rose by %s; the direction is unknown.";
       evidence.add(
           DetectedFault.of(
@@ -90,10 +80,10 @@ final class EtcdDetectors {
   private List<LinkSymptoms.Cut> cuts(
       BiFunction<RecordedServer, RecordedServer, List<LinkSymptoms.Symptom>> detector) {
     List<LinkSymptoms.Symptom> symptoms = new ArrayList<>();
-    for (RecordedServer from : members) {
+    for (RecordedServer from : cluster.servers()) {
       cluster.peers(from).forEach(to -> symptoms.addAll(detector.apply(from, to)));
     }
-    return LinkSymptoms.cuts(members, symptoms, cluster.intervalMillis());
+    return LinkSymptoms.cuts(cluster.servers(), symptoms, cluster.intervalMillis());
   }
 
   private List<LinkSymptoms.Symptom> disconnections(RecordedServer from, RecordedServer to) {

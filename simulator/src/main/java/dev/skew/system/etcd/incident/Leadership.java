@@ -57,13 +57,10 @@ final class Leadership {
       boolean isInitial = term.when().first() <= cluster.firstMillis() + cluster.intervalMillis();
       if (!name.equals(current) && (isInitial || term.when().samples() >= MIN_SCRAPES)) {
         boolean isFirst = isInitial && transfers.isEmpty();
-        transfers.add(
-            new Analysis.Setup(
-                Instant.ofEpochSecond(
-                    ((isFirst ? start.toEpochMilli() : term.when().first()) + ELECTION_MILLIS)
-                        / 1000),
-                chaos(new RaftAct.MoveLeader()).on(name).toString(),
-                isFirst ? "the recorded initial leader" : "the recorded winner of an election"));
+        long millis = (isFirst ? start.toEpochMilli() : term.when().first()) + ELECTION_MILLIS;
+        String command = chaos(new RaftAct.MoveLeader()).on(name).toString();
+        String reason = "the recorded " + (isFirst ? "initial leader" : "winner of an election");
+        transfers.add(new Analysis.Setup(Instant.ofEpochSecond(millis / 1000), command, reason));
         current = name;
       }
     }

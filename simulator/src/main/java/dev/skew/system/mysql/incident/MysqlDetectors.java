@@ -26,12 +26,11 @@ import dev.skew.world.fault.ReplicationFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Finds promotions, partitions, and stopped or delayed replication. */
-final class MysqlDetectors {
+record MysqlDetectors(RecordedCluster cluster, DetectorResults evidence) {
   private static final Kind REPLICATION_DELAY =
       Kind.fault(
           "replication delay",
@@ -47,19 +46,9 @@ final class MysqlDetectors {
 
   private static final double MIN_LAG_SECONDS = 3;
 
-  private final RecordedCluster cluster;
-  private final List<RecordedServer> servers;
-  private final DetectorResults evidence;
-
-  MysqlDetectors(RecordedCluster cluster, DetectorResults evidence) {
-    this.cluster = cluster;
-    this.servers = cluster.servers();
-    this.evidence = evidence;
-  }
-
   void detectPartitions() {
     List<LinkSymptoms.Symptom> symptoms = new ArrayList<>();
-    for (RecordedServer replica : servers) {
+    for (RecordedServer replica : cluster.servers()) {
       for (Episode each : disconnections(replica)) {
         RecordedServer source = sourceOf(replica, each.first());
         if (!source.equals(replica) && !isCausedByOutage(each, replica, source)) {
@@ -67,7 +56,8 @@ final class MysqlDetectors {
         }
       }
     }
-    for (LinkSymptoms.Cut cut : LinkSymptoms.cuts(servers, symptoms, cluster.intervalMillis())) {
+    for (LinkSymptoms.Cut cut :
+        LinkSymptoms.cuts(cluster.servers(), symptoms, cluster.intervalMillis())) {
       // Replicas do not talk to each other, so a single broken link is attributed to the replica.
       boolean isSource =
           symptoms.stream()
@@ -154,23 +144,22 @@ final class MysqlDetectors {
   }
 
   private RecordedServer primaryAt(long millis) {
-    return servers.stream()
+    return cluster.servers().stream()
         .filter(each -> each.target().max(READ_ONLY).at(millis, Episode.OPEN) == 0)
         .findFirst()
-        .orElse(servers.get(0));
+        .orElse(cluster.servers().get(0));
   }
 
   void detectPromotions() {
-    for (RecordedServer server : servers) {
+    for (RecordedServer server : cluster.servers()) {
       for (Episode writable : server.target().max(READ_ONLY).episodes(value -> value == 0)) {
         RecordedServer former = primaryAt(writable.before() - cluster.intervalMillis());
         if (writable.before() < writable.first() && !former.equals(server)) {
           Episode when = Episode.startingBetween(writable.before(), writable.first());
+          Episode change = writable.endingIn(when.first(), when.first());
           boolean isForced =
               evidence.on(List.of(former), Kind.CRASH, Kind.PAUSE, Kind.PARTITION).stream()
-                  .anyMatch(
-                      each ->
-                          each.when().overlaps(writable.endingIn(when.first(), when.first()), 0));
+                  .anyMatch(each -> each.when().overlaps(change, 0));
           evidence.add(
               DetectedFault.of(FAILOVER, server, when, "It was read-only and became writable.")
                   .withFlags(isForced ? "--force" : ""));
@@ -180,11 +169,11 @@ final class MysqlDetectors {
   }
 
   void detectReplicationFaults() {
-    for (RecordedServer replica : servers) {
+    for (RecordedServer replica : cluster.servers()) {
       detectStops(replica);
       detectConfiguredDelay(replica);
     }
-    servers.forEach(this::detectLag);
+    cluster.servers().forEach(this::detectLag);
   }
 
   private void detectStops(RecordedServer replica) {
@@ -209,7 +198,7 @@ final class MysqlDetectors {
   private void addStop(RecordedServer replica, Episode when, String thread, String errorMetric) {
     double error = replica.target().max(errorMetric).between(when.first(), when.last()).max();
     boolean followsPromotion =
-        evidence.on(servers, FAILOVER).stream()
+        evidence.on(cluster.servers(), FAILOVER).stream()
             .anyMatch(each -> when.covers(each.when().first(), cluster.intervalMillis()));
     boolean followsCrash =
         evidence.on(List.of(replica), Kind.CRASH).stream()
@@ -242,18 +231,12 @@ final class MysqlDetectors {
 
   private void detectConfiguredDelay(RecordedServer replica) {
     Curve delay = replica.target().max(SQL_DELAY);
-    IntStream.range(0, delay.size())
-        .mapToDouble(delay::value)
-        .filter(seconds -> seconds > 0)
-        .distinct()
-        .forEach(
-            seconds -> {
-              for (Episode each : delay.episodes(value -> value == seconds)) {
-                String text = "SOURCE_DELAY was " + Units.duration(seconds) + ".";
-                evidence.add(
-                    DetectedFault.of(REPLICATION_DELAY, replica, each, text).withSize(seconds));
-              }
-            });
+    for (double seconds : delay.values().filter(value -> value > 0).distinct().toArray()) {
+      String text = "SOURCE_DELAY was " + Units.duration(seconds) + ".";
+      for (Episode each : delay.episodes(value -> value == seconds)) {
+        evidence.add(DetectedFault.of(REPLICATION_DELAY, replica, each, text).withSize(seconds));
+      }
+    }
   }
 
   /** Reports lag that no other finding explains. */

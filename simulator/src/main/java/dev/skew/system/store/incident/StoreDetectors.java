@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /** Finds partitions and link delay between Cassandra nodes. */
-final class StoreDetectors {
+record StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
   /** How long the failure detector can take to mark a peer as down, or as up again. */
   private static final long DETECTION_MILLIS = 20_000;
 
@@ -31,19 +31,9 @@ final class StoreDetectors {
   /** A node with less than this fraction of the largest delay only waits for the slowest. */
   private static final double SIMILAR_DELAY = 0.7;
 
-  private final RecordedCluster cluster;
-  private final List<RecordedServer> nodes;
-  private final DetectorResults evidence;
-
-  StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
-    this.cluster = cluster;
-    this.nodes = cluster.servers();
-    this.evidence = evidence;
-  }
-
   void detectPartitions() {
     Map<RecordedServer, Curve> unreachable = new LinkedHashMap<>();
-    nodes.forEach(each -> unreachable.put(each, unreachable(each)));
+    cluster.servers().forEach(each -> unreachable.put(each, unreachable(each)));
     List<Episode> periods = new ArrayList<>();
     for (Curve curve : unreachable.values()) {
       for (Episode each : curve.episodes(count -> count > 0)) {
@@ -80,13 +70,15 @@ final class StoreDetectors {
         });
     double maxDown = Collections.max(counts.values());
     List<RecordedServer> side =
-        nodes.stream().filter(each -> counts.getOrDefault(each, 0.0) == maxDown).toList();
-    if (side.size() == nodes.size()) {
+        cluster.servers().stream()
+            .filter(each -> counts.getOrDefault(each, 0.0) == maxDown)
+            .toList();
+    if (side.size() == cluster.servers().size()) {
       side = sideByTimeouts(when);
     }
     long witnesses = counts.values().stream().filter(count -> count > 0).count();
     boolean isOneLink = maxDown == 1 && witnesses == 2 && side.size() == 2;
-    if (isOneLink || (witnesses > 1 && side.size() + maxDown == nodes.size())) {
+    if (isOneLink || (witnesses > 1 && side.size() + maxDown == cluster.servers().size())) {
       List<RecordedServer> cut = isOneLink ? side.subList(0, 1) : side;
       evidence.add(
           DetectedFault.of(
@@ -105,15 +97,15 @@ final class StoreDetectors {
 
   /** The first node and the peers to which its requests did not time out. */
   private List<RecordedServer> sideByTimeouts(Episode when) {
-    RecordedServer first = nodes.get(0);
-    List<RecordedServer> side = new ArrayList<>(nodes);
+    RecordedServer first = cluster.servers().get(0);
+    List<RecordedServer> side = new ArrayList<>(cluster.servers());
     for (String address : first.target().values(PEER_TIMEOUTS, "connection")) {
       Curve timeouts = first.target().sum(PEER_TIMEOUTS, "connection", address);
       if (nearStart(timeouts.increases(first.intervalMillis()), when).max() > 0) {
         cluster.peerAt(first, address).ifPresent(side::remove);
       }
     }
-    return nodes.size() == 2 ? List.of(first) : side;
+    return cluster.servers().size() == 2 ? List.of(first) : side;
   }
 
   /** Requests time out before the failure detector reacts. */
@@ -137,18 +129,24 @@ final class StoreDetectors {
   /** A distant node is slow in every request that it coordinates, and other nodes in only some. */
   void detectDelays() {
     List<DetectedFault> causes =
-        evidence.on(nodes, Kind.CRASH, Kind.PAUSE, Kind.PARTITION, Kind.SLOW_DISK, Kind.DISK_STALL);
+        evidence.on(
+            cluster.servers(),
+            Kind.CRASH,
+            Kind.PAUSE,
+            Kind.PARTITION,
+            Kind.SLOW_DISK,
+            Kind.DISK_STALL);
     LongPredicate isExplained =
         DetectorResults.during(causes, cluster.intervalMillis() + RECOVERY_MILLIS);
     List<DetectedFault> candidates = new ArrayList<>();
-    nodes.forEach(each -> candidates.addAll(slowPeriods(each, isExplained)));
+    cluster.servers().forEach(each -> candidates.addAll(slowPeriods(each, isExplained)));
     for (DetectedFault each : candidates) {
       List<DetectedFault> together =
           candidates.stream().filter(other -> other.when().overlaps(each.when(), 0)).toList();
       double worst = together.stream().mapToDouble(DetectedFault::size).max().orElseThrow();
       List<DetectedFault> slowest =
           together.stream().filter(other -> other.size() > SIMILAR_DELAY * worst).toList();
-      if (2 * slowest.size() > nodes.size()) {
+      if (2 * slowest.size() > cluster.servers().size()) {
         evidence.note("Requests were slow on most store nodes, and the metrics do not show why.");
       } else if (slowest.contains(each)) {
         evidence.add(each);

@@ -82,15 +82,15 @@ class DraftTest {
 
     assertThat(entries(changed))
         .containsExactly("2m chaos node pause --nodes mysql-3 --duration 10m");
-    assertThat(draft.withCommand(0, "").steps().get(3).command()).isEmpty();
+    assertThat(draft.withCommands(Map.of(0, "")).steps().get(3).command()).isEmpty();
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> draft.withCommand(0, "chaos node crush"))
+        .isThrownBy(() -> draft.withCommands(Map.of(0, "chaos node crush")))
         .withMessageContaining("crash");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> draft.withCommand(0, "chaos node crash --nodes nobody"))
+        .isThrownBy(() -> draft.withCommands(Map.of(0, "chaos node crash --nodes nobody")))
         .withMessageContaining("nobody");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> draft.withCommand(1, "end row-9"))
+        .isThrownBy(() -> draft.withCommands(Map.of(1, "end row-9")))
         .withMessageContaining("such as row-1");
   }
 

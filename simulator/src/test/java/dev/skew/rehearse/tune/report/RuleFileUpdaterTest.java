@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.tune.advice.SettingSweep;
 import dev.skew.rehearse.tune.advice.SettingSweep.ScoredVariant;
@@ -94,7 +95,10 @@ class RuleFileUpdaterTest {
 
     String updated =
         RuleFileUpdater.of(
-            "r.yml", text, tuning(List.of(), Map.of(NamedFault.of(FaultClass.CLOCK), addition)));
+                List.of(new RuleSource("r.yml", text)),
+                tuning(List.of(), Map.of(NamedFault.of(FaultClass.CLOCK), addition)))
+            .get(0)
+            .text();
 
     assertThat(updated).startsWith(text);
     assertThat(read(updated).groups().get(1).rules())
@@ -128,7 +132,9 @@ class RuleFileUpdaterTest {
               new Tuning.Delivery(NOTHING, NOTHING, List.of()),
               List.of()));
     }
-    return RuleFileUpdater.of("r.yml", text, tuning(rules, Map.of()));
+    return RuleFileUpdater.of(List.of(new RuleSource("r.yml", text)), tuning(rules, Map.of()))
+        .get(0)
+        .text();
   }
 
   private static RuleFile read(String text) throws BadFileException {
