@@ -2,15 +2,13 @@ package dev.skew.observe.sql;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.skew.kernel.text.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Converts DuckDB errors to one-sentence messages, prefixed with line and column. */
 final class QueryErrors {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<String> tables;
   private final SqlLimits limits;
@@ -41,7 +39,7 @@ final class QueryErrors {
   private SqlQueryException rejected(String text, String query, int prefixBytes) {
     JsonNode error = MissingNode.getInstance();
     try {
-      error = JSON.readTree(text.substring(Math.max(0, text.indexOf('{'))));
+      error = JsonText.mapper().readTree(text.substring(Math.max(0, text.indexOf('{'))));
     } catch (JsonProcessingException plain) {
       return new SqlQueryException(firstLine(text));
     }

@@ -3,7 +3,7 @@ package dev.skew.observe.sql;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.table.Table;
 import dev.skew.observe.table.TableSource;
 import java.nio.file.Path;
@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * process, with a copy of the tables that it reads.
  */
 public final class SqlDatabase {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Wraps a query to limit its rows; the query gets its own lines because it may have comments. */
   private static final String PREFIX = "FROM (\n";
@@ -194,7 +192,7 @@ public final class SqlDatabase {
     SqlAnswer json = engine.query("SELECT json_serialize_sql(?)", List.of(query), 1);
     JsonNode parsed;
     try {
-      parsed = JSON.readTree(String.valueOf(json.rows().get(0).get(0)));
+      parsed = JsonText.mapper().readTree(String.valueOf(json.rows().get(0).get(0)));
     } catch (StreamConstraintsException e) {
       throw new SqlQueryException("the query is nested too deeply; simplify it");
     } catch (JsonProcessingException e) {

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,13 +16,11 @@ import java.util.Set;
  */
 public final class ScoreReader {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private ScoreReader() {}
 
   public static Score read(String text) {
     try {
-      JsonNode score = JSON.readTree(text);
+      JsonNode score = JsonText.mapper().readTree(text);
       return new Score(
           medal(score),
           score.path("faults").valueStream().map(ScoreReader::fault).toList(),

@@ -97,7 +97,9 @@ public final class HttpServer {
     Database database = new Database(journal(system));
     Jobs jobs = new Jobs(system, database);
     Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
-    DrillEndpoints drill = new DrillEndpoints(archiver, runner, blocking);
+
+    DrillEndpoints drill =
+        new DrillEndpoints(sandboxes, new FinalScores(archiver), runner, blocking);
     SqlQueue sql = new SqlQueue(blocking);
     DrillPacer pacer = new DrillPacer(sandboxes, system);
     CommandRateLimiter rate = new CommandRateLimiter(settings.limits().commandRate());
@@ -107,7 +109,7 @@ public final class HttpServer {
                 DocsPage.endpoints(),
                 new OperationsEndpoints(Handbook.read()).all(),
                 new ScenarioEndpoints(scenarios).all(),
-                new SandboxEndpoints(archiver, scenarios, factory, rate).all(pacer),
+                new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate).all(pacer),
                 new CourseEndpoints(archiver, factory).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new SearchEndpoints(jobs, scenarios, factory).all(),
@@ -121,7 +123,7 @@ public final class HttpServer {
                 new PrometheusEndpoints(sandboxes, settings.limits().queryTime()).all(),
                 new GrafanaDashboardEndpoints(Catalog.bundled()).all(),
                 new RunbookEndpoints(sandboxes).all(),
-                new ShellEndpoints(pacer, drill, new FinalScores(archiver), sql).all(),
+                new ShellEndpoints(pacer, drill, sql).all(),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
                 new IncidentEndpoints(system, jobs, database, factory, blocking).all(),
                 new TeamEndpoints(archiver.team(), scenarios).all(),

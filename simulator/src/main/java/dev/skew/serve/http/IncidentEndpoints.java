@@ -1,8 +1,5 @@
 package dev.skew.serve.http;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
@@ -89,39 +86,28 @@ final class IncidentEndpoints {
     List<Endpoint> all =
         new ArrayList<>(
             List.of(
-                new Endpoint(GET, INCIDENTS, Access.SERVER, call -> ok(incidents::list)),
-                new Endpoint(POST, INCIDENTS, Access.SERVER, this::create),
-                new Endpoint(
-                    GET, INCIDENT, Access.SERVER, call -> ok(() -> incidents.get(id(call)))),
-                new Endpoint(
-                    DELETE,
-                    INCIDENT,
-                    Access.SERVER,
-                    call -> empty(() -> incidents.delete(id(call)))),
+                Access.SERVER.get(INCIDENTS, call -> ok(incidents::list)),
+                Access.SERVER.post(INCIDENTS, this::create),
+                Access.SERVER.get(INCIDENT, call -> ok(() -> incidents.get(id(call)))),
+                Access.SERVER.delete(INCIDENT, call -> empty(() -> incidents.delete(id(call)))),
                 post("decisions", DecisionsRequest.class, StatusCodes.OK, this::decide),
                 post("replay", SeedRequest.class, StatusCodes.CREATED, this::replay),
                 post("fit", SeedRequest.class, StatusCodes.CREATED, this::fit),
                 post("what-if", WhatIfRequest.class, StatusCodes.CREATED, this::whatIf),
                 post("rules", RulesRequest.class, StatusCodes.CREATED, this::checkRules),
-                new Endpoint(GET, INCIDENT + "/report", Access.SERVER, this::report)));
+                Access.SERVER.get(INCIDENT + "/report", this::report)));
     for (AnalysisKind kind : AnalysisKind.values()) {
       String path = INCIDENT + "/" + kind.key();
-      all.add(
-          new Endpoint(
-              GET, path, Access.SERVER, call -> ok(() -> incidents.status(id(call), kind))));
-      all.add(
-          new Endpoint(
-              DELETE, path, Access.SERVER, call -> empty(() -> incidents.discard(id(call), kind))));
+      all.add(Access.SERVER.get(path, call -> ok(() -> incidents.status(id(call), kind))));
+      all.add(Access.SERVER.delete(path, call -> empty(() -> incidents.discard(id(call), kind))));
     }
     return all;
   }
 
   private <T> Endpoint post(
       String resource, Class<T> type, StatusCode status, BiFunction<String, T, String> action) {
-    return new Endpoint(
-        POST,
+    return Access.SERVER.post(
         INCIDENT + "/" + resource,
-        Access.SERVER,
         call ->
             call.json(type)
                 .thenCompose(

@@ -1,9 +1,9 @@
 package dev.skew.serve.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.skew.kernel.text.BundledText;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.world.fault.spi.FaultTypes;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -32,7 +32,7 @@ public final class OpenApi {
   private static OpenApi read() {
     String text = BundledText.read(OpenApi.class, "/" + FILE);
     Object tree = new Load(LoadSettings.builder().build()).loadFromString(text);
-    JsonNode document = new ObjectMapper().valueToTree(tree);
+    JsonNode document = JsonText.mapper().valueToTree(tree);
     ArrayNode classes = document.withArray("/components/schemas/FaultClass/enum");
     FaultTypes.classes().forEach(each -> classes.add(each.label()));
     return new OpenApi(document);

@@ -1,6 +1,5 @@
 package dev.skew.serve.http;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import dev.skew.observe.exposition.MetricsPage;
 import dev.skew.observe.exposition.TextFormat;
@@ -27,10 +26,11 @@ record ServerEndpoints(
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/healthz", Access.PUBLIC, call -> text("alive\n")),
-        new Endpoint(GET, "/readyz", Access.PUBLIC, this::ready),
-        new Endpoint(GET, "/metrics", Access.SERVER, this::metrics),
-        new Endpoint(GET, "/openapi.json", Access.PUBLIC, call -> json(OpenApi.get().json())));
+        Access.PUBLIC.get("/healthz", call -> text("alive\n")),
+        Access.PUBLIC.get("/readyz", this::ready),
+        Access.SERVER.get("/metrics", this::metrics),
+        Access.PUBLIC.get(
+            "/openapi.json", call -> Responses.text("application/json", OpenApi.get().json())));
   }
 
   /** Ready means that the journal accepts writes and the list of sandboxes is available. */
@@ -62,9 +62,5 @@ record ServerEndpoints(
 
   private static CompletionStage<HttpResponse> text(String text) {
     return Responses.text("text/plain; charset=UTF-8", text);
-  }
-
-  private static CompletionStage<HttpResponse> json(String text) {
-    return Responses.text("application/json", text);
   }
 }

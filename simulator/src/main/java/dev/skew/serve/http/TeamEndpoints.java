@@ -1,6 +1,5 @@
 package dev.skew.serve.http;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.PUT;
 
 import dev.skew.kernel.text.BadFileException;
@@ -27,7 +26,6 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Endpoints for the team's maturity score and for trends across runs. */
 record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
@@ -40,13 +38,10 @@ record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(
-            GET,
-            "/api/maturity",
-            Access.SERVER,
-            call -> team.assessment().thenApply(TeamEndpoints::json)),
+        Access.SERVER.get(
+            "/api/maturity", call -> team.assessment().thenApply(TeamEndpoints::json)),
         new Endpoint(PUT, "/api/maturity/answers", Access.SERVER, this::updateAnswers),
-        new Endpoint(GET, "/api/trends/{name}", Access.SERVER, this::trend));
+        Access.SERVER.get("/api/trends/{name}", this::trend));
   }
 
   private static HttpResponse json(TeamAssessment standing) {
@@ -78,8 +73,7 @@ record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
   private CompletionStage<HttpResponse> trend(Call call) {
     String name = call.variable("name");
     if (!Trend.DASHBOARDS.contains(name)) {
-      throw new HttpProblem(
-          StatusCodes.NOT_FOUND,
+      throw HttpProblem.notFound(
           "no trend for dashboard '" + name + "'" + Suggestions.hint(name, Trend.DASHBOARDS));
     }
     String scenario =
@@ -96,8 +90,7 @@ record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
         .thenApply(
             runs -> {
               if (runs.isEmpty() && scenarios.find(scenario).isEmpty()) {
-                throw new HttpProblem(
-                    StatusCodes.NOT_FOUND,
+                throw HttpProblem.notFound(
                     "no finished runs of scenario '%s'%s"
                         .formatted(scenario, scenarios.hint(scenario)));
               }

@@ -7,26 +7,16 @@ final class ApiException extends RuntimeException {
 
   private final Kind kind;
 
-  /** The {@code errorType} of the response. */
+  /** The name in lower case is the {@code errorType} of the response. */
   enum Kind {
-    BAD_DATA(400, "bad_data"),
-    EXECUTION(422, "execution"),
-    TIMEOUT(503, "timeout");
+    BAD_DATA(400),
+    EXECUTION(422),
+    TIMEOUT(503);
 
-    private final int status;
-    private final String wireName;
+    final int status;
 
-    Kind(int status, String wireName) {
+    Kind(int status) {
       this.status = status;
-      this.wireName = wireName;
-    }
-
-    int status() {
-      return status;
-    }
-
-    String wireName() {
-      return wireName;
     }
   }
 

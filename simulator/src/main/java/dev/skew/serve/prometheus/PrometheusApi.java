@@ -134,10 +134,10 @@ public final class PrometheusApi {
 
   private static ApiHttpResponse error(ApiException e) {
     return json(
-        e.kind().status(),
+        e.kind().status,
         json ->
             json.put("status", "error")
-                .put("errorType", e.kind().wireName())
+                .putLowerCase("errorType", e.kind())
                 .put("error", e.getMessage()));
   }
 

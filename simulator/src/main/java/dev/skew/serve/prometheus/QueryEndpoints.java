@@ -16,31 +16,13 @@ import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /** The endpoints that take a PromQL expression. */
-final class QueryEndpoints {
-
-  private final SeriesSource series;
-  private final ClockMap clock;
-  private final LongSupplier nowMillis;
-  private final QueryLimits limits;
-  private final QueryAnnotations annotations;
-  private final PromqlEngine parser;
-  private final PromqlOptions options;
-
-  QueryEndpoints(
-      SeriesSource series,
-      ClockMap clock,
-      LongSupplier nowMillis,
-      QueryLimits limits,
-      QueryAnnotations annotations,
-      PromqlOptions options) {
-    this.options = options;
-    this.parser = new PromqlEngine(options);
-    this.series = series;
-    this.clock = clock;
-    this.nowMillis = nowMillis;
-    this.limits = limits;
-    this.annotations = annotations;
-  }
+record QueryEndpoints(
+    SeriesSource series,
+    ClockMap clock,
+    LongSupplier nowMillis,
+    QueryLimits limits,
+    QueryAnnotations annotations,
+    PromqlOptions options) {
 
   ApiResult query(ApiParameters parameters) {
     long requestedMillis =
@@ -134,7 +116,7 @@ final class QueryEndpoints {
 
   private Expr expression(ApiParameters parameters) {
     try {
-      return parser.parse(parameters.text("query"));
+      return new PromqlEngine(options).parse(parameters.text("query"));
     } catch (PromqlParseException e) {
       throw ApiException.ofParameter("query", String.valueOf(e.getMessage()));
     }

@@ -19,23 +19,11 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /** The endpoints for series, labels and metric metadata. */
-final class SeriesEndpoints {
+record SeriesEndpoints(
+    TimeSeriesStore store, ClockMap clock, LongSupplier nowMillis, PromqlOptions options) {
 
   private static final String MATCH = "match[]";
   private static final long LOOKBACK_MILLIS = 5 * 60_000;
-
-  private final TimeSeriesStore store;
-  private final ClockMap clock;
-  private final LongSupplier nowMillis;
-  private final PromqlEngine parser;
-
-  SeriesEndpoints(
-      TimeSeriesStore store, ClockMap clock, LongSupplier nowMillis, PromqlOptions options) {
-    this.parser = new PromqlEngine(options);
-    this.nowMillis = nowMillis;
-    this.store = store;
-    this.clock = clock;
-  }
 
   ApiResult series(ApiParameters parameters) {
     if (parameters.all(MATCH).isEmpty()) {
@@ -80,7 +68,7 @@ final class SeriesEndpoints {
     List<List<LabelMatcher>> selectors = new ArrayList<>();
     for (String each : parameters.all(MATCH)) {
       try {
-        selectors.add(parser.parseSelector(each));
+        selectors.add(new PromqlEngine(options).parseSelector(each));
       } catch (PromqlParseException e) {
         throw ApiException.ofParameter(MATCH, String.valueOf(e.getMessage()));
       }

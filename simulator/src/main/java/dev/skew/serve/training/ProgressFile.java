@@ -3,7 +3,6 @@ package dev.skew.serve.training;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.kernel.text.JsonText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,8 +23,6 @@ import java.util.function.Consumer;
  * file lock, so a crash can damage at most the line being written.
  */
 public record ProgressFile(Path file) {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** File locks exclude other processes only. */
   private static final Object THREADS = new Object();
@@ -96,7 +93,7 @@ public record ProgressFile(Path file) {
   private static boolean addTo(SortedMap<String, Progress> all, String line) {
     try {
       if (!line.isBlank()) {
-        Attempt attempt = Attempt.read(JSON.readTree(line));
+        Attempt attempt = Attempt.read(JsonText.mapper().readTree(line));
         String name = attempt.trainee();
         all.put(name, all.getOrDefault(name, Progress.none(name)).with(attempt));
       }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.observe.exposition.OpenMetricsReader;
 import dev.skew.observe.telemetry.Labels;
@@ -35,7 +35,6 @@ public final class MetricsDump {
   private static final long MAX_UPLOAD_CHARS = 256L << 20;
   private static final int MAX_LINE_CHARS = 1 << 20;
   private static final int GZIP_MAGIC = 0x1f;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
   private final List<Series> parts = new ArrayList<>();
@@ -137,7 +136,7 @@ public final class MetricsDump {
   /** Reads any number of responses, one series at a time. */
   private static void readJson(String name, Reader text, TimeSeriesStore target)
       throws IOException {
-    JsonParser json = JSON.createParser(text);
+    JsonParser json = JsonText.mapper().createParser(text);
     int count = 0;
     for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
       if (token == JsonToken.VALUE_STRING && "error".equals(json.currentName())) {
@@ -147,7 +146,7 @@ public final class MetricsDump {
       if (token == JsonToken.START_ARRAY && "result".equals(json.currentName())) {
         while (json.nextToken() == JsonToken.START_OBJECT) {
           String location = name + ":" + json.currentLocation().getLineNr();
-          readSeries(location, JSON.readTree(json), target);
+          readSeries(location, JsonText.mapper().readTree(json), target);
           count++;
         }
       }

@@ -2,8 +2,8 @@ package dev.skew.rehearse.shell.monitoring;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
@@ -30,7 +30,6 @@ final class Promtool {
           .values("-o --format", "--time", "--start", "--end", "--step")
           .unsupported("--header --match --http.config.file");
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int DEFAULT_RANGE_SECONDS = 300;
 
   private Promtool() {}
@@ -64,7 +63,8 @@ final class Promtool {
     Url url = new Url("http", server.host(), server.port(), "/api/v1/" + path, "");
     Response response = web.request(url, "GET", form(session, args)).orElse(Response.NOT_FOUND);
     try {
-      return print(JSON.readTree(response.body()), args.value("-o", "").equals("json"));
+      return print(
+          JsonText.mapper().readTree(response.body()), args.value("-o", "").equals("json"));
     } catch (JsonProcessingException e) {
       return Turn.fail(1, "query error: " + response.body());
     }

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.content;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -15,7 +14,6 @@ import java.util.Properties;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** The API reference: Swagger UI, served from its WebJar. */
@@ -29,8 +27,8 @@ public final class DocsPage {
 
   public static List<Endpoint> endpoints() {
     return List.of(
-        new Endpoint(GET, "/docs", Access.PUBLIC, call -> send("text/html", "docs.html")),
-        new Endpoint(GET, "/docs/{file}", Access.PUBLIC, call -> asset(call.variable("file"))));
+        Access.PUBLIC.get("/docs", call -> send("text/html", "docs.html")),
+        Access.PUBLIC.get("/docs/{file}", call -> asset(call.variable("file"))));
   }
 
   private static CompletionStage<HttpResponse> asset(String file) {
@@ -38,7 +36,7 @@ public final class DocsPage {
       case "docs.js" -> send("text/javascript", file);
       case "swagger-ui-bundle.js" -> send("text/javascript", webJarDirectory() + file);
       case "swagger-ui.css" -> send("text/css", webJarDirectory() + file);
-      default -> throw new HttpProblem(StatusCodes.NOT_FOUND, "unknown asset; reload /docs");
+      default -> throw HttpProblem.notFound("unknown asset; reload /docs");
     };
   }
 

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.content;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.catalog.Catalog;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
  * The built-in Grafana dashboards. They are the same for all sandboxes, but are served below one
@@ -37,11 +35,11 @@ public final class GrafanaDashboardEndpoints {
   public List<Endpoint> all() {
     String path = "/api/sandboxes/{id}/grafana-dashboards";
     return List.of(
-        new Endpoint(GET, path, Access.ON_CALL, call -> Responses.completed(list())),
-        new Endpoint(GET, path + "/{name}", Access.ON_CALL, this::show));
+        Access.ON_CALL.get(path, call -> Responses.completed(list())),
+        Access.ON_CALL.get(path + "/{name}", this::show));
   }
 
-  private HttpResponse list() {
+  HttpResponse list() {
     return Bodies.json(
         json ->
             json.putObjects(
@@ -63,8 +61,7 @@ public final class GrafanaDashboardEndpoints {
       }
     }
     List<String> names = dashboards.stream().map(Catalog.Entry::name).toList();
-    throw new HttpProblem(
-        StatusCodes.NOT_FOUND,
+    throw HttpProblem.notFound(
         "unknown dashboard '" + name + "'; expected one of: " + String.join(", ", names));
   }
 }

@@ -1,8 +1,6 @@
 package dev.skew.serve.http.content;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.rehearse.handbook.Handbook.Page;
 import dev.skew.serve.http.routing.Call;
@@ -13,7 +11,6 @@ import dev.skew.serve.http.routing.Responses;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Serves the operations handbook, which is public because it contains no sandbox data. */
 public record OperationsEndpoints(Handbook handbook) {
@@ -23,8 +20,8 @@ public record OperationsEndpoints(Handbook handbook) {
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/operations", Access.PUBLIC, this::index),
-        new Endpoint(GET, "/operations/{page}", Access.PUBLIC, this::page));
+        Access.PUBLIC.get("/operations", this::index),
+        Access.PUBLIC.get("/operations/{page}", this::page));
   }
 
   private CompletionStage<HttpResponse> index(Call call) {
@@ -41,11 +38,7 @@ public record OperationsEndpoints(Handbook handbook) {
         handbook
             .find(name)
             .or(() -> handbook.forAlert(name))
-            .orElseThrow(
-                () ->
-                    new HttpProblem(
-                        StatusCodes.NOT_FOUND,
-                        "unknown handbook page '" + name + "'" + Suggestions.hint(name, names)));
+            .orElseThrow(() -> HttpProblem.unknown("handbook page", name, names));
     return render(call, page, "");
   }
 

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.content;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
@@ -20,7 +19,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
@@ -78,9 +76,8 @@ public final class WebUi {
 
   public List<Endpoint> all() {
     return Stream.concat(
-            ROUTES.stream()
-                .map(route -> new Endpoint(GET, route, Access.PUBLIC, call -> document())),
-            Stream.of(new Endpoint(GET, "/assets/{file}", Access.PUBLIC, this::asset)))
+            ROUTES.stream().map(route -> Access.PUBLIC.get(route, call -> document())),
+            Stream.of(Access.PUBLIC.get("/assets/{file}", this::asset)))
         .toList();
   }
 
@@ -110,8 +107,7 @@ public final class WebUi {
             .flatMap(known -> read("assets/" + file))
             .orElseThrow(
                 () ->
-                    new HttpProblem(
-                        StatusCodes.NOT_FOUND,
+                    HttpProblem.notFound(
                         "unknown asset; reload the web UI, which may have been upgraded"));
     return Responses.completed(
         HttpResponse.create()

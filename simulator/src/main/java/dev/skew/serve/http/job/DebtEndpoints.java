@@ -2,7 +2,6 @@ package dev.skew.serve.http.job;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -13,7 +12,6 @@ import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.ledger.Decision;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -40,18 +38,16 @@ public record DebtEndpoints(
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/debts", Access.SERVER, this::list),
-        new Endpoint(POST, "/api/debts", Access.SERVER, this::start),
+        Access.SERVER.get("/api/debts", this::list),
+        Access.SERVER.post("/api/debts", DebtRequest.class, this::start),
         JobResponses.route(GET, "/api/debts/{debt}", sweeps::price),
         JobResponses.route(DELETE, "/api/debts/{debt}", this::cancel));
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
-    return Responses.completed(
-        Bodies.json(
-            json ->
-                json.putObjects(
-                    "decisions", catalog.list(EntryKind.DECISION), DebtEndpoints::write)));
+    return Responses.json(
+        json ->
+            json.putObjects("decisions", catalog.list(EntryKind.DECISION), DebtEndpoints::write));
   }
 
   private static void write(JsonObject json, Catalog.Entry entry) {
@@ -77,19 +73,13 @@ public record DebtEndpoints(
       @Nullable Long lastSeed,
       @Nullable Integer model) {}
 
-  private CompletionStage<HttpResponse> start(Call call) {
-    return call.json(DebtRequest.class)
-        .thenCompose(
-            request -> {
-              TradeOff tradeOff = tradeOff(request);
-              long first = request.firstSeed() == null ? 1 : request.firstSeed();
-              long last = request.lastSeed() == null ? first + 9 : request.lastSeed();
-              SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
-              return Responses.startJob(
-                  "/api/debts",
-                  MonitoringNotes.NONE,
-                  id -> sweeps.start(id, tradeOff, first, last));
-            });
+  private CompletionStage<HttpResponse> start(Call call, DebtRequest request) {
+    TradeOff tradeOff = tradeOff(request);
+    long first = request.firstSeed() == null ? 1 : request.firstSeed();
+    long last = request.lastSeed() == null ? first + 9 : request.lastSeed();
+    SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
+    return Responses.startJob(
+        "/api/debts", MonitoringNotes.NONE, id -> sweeps.start(id, tradeOff, first, last));
   }
 
   private TradeOff tradeOff(DebtRequest request) {

@@ -2,7 +2,6 @@ package dev.skew.serve.http.job;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -41,7 +40,7 @@ public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFac
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(POST, "/api/searches", Access.SERVER, this::start),
+        Access.SERVER.post("/api/searches", SearchBody.class, this::start),
         JobResponses.route(GET, "/api/searches/{search}", id -> jobs.status(SearchTask.name(id))),
         JobResponses.route(
             DELETE, "/api/searches/{search}", id -> jobs.cancel(SearchTask.name(id))));
@@ -86,11 +85,7 @@ public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFac
     }
   }
 
-  private CompletionStage<HttpResponse> start(Call call) {
-    return call.json(SearchBody.class).thenCompose(this::start);
-  }
-
-  private CompletionStage<HttpResponse> start(SearchBody body) {
+  private CompletionStage<HttpResponse> start(Call call, SearchBody body) {
     ScenarioDirectory.ScenarioSource source =
         scenarios.resolve(body.scenario()).withModel(body.model());
     MonitoringRequest given = new MonitoringRequest(body.rules(), body.routing(), body.profile());

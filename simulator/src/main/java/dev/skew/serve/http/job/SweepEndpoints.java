@@ -2,7 +2,6 @@ package dev.skew.serve.http.job;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.scenario.Scenario;
@@ -30,10 +29,10 @@ public record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, Sandbox
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(POST, "/api/sweeps", Access.SERVER, this::start),
+        Access.SERVER.post("/api/sweeps", SweepRequest.class, this::start),
         JobResponses.route(GET, "/api/sweeps/{sweep}", sweeps::progress),
-        new Endpoint(GET, "/api/sweeps/{sweep}/scenario", Access.SERVER, this::scenario),
-        new Endpoint(GET, "/api/sweeps/{sweep}/runs", Access.SERVER, this::runs),
+        Access.SERVER.get("/api/sweeps/{sweep}/scenario", this::scenario),
+        Access.SERVER.get("/api/sweeps/{sweep}/runs", this::runs),
         JobResponses.route(DELETE, "/api/sweeps/{sweep}", sweeps::cancel));
   }
 
@@ -54,31 +53,21 @@ public record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, Sandbox
       @Nullable String routing,
       @Nullable String profile) {}
 
-  private CompletionStage<HttpResponse> start(Call call) {
-    return call.json(SweepRequest.class)
-        .thenCompose(
-            request -> {
-              ScenarioDirectory.ScenarioSource scenario =
-                  scenarios.resolve(request.scenario()).withModel(request.model());
-              MonitoringRequest given =
-                  new MonitoringRequest(request.rules(), request.routing(), request.profile());
-              Scenario parsed = factory.read(scenario, given);
-              MonitoringSetup setup = factory.monitoring(given, parsed);
-              Workload workload =
-                  new Workload(
-                      scenario.displayName(parsed),
-                      scenario.text(),
-                      parsed.model().number(),
-                      setup.files());
-              long first = request.firstSeed() == null ? 1 : request.firstSeed();
-              long last =
-                  HttpProblem.required(request.lastSeed(), "lastSeed", "an integer such as 200");
-              requireSeeds(first, last, 1, MAX_SEEDS);
-              return Responses.startJob(
-                  "/api/sweeps",
-                  setup.notes(),
-                  id -> sweeps.start(id, workload, first, last, setup.notes()));
-            });
+  private CompletionStage<HttpResponse> start(Call call, SweepRequest request) {
+    ScenarioDirectory.ScenarioSource scenario =
+        scenarios.resolve(request.scenario()).withModel(request.model());
+    MonitoringRequest given =
+        new MonitoringRequest(request.rules(), request.routing(), request.profile());
+    Scenario parsed = factory.read(scenario, given);
+    MonitoringSetup setup = factory.monitoring(given, parsed);
+    Workload workload =
+        new Workload(
+            scenario.displayName(parsed), scenario.text(), parsed.model().number(), setup.files());
+    long first = request.firstSeed() == null ? 1 : request.firstSeed();
+    long last = HttpProblem.required(request.lastSeed(), "lastSeed", "an integer such as 200");
+    requireSeeds(first, last, 1, MAX_SEEDS);
+    return Responses.startJob(
+        "/api/sweeps", setup.notes(), id -> sweeps.start(id, workload, first, last, setup.notes()));
   }
 
   /** Rejects a range of seeds, both ends included, that is too small or too large. */

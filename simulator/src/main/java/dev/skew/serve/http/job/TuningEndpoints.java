@@ -2,7 +2,6 @@ package dev.skew.serve.http.job;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
@@ -43,7 +42,7 @@ public record TuningEndpoints(
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(POST, "/api/tunings", Access.SERVER, this::start),
+        Access.SERVER.post("/api/tunings", this::start),
         JobResponses.route(GET, "/api/tunings/{tuning}", id -> jobs.status(TuningTask.name(id))),
         JobResponses.route(
             DELETE, "/api/tunings/{tuning}", id -> jobs.cancel(TuningTask.name(id))));

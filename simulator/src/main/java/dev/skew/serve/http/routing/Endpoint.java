@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
  * An HTTP route and its handler.
@@ -27,7 +27,25 @@ public record Endpoint(HttpMethod method, String path, Access access, Handler ha
     /** Requires either role of the sandbox. */
     ON_CALL,
     /** Requires the sandbox's trainer role. */
-    TRAINER
+    TRAINER;
+
+    public Endpoint get(String path, Handler handler) {
+      return new Endpoint(HttpMethods.GET, path, this, handler);
+    }
+
+    public Endpoint post(String path, Handler handler) {
+      return new Endpoint(HttpMethods.POST, path, this, handler);
+    }
+
+    /** A route whose body is a JSON object of the given type. */
+    public <T> Endpoint post(
+        String path, Class<T> type, BiFunction<Call, T, CompletionStage<HttpResponse>> handler) {
+      return post(path, call -> call.json(type).thenCompose(body -> handler.apply(call, body)));
+    }
+
+    public Endpoint delete(String path, Handler handler) {
+      return new Endpoint(HttpMethods.DELETE, path, this, handler);
+    }
   }
 
   @FunctionalInterface
@@ -75,7 +93,7 @@ public record Endpoint(HttpMethod method, String path, Access access, Handler ha
   /** The decoded segments of a path. */
   static List<String> segments(org.apache.pekko.http.javadsl.model.Uri uri) {
     if (uri.path().contains("//")) {
-      throw new HttpProblem(StatusCodes.NOT_FOUND, "the path contains an empty segment (//)");
+      throw HttpProblem.notFound("the path contains an empty segment (//)");
     }
     List<String> segments = new ArrayList<>();
     uri.pathSegments().forEach(segments::add);

@@ -1,5 +1,7 @@
 package dev.skew.serve.http.routing;
 
+import dev.skew.kernel.text.Suggestions;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +28,15 @@ public final class HttpProblem extends RuntimeException {
 
   public static HttpProblem badRequest(String detail) {
     return new HttpProblem(StatusCodes.BAD_REQUEST, detail);
+  }
+
+  public static HttpProblem notFound(String detail) {
+    return new HttpProblem(StatusCodes.NOT_FOUND, detail);
+  }
+
+  /** A 404 response that suggests one of the known names. */
+  public static HttpProblem unknown(String kind, String name, Collection<String> known) {
+    return notFound("unknown " + kind + " '" + name + "'" + Suggestions.hint(name, known));
   }
 
   /** A bad request that an exception's message explains. */

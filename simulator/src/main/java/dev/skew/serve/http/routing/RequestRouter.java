@@ -109,7 +109,7 @@ public final class RequestRouter {
         variables.ifPresent(matched -> otherMethods.add(each));
       }
       throw otherMethods.isEmpty()
-          ? new HttpProblem(StatusCodes.NOT_FOUND, "unknown route; see /docs for the API reference")
+          ? HttpProblem.notFound("unknown route; see /docs for the API reference")
           : methodNotAllowed(request, otherMethods);
     } catch (RuntimeException failure) {
       return CompletableFuture.failedFuture(failure);

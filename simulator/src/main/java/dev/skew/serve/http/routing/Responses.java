@@ -1,5 +1,6 @@
 package dev.skew.serve.http.routing;
 
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,10 @@ public final class Responses {
                           notes.writeTo(json);
                         })
                     .addHeader(Location.create(collection + "/" + id)));
+  }
+
+  public static CompletionStage<HttpResponse> json(JsonObject.Fields fields) {
+    return completed(Bodies.json(fields));
   }
 
   /** A text response with an arbitrary content type. */

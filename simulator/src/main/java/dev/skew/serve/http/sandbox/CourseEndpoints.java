@@ -1,7 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
@@ -36,10 +34,10 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/course", Access.SERVER, call -> Responses.completed(catalog())),
-        new Endpoint(POST, "/api/course/attempts", Access.SERVER, this::start),
-        new Endpoint(GET, "/api/course/trainees", Access.SERVER, this::trainees),
-        new Endpoint(GET, "/api/course/trainees/{trainee}", Access.SERVER, this::trainee));
+        Access.SERVER.get("/api/course", call -> Responses.completed(catalog())),
+        Access.SERVER.post("/api/course/attempts", AttemptRequest.class, this::start),
+        Access.SERVER.get("/api/course/trainees", this::trainees),
+        Access.SERVER.get("/api/course/trainees/{trainee}", this::trainee));
   }
 
   private static HttpResponse catalog() {
@@ -97,17 +95,12 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
       @Nullable Long seed,
       @Nullable String step) {}
 
-  private CompletionStage<HttpResponse> start(Call call) {
-    return call.json(AttemptRequest.class)
-        .thenCompose(
-            request ->
-                archiver
-                    .team()
-                    .progress(request.trainee() == null ? "" : name(request.trainee()))
-                    .thenCompose(progress -> start(request, progress)));
+  private CompletionStage<HttpResponse> start(Call call, AttemptRequest request) {
+    String trainee = request.trainee() == null ? "" : name(request.trainee());
+    return archiver.team().progress(trainee).thenCompose(progress -> open(request, progress));
   }
 
-  private CompletionStage<HttpResponse> start(AttemptRequest request, Progress progress) {
+  private CompletionStage<HttpResponse> open(AttemptRequest request, Progress progress) {
     CourseDrill drill = choose(request, progress);
     SelfPacedSettings training =
         new SelfPacedSettings(

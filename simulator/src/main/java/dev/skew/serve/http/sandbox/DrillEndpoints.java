@@ -1,7 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.course.Course;
@@ -46,44 +44,32 @@ import dev.skew.world.fault.spi.FaultTypes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints for the claims, hints, score and report of a drill. */
-public final class DrillEndpoints {
+/**
+ * Endpoints for the claims, hints, score and report of a drill.
+ *
+ * @param blocking runs replays
+ */
+public record DrillEndpoints(
+    Sandboxes sandboxes, FinalScores scores, BudgetedRunner runner, Executor blocking) {
 
   private static final String DEFAULT_RESPONDER = "on-call";
-
-  private final Sandboxes sandboxes;
-  private final FinalScores scores;
-  private final BudgetedRunner runner;
-  private final Executor blocking;
-
-  /**
-   * @param blocking runs replays
-   */
-  public DrillEndpoints(RunArchiver archiver, BudgetedRunner runner, Executor blocking) {
-    this.sandboxes = archiver.sandboxes();
-    this.scores = new FinalScores(archiver);
-    this.runner = runner;
-    this.blocking = blocking;
-  }
 
   public List<Endpoint> all(DrillPacer pacer) {
     String drill = "/api/sandboxes/{id}/drill";
     return List.of(
-        new Endpoint(GET, drill, Access.ON_CALL, this::listClaimsAndHints),
-        new Endpoint(
-            GET, drill + "/classes", Access.ON_CALL, call -> Responses.completed(classes())),
-        new Endpoint(POST, drill + "/claim", Access.ON_CALL, pacer.withStepCost(this::claim)),
-        new Endpoint(POST, drill + "/hint", Access.ON_CALL, pacer.withStepCost(this::hint)),
-        new Endpoint(GET, drill + "/score", Access.ON_CALL, this::score),
-        new Endpoint(GET, drill + "/reference", Access.ON_CALL, this::reference),
-        new Endpoint(GET, drill + "/report", Access.ON_CALL, this::report));
+        Access.ON_CALL.get(drill, this::listClaimsAndHints),
+        Access.ON_CALL.get(drill + "/classes", call -> Responses.completed(classes())),
+        Access.ON_CALL.post(drill + "/claim", pacer.withStepCost(this::claim)),
+        Access.ON_CALL.post(drill + "/hint", pacer.withStepCost(this::hint)),
+        Access.ON_CALL.get(drill + "/score", this::score),
+        Access.ON_CALL.get(drill + "/reference", this::reference),
+        Access.ON_CALL.get(drill + "/report", this::report));
   }
 
   /** Lists all registered classes, whatever the scenario, so that the list reveals no fault. */
@@ -395,7 +381,7 @@ public final class DrillEndpoints {
 
   private static CompletionStage<HttpResponse> render(Review review, String accepted) {
     if (accepted.contains("application/json")) {
-      return CompletableFuture.completedFuture(Bodies.json(json -> ReviewJson.write(json, review)));
+      return Responses.json(json -> ReviewJson.write(json, review));
     }
     return accepted.contains("text/markdown")
         ? Responses.text("text/markdown; charset=UTF-8", ReviewMarkdown.of(review))

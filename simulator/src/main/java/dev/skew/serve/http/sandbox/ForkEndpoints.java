@@ -1,7 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.scenario.Model;
@@ -82,8 +80,8 @@ public final class ForkEndpoints {
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/sandboxes/{id}/forks", Access.TRAINER, this::listActions),
-        new Endpoint(POST, "/api/sandboxes/{id}/forks", Access.TRAINER, this::fork));
+        Access.TRAINER.get("/api/sandboxes/{id}/forks", this::listActions),
+        Access.TRAINER.post("/api/sandboxes/{id}/forks", ForkRequest.class, this::fork));
   }
 
   /**
@@ -128,16 +126,11 @@ public final class ForkEndpoints {
   /** The inputs and current time of the sandbox being forked. */
   private record Baseline(RunRequest request, long nowNanos, AlertingConfig alerting) {}
 
-  private CompletionStage<HttpResponse> fork(Call call) {
-    return call.json(ForkRequest.class)
-        .thenCompose(
-            request ->
-                sandboxes
-                    .query(
-                        call.id(),
-                        run -> new Baseline(run.request(), run.nowNanos(), run.setup().alerting()))
-                    .thenApplyAsync(base -> createBranch(call, request, base), blocking))
-        .thenCompose(response -> response);
+  private CompletionStage<HttpResponse> fork(Call call, ForkRequest request) {
+    return sandboxes
+        .query(
+            call.id(), run -> new Baseline(run.request(), run.nowNanos(), run.setup().alerting()))
+        .thenComposeAsync(base -> createBranch(call, request, base), blocking);
   }
 
   private CompletionStage<HttpResponse> createBranch(

@@ -1,7 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.observe.pager.Routing;
@@ -72,9 +70,9 @@ public record HistoryEndpoints(
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/sandboxes/{id}/recording", Access.TRAINER, this::recording),
-        new Endpoint(POST, "/api/recordings", Access.SERVER, this::replay),
-        new Endpoint(GET, "/api/sandboxes/{id}/report", Access.TRAINER, this::report));
+        Access.TRAINER.get("/api/sandboxes/{id}/recording", this::recording),
+        Access.SERVER.post("/api/recordings", this::replay),
+        Access.TRAINER.get("/api/sandboxes/{id}/report", this::report));
   }
 
   /** The run so far, in the format that {@code skew replay} reads. */

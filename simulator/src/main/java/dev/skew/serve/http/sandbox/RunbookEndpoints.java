@@ -1,9 +1,6 @@
 package dev.skew.serve.http.sandbox;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.runbook.Checklist;
 import dev.skew.rehearse.runbook.ChecklistJson;
 import dev.skew.rehearse.runbook.Runbook;
@@ -20,7 +17,6 @@ import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Endpoints for runbooks and their checklist progress. */
 public record RunbookEndpoints(Sandboxes sandboxes) {
@@ -28,9 +24,9 @@ public record RunbookEndpoints(Sandboxes sandboxes) {
   public List<Endpoint> all() {
     String runbooks = "/api/sandboxes/{id}/runbooks";
     return List.of(
-        new Endpoint(GET, runbooks, Access.ON_CALL, this::runbooks),
-        new Endpoint(GET, runbooks + "/{name}", Access.ON_CALL, this::runbook),
-        new Endpoint(POST, runbooks + "/{name}/steps/{step}", Access.ON_CALL, this::tick));
+        Access.ON_CALL.get(runbooks, this::runbooks),
+        Access.ON_CALL.get(runbooks + "/{name}", this::runbook),
+        Access.ON_CALL.post(runbooks + "/{name}/steps/{step}", this::tick));
   }
 
   private CompletionStage<HttpResponse> runbooks(Call call) {
@@ -46,15 +42,8 @@ public record RunbookEndpoints(Sandboxes sandboxes) {
   }
 
   private static Checklist checklist(SandboxRun run, String name) {
-    return run.checklists()
-        .of(name)
-        .orElseThrow(
-            () -> {
-              List<String> known = run.checklists().runbooks().stream().map(Runbook::name).toList();
-              return new HttpProblem(
-                  StatusCodes.NOT_FOUND,
-                  "unknown runbook '" + name + "'" + Suggestions.hint(name, known));
-            });
+    List<String> known = run.checklists().runbooks().stream().map(Runbook::name).toList();
+    return run.checklists().of(name).orElseThrow(() -> HttpProblem.unknown("runbook", name, known));
   }
 
   private CompletionStage<HttpResponse> tick(Call call) {
@@ -73,8 +62,7 @@ public record RunbookEndpoints(Sandboxes sandboxes) {
     int steps = checklist(run, name).items().size();
     int number = step.matches("[0-9]{1,4}") ? Integer.parseInt(step) : -1;
     if (number < 0 || number > steps) {
-      throw new HttpProblem(
-          StatusCodes.NOT_FOUND,
+      throw HttpProblem.notFound(
           "%s: step must be 1 to %d, or 0 to reset progress, got %s".formatted(name, steps, step));
     }
     return new Tick(name, number, run.nowNanos());

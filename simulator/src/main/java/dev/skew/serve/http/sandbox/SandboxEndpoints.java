@@ -1,9 +1,6 @@
 package dev.skew.serve.http.sandbox;
 
 import static dev.skew.serve.http.routing.Endpoint.SANDBOX;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.Seed;
@@ -57,41 +54,24 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that create and delete sandboxes, control their clocks and run commands. */
-public final class SandboxEndpoints {
+public record SandboxEndpoints(
+    Sandboxes sandboxes,
+    RunArchiver archiver,
+    ScenarioDirectory scenarios,
+    SandboxFactory factory,
+    CommandRateLimiter rate) {
 
   /** How long a deletion waits for the run to be added to the team's record. */
   private static final int RECORD_TIMEOUT_SECONDS = 10;
 
-  private final Sandboxes sandboxes;
-  private final ScenarioDirectory scenarios;
-  private final SandboxFactory factory;
-  private final CommandRateLimiter rate;
-  private final RunArchiver archiver;
-
-  public SandboxEndpoints(
-      RunArchiver archiver,
-      ScenarioDirectory scenarios,
-      SandboxFactory factory,
-      CommandRateLimiter rate) {
-    this.archiver = archiver;
-    this.sandboxes = archiver.sandboxes();
-    this.scenarios = scenarios;
-    this.factory = factory;
-    this.rate = rate;
-  }
-
   public List<Endpoint> all(DrillPacer pacer) {
     return List.of(
-        new Endpoint(POST, "/api/sandboxes", Access.SERVER, this::create),
-        new Endpoint(GET, "/api/sandboxes", Access.SERVER, this::list),
-        new Endpoint(GET, SANDBOX, Access.ON_CALL, this::show),
-        new Endpoint(DELETE, SANDBOX, Access.TRAINER, this::delete),
-        new Endpoint(POST, "/api/sandboxes/{id}/clock", Access.TRAINER, this::clock),
-        new Endpoint(
-            POST,
-            "/api/sandboxes/{id}/commands",
-            Access.ON_CALL,
-            pacer.withStepCost(this::command)));
+        Access.SERVER.post("/api/sandboxes", CreateRequest.class, this::create),
+        Access.SERVER.get("/api/sandboxes", this::list),
+        Access.ON_CALL.get(SANDBOX, this::show),
+        Access.TRAINER.delete(SANDBOX, this::delete),
+        Access.TRAINER.post("/api/sandboxes/{id}/clock", ClockRequest.class, this::clock),
+        Access.ON_CALL.post("/api/sandboxes/{id}/commands", pacer.withStepCost(this::command)));
   }
 
   /**
@@ -120,11 +100,7 @@ public final class SandboxEndpoints {
       @Nullable String step,
       boolean selfPaced) {}
 
-  private CompletionStage<HttpResponse> create(Call call) {
-    return call.json(CreateRequest.class).thenCompose(this::create);
-  }
-
-  private CompletionStage<HttpResponse> create(CreateRequest request) {
+  private CompletionStage<HttpResponse> create(Call call, CreateRequest request) {
     ScenarioDirectory.ScenarioSource source =
         scenarios.resolve(request.scenario()).withModel(request.model());
     MonitoringRequest given =
@@ -272,28 +248,26 @@ public final class SandboxEndpoints {
   }
 
   private CompletionStage<HttpResponse> show(Call call) {
+    return sandboxes.query(call.id(), run -> Bodies.json(json -> writeState(json, call, run)));
+  }
+
+  private static void writeState(JsonObject json, Call call, SandboxRun run) {
     Pace pace = call.sandbox().pace();
     SandboxDefinition plan = call.sandbox().plan();
     SandboxStatus status = call.sandbox().status();
-    return sandboxes.query(
-        call.id(),
-        run ->
-            Bodies.json(
-                json -> {
-                  json.put("id", call.id());
-                  writeTime(json, run, status.limit().isPresent() ? pace.paused() : pace);
-                  json.put("model", plan.model())
-                      .putIfPresent("limit", status.limit())
-                      .putIfPresent("divergence", status.divergence())
-                      .put("date", Instant.EPOCH.plusNanos(run.dateNanos()).toString());
-                  if (call.isTrainer()) {
-                    json.put("scenario", plan.scenarioFile())
-                        .put("seed", plan.seed())
-                        .putSeconds("endSeconds", run.endNanos())
-                        .put("traceHash", run.checkpoint().hash())
-                        .putSeconds("traceHashAt", run.checkpoint().atNanos());
-                  }
-                }));
+    json.put("id", call.id());
+    writeTime(json, run, status.limit().isPresent() ? pace.paused() : pace);
+    json.put("model", plan.model())
+        .putIfPresent("limit", status.limit())
+        .putIfPresent("divergence", status.divergence())
+        .put("date", Instant.EPOCH.plusNanos(run.dateNanos()).toString());
+    if (call.isTrainer()) {
+      json.put("scenario", plan.scenarioFile())
+          .put("seed", plan.seed())
+          .putSeconds("endSeconds", run.endNanos())
+          .put("traceHash", run.checkpoint().hash())
+          .putSeconds("traceHashAt", run.checkpoint().atNanos());
+    }
   }
 
   private static void writeTime(JsonObject json, SandboxRun run, Pace pace) {
@@ -327,11 +301,9 @@ public final class SandboxEndpoints {
       @Nullable String by,
       @Nullable String until) {}
 
-  private CompletionStage<HttpResponse> clock(Call call) {
-    return call.json(ClockRequest.class)
-        .thenCompose(
-            request ->
-                sandboxes.query(call.id(), run -> change(request, run.nowNanos(), run.endNanos())))
+  private CompletionStage<HttpResponse> clock(Call call, ClockRequest request) {
+    return sandboxes
+        .query(call.id(), run -> change(request, run.nowNanos(), run.endNanos()))
         .thenCompose(
             change ->
                 sandboxes.<Pace>ask(
@@ -401,27 +373,26 @@ public final class SandboxEndpoints {
   record CommandRequest(@Nullable String command, @Nullable String id) {}
 
   private CompletionStage<HttpResponse> command(Call call) {
-    return call.json(CommandRequest.class)
-        .thenCompose(
-            request -> {
-              String line =
-                  HttpProblem.required(
-                      request.command(),
-                      "command",
-                      "a fault command or operator action, such as chaos network heal");
-              call.role().authorize(line);
-              rate.acquire(call.id());
-              String id =
-                  request.id() == null
-                      ? call.header("Idempotency-Key").orElseGet(() -> UUID.randomUUID().toString())
-                      : request.id();
-              return sandboxes
-                  .<CommandResult>ask(
-                      call.id(),
-                      replyTo ->
-                          new SandboxProtocol.Execute(id, line.strip(), call.isTrainer(), replyTo))
-                  .thenApply(result -> commandResponse(id, result));
-            });
+    return call.json(CommandRequest.class).thenCompose(request -> execute(call, request));
+  }
+
+  private CompletionStage<HttpResponse> execute(Call call, CommandRequest request) {
+    String line =
+        HttpProblem.required(
+            request.command(),
+            "command",
+            "a fault command or operator action, such as chaos network heal");
+    call.role().authorize(line);
+    rate.acquire(call.id());
+    String id =
+        request.id() == null
+            ? call.header("Idempotency-Key").orElseGet(() -> UUID.randomUUID().toString())
+            : request.id();
+    return sandboxes
+        .<CommandResult>ask(
+            call.id(),
+            replyTo -> new SandboxProtocol.Execute(id, line.strip(), call.isTrainer(), replyTo))
+        .thenApply(result -> commandResponse(id, result));
   }
 
   private static HttpResponse commandResponse(String id, CommandResult result) {

@@ -1,7 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
@@ -34,8 +32,7 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints of the on-call shell over HTTP and WebSocket, with completion and notices. */
-public record ShellEndpoints(
-    DrillPacer pacer, DrillEndpoints drill, FinalScores scores, SqlQueue sql) {
+public record ShellEndpoints(DrillPacer pacer, DrillEndpoints drill, SqlQueue sql) {
 
   /** Above the shell's own limit, so that the shell reports an overlong line. */
   private static final long MAX_LINE_LENGTH = 100_000;
@@ -45,11 +42,11 @@ public record ShellEndpoints(
   public List<Endpoint> all() {
     String path = "/api/sandboxes/{id}/shell";
     return List.of(
-        new Endpoint(POST, path, Access.ON_CALL, this::execute),
-        new Endpoint(GET, path, Access.ON_CALL, this::connect),
-        new Endpoint(POST, path + "/continue", Access.ON_CALL, this::resume),
-        new Endpoint(POST, path + "/completions", Access.ON_CALL, this::complete),
-        new Endpoint(GET, "/api/sandboxes/{id}/notices", Access.ON_CALL, this::notices));
+        Access.ON_CALL.post(path, ExecuteRequest.class, this::execute),
+        Access.ON_CALL.get(path, this::connect),
+        Access.ON_CALL.post(path + "/continue", ContinueRequest.class, this::resume),
+        Access.ON_CALL.post(path + "/completions", CompletionRequest.class, this::complete),
+        Access.ON_CALL.get("/api/sandboxes/{id}/notices", this::notices));
   }
 
   /**
@@ -61,13 +58,7 @@ public record ShellEndpoints(
   record ExecuteRequest(
       @Nullable String line, @Nullable String session, @Nullable String who, boolean interactive) {}
 
-  private CompletionStage<HttpResponse> execute(Call call) {
-    return call.json(ExecuteRequest.class)
-        .thenCompose(request -> execute(call, request))
-        .thenApply(Bodies::json);
-  }
-
-  private CompletionStage<JsonObject.Fields> execute(Call call, ExecuteRequest request) {
+  private CompletionStage<HttpResponse> execute(Call call, ExecuteRequest request) {
     String line = request.line();
     if (line == null) {
       throw HttpProblem.badRequest("line is required; send help to list the shell commands");
@@ -82,25 +73,25 @@ public record ShellEndpoints(
           .execute("")
           .thenApply(
               output ->
-                  json -> {
-                    write(json, output, true);
-                    json.put("incomplete", true);
-                  });
+                  Bodies.json(
+                      json -> {
+                        write(json, output, true);
+                        json.put("incomplete", true);
+                      }));
     }
-    return session.execute(line).thenCompose(output -> reply(call, output, request.interactive()));
+    return session
+        .execute(line)
+        .thenCompose(output -> reply(call, output, request.interactive()))
+        .thenApply(Bodies::json);
   }
 
   /** Requests more output of a running command, or interrupts it as Ctrl-C does. */
   record ContinueRequest(@Nullable String session, @Nullable String who, boolean interrupt) {}
 
-  private CompletionStage<HttpResponse> resume(Call call) {
-    return call.json(ContinueRequest.class)
-        .thenCompose(
-            request -> {
-              String name =
-                  HttpProblem.required(request.session(), "session", "the session of the command");
-              return session(call, name, request.who(), true).resume(request.interrupt());
-            })
+  private CompletionStage<HttpResponse> resume(Call call, ContinueRequest request) {
+    String name = HttpProblem.required(request.session(), "session", "the session of the command");
+    return session(call, name, request.who(), true)
+        .resume(request.interrupt())
         .thenApply(output -> Bodies.json(json -> write(json, output, true)));
   }
 
@@ -108,19 +99,15 @@ public record ShellEndpoints(
   record CompletionRequest(
       @Nullable String line, @Nullable Integer cursor, @Nullable String session) {}
 
-  private CompletionStage<HttpResponse> complete(Call call) {
-    return call.json(CompletionRequest.class)
-        .thenCompose(
-            request -> {
-              String line = HttpProblem.required(request.line(), "line", "the text to complete");
-              int cursor = request.cursor() == null ? line.length() : request.cursor();
-              if (cursor < 0 || cursor > line.length()) {
-                throw HttpProblem.badRequest(
-                    "cursor must be between 0 and %d, got %d".formatted(line.length(), cursor));
-              }
-              return session(call, request.session(), null, true)
-                  .withShell(shell -> shell.complete(line, cursor));
-            })
+  private CompletionStage<HttpResponse> complete(Call call, CompletionRequest request) {
+    String line = HttpProblem.required(request.line(), "line", "the text to complete");
+    int cursor = request.cursor() == null ? line.length() : request.cursor();
+    if (cursor < 0 || cursor > line.length()) {
+      throw HttpProblem.badRequest(
+          "cursor must be between 0 and %d, got %d".formatted(line.length(), cursor));
+    }
+    return session(call, request.session(), null, true)
+        .withShell(shell -> shell.complete(line, cursor))
         .thenApply(
             completion ->
                 Bodies.json(
@@ -189,7 +176,7 @@ public record ShellEndpoints(
       Call call, ShellReply output, boolean isInteractive) {
     CompletionStage<Optional<String>> score =
         output.isOver() && !isInteractive && call.sandbox().plan().training() != null
-            ? scores.of(call.id())
+            ? drill.scores().of(call.id())
             : CompletableFuture.completedFuture(Optional.empty());
     return score.thenApply(
         stored ->

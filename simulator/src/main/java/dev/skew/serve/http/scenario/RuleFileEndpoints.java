@@ -1,7 +1,5 @@
 package dev.skew.serve.http.scenario;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.lint.RuleLint;
@@ -25,11 +23,9 @@ public record RuleFileEndpoints(Executor blocking) {
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/rules", Access.SERVER, call -> Responses.completed(builtIn())),
-        new Endpoint(
-            POST,
+        Access.SERVER.get("/api/rules", call -> Responses.completed(builtIn())),
+        Access.SERVER.post(
             "/api/rules/check",
-            Access.SERVER,
             call ->
                 call.json(MonitoringRequest.class)
                     .thenApplyAsync(RuleFileEndpoints::check, blocking)));

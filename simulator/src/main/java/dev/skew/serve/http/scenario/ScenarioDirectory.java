@@ -13,16 +13,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The directory of scenarios that requests can select by name. */
-public final class ScenarioDirectory {
+public record ScenarioDirectory(Catalog catalog) {
 
   /** The name of a scenario that is sent in the request. */
   public static final String INLINE = "scenario";
-
-  private final Catalog catalog;
-
-  public ScenarioDirectory(Catalog catalog) {
-    this.catalog = catalog;
-  }
 
   /**
    * The category of each scenario, which is its subdirectory. A top-level scenario is in {@code

@@ -1,7 +1,5 @@
 package dev.skew.serve.http.scenario;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Problem;
@@ -10,7 +8,6 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScenarioSchema;
 import dev.skew.rehearse.scene.SceneSource;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -42,15 +39,11 @@ public final class ScenarioEndpoints {
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/scenarios", Access.SERVER, this::list),
-        new Endpoint(POST, "/api/scenarios", Access.SERVER, this::check),
-        new Endpoint(GET, "/api/scenarios/{name...}", Access.SERVER, this::text),
-        new Endpoint(GET, "/api/scenario-schema", Access.PUBLIC, this::schema),
-        new Endpoint(GET, "/api/example-commands", Access.PUBLIC, this::exampleCommands));
-  }
-
-  private CompletionStage<HttpResponse> list(Call call) {
-    return Responses.completed(Bodies.json(summaries::writeTo));
+        Access.SERVER.get("/api/scenarios", call -> Responses.json(summaries::writeTo)),
+        Access.SERVER.post("/api/scenarios", CheckRequest.class, this::check),
+        Access.SERVER.get("/api/scenarios/{name...}", this::text),
+        Access.PUBLIC.get("/api/scenario-schema", this::schema),
+        Access.PUBLIC.get("/api/example-commands", this::exampleCommands));
   }
 
   private CompletionStage<HttpResponse> text(Call call) {
@@ -62,44 +55,33 @@ public final class ScenarioEndpoints {
   }
 
   private CompletionStage<HttpResponse> exampleCommands(Call call) {
-    return Responses.completed(
-        Bodies.json(
-            json -> {
-              for (SceneSource each : Plugins.of(SceneSource.class)) {
-                json.put(each.name(), each.exampleCommands("NODE"));
-              }
-            }));
+    return Responses.json(
+        json -> {
+          for (SceneSource each : Plugins.of(SceneSource.class)) {
+            json.put(each.name(), each.exampleCommands("NODE"));
+          }
+        });
   }
 
   record CheckRequest(String text) {}
 
   /** Validation errors are the result, so the status is 200 either way. */
-  private CompletionStage<HttpResponse> check(Call call) {
-    return call.json(CheckRequest.class)
-        .thenApply(
-            request -> {
-              try {
-                Scenario scenario = ScenarioReader.read(ScenarioDirectory.INLINE, request.text());
-                return Bodies.json(
-                    json -> {
-                      writeProblems(List.of(), json);
-                      writeOutline(scenario, json.putObject("outline"));
-                    });
-              } catch (ScenarioException e) {
-                return Bodies.json(json -> writeProblems(e.problems(), json));
-              }
-            });
+  private CompletionStage<HttpResponse> check(Call call, CheckRequest request) {
+    try {
+      Scenario scenario = ScenarioReader.read(ScenarioDirectory.INLINE, request.text());
+      return Responses.json(
+          json -> writeOutline(scenario, json.put("problems", List.of()).putObject("outline")));
+    } catch (ScenarioException e) {
+      return Responses.json(
+          json -> json.putObjects("problems", e.problems(), ScenarioEndpoints::writeProblem));
+    }
   }
 
-  private static void writeProblems(List<Problem> problems, JsonObject json) {
-    json.putObjects(
-        "problems",
-        problems,
-        (out, each) ->
-            out.put("line", each.line())
-                .put("column", each.column())
-                .put("field", each.path())
-                .put("message", each.message()));
+  private static void writeProblem(JsonObject json, Problem problem) {
+    json.put("line", problem.line())
+        .put("column", problem.column())
+        .put("field", problem.path())
+        .put("message", problem.message());
   }
 
   private static void writeOutline(Scenario scenario, JsonObject json) {

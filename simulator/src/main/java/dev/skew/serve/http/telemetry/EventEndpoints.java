@@ -1,6 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
@@ -65,7 +64,7 @@ public final class EventEndpoints {
   }
 
   public List<Endpoint> all() {
-    return List.of(new Endpoint(GET, "/api/sandboxes/{id}/events", Access.ON_CALL, this::events));
+    return List.of(Access.ON_CALL.get("/api/sandboxes/{id}/events", this::events));
   }
 
   public int openStreams() {

@@ -1,11 +1,7 @@
 package dev.skew.serve.http.telemetry;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.sql.SqlAnswer;
@@ -20,6 +16,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.result.AlertJson;
 import dev.skew.serve.result.DashboardJson;
 import dev.skew.serve.result.SqlJson;
@@ -37,13 +34,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
@@ -70,36 +65,32 @@ public final class ObservationEndpoints {
   public List<Endpoint> all() {
     String sandbox = "/api/sandboxes/{id}";
     return List.of(
-        new Endpoint(GET, sandbox + "/dashboards", Access.ON_CALL, this::dashboards),
-        new Endpoint(GET, sandbox + "/dashboards/{name}", Access.ON_CALL, this::dashboard),
-        new Endpoint(GET, sandbox + "/alerts", Access.ON_CALL, this::alerts),
-        new Endpoint(
-            POST, sandbox + "/alerts/{fingerprint}/acknowledge", Access.ON_CALL, this::acknowledge),
-        new Endpoint(GET, sandbox + "/silences", Access.ON_CALL, this::silences),
-        new Endpoint(POST, sandbox + "/silences", Access.ON_CALL, this::silence),
-        new Endpoint(DELETE, sandbox + "/silences/{silence}", Access.ON_CALL, this::expireSilence),
-        new Endpoint(POST, sandbox + "/sql", Access.ON_CALL, this::sql));
+        Access.ON_CALL.get(sandbox + "/dashboards", this::dashboards),
+        Access.ON_CALL.get(sandbox + "/dashboards/{name}", this::dashboard),
+        Access.ON_CALL.get(sandbox + "/alerts", this::alerts),
+        Access.ON_CALL.post(
+            sandbox + "/alerts/{fingerprint}/acknowledge",
+            AcknowledgeRequest.class,
+            this::acknowledge),
+        Access.ON_CALL.get(sandbox + "/silences", this::silences),
+        Access.ON_CALL.post(sandbox + "/silences", SilenceRequest.class, this::silence),
+        Access.ON_CALL.delete(sandbox + "/silences/{silence}", this::expireSilence),
+        Access.ON_CALL.post(sandbox + "/sql", SqlRequest.class, this::sql));
   }
 
   private CompletionStage<HttpResponse> dashboards(Call call) {
-    return CompletableFuture.completedFuture(
-        Bodies.json(
-            json ->
-                json.putObjects(
-                    "dashboards",
-                    Dashboards.titles().entrySet(),
-                    (out, each) -> out.put("name", each.getKey()).put("title", each.getValue()))));
+    return Responses.json(
+        json ->
+            json.putObjects(
+                "dashboards",
+                Dashboards.titles().entrySet(),
+                (out, each) -> out.put("name", each.getKey()).put("title", each.getValue())));
   }
 
   private CompletionStage<HttpResponse> dashboard(Call call) {
     String name = call.variable("name");
     if (!Dashboards.titles().containsKey(name)) {
-      throw new HttpProblem(
-          StatusCodes.NOT_FOUND,
-          "unknown dashboard '"
-              + name
-              + "'"
-              + Suggestions.hint(name, Dashboards.titles().keySet()));
+      throw HttpProblem.unknown("dashboard", name, Dashboards.titles().keySet());
     }
     OptionalLong at = call.nanos("at");
     return sandboxes.query(
@@ -148,19 +139,14 @@ public final class ObservationEndpoints {
 
   record AcknowledgeRequest(@Nullable String by) {}
 
-  private CompletionStage<HttpResponse> acknowledge(Call call) {
+  private CompletionStage<HttpResponse> acknowledge(Call call, AcknowledgeRequest request) {
     String fingerprint = call.variable("fingerprint");
-    return call.json(AcknowledgeRequest.class)
-        .thenCompose(
-            request ->
-                handle(
-                    call,
-                    run -> firing(run, fingerprint),
-                    (now, replyTo) ->
-                        new SandboxProtocol.Acknowledge(
-                            fingerprint,
-                            new Acknowledgement(now, nameOrAnonymous(request.by())),
-                            replyTo)))
+    String by = nameOrAnonymous(request.by());
+    return handle(
+            call,
+            run -> firing(run, fingerprint),
+            (now, replyTo) ->
+                new SandboxProtocol.Acknowledge(fingerprint, new Acknowledgement(now, by), replyTo))
         .thenApply(activity -> Bodies.json(json -> writeAcknowledgements(json, activity)));
   }
 
@@ -180,7 +166,7 @@ public final class ObservationEndpoints {
   }
 
   private CompletionStage<HttpResponse> silences(Call call) {
-    return CompletableFuture.completedFuture(silences(call.sandbox().activity()));
+    return Responses.completed(silences(call.sandbox().activity()));
   }
 
   private static HttpResponse silences(ResponderActivity activity) {
@@ -235,13 +221,7 @@ public final class ObservationEndpoints {
     }
   }
 
-  private CompletionStage<HttpResponse> silence(Call call) {
-    return call.json(SilenceRequest.class)
-        .thenCompose(request -> silence(call, request))
-        .thenApply(ObservationEndpoints::silences);
-  }
-
-  private CompletionStage<ResponderActivity> silence(Call call, SilenceRequest request) {
+  private CompletionStage<HttpResponse> silence(Call call, SilenceRequest request) {
     if (request.matchers() == null
         || request.matchers().isEmpty()
         || request.matchers().contains(null)) {
@@ -262,13 +242,14 @@ public final class ObservationEndpoints {
     String by = nameOrAnonymous(request.createdBy());
     String comment = request.comment() == null ? "" : request.comment();
     return handle(
-        call,
-        SandboxRun::nowNanos,
-        (now, replyTo) ->
-            new SandboxProtocol.Silence(
-                new StoredSilence(
-                    id, matchers, now + delay, now + delay + durationNanos, by, comment),
-                replyTo));
+            call,
+            SandboxRun::nowNanos,
+            (now, replyTo) ->
+                new SandboxProtocol.Silence(
+                    new StoredSilence(
+                        id, matchers, now + delay, now + delay + durationNanos, by, comment),
+                    replyTo))
+        .thenApply(ObservationEndpoints::silences);
   }
 
   private static long nanos(String name, @Nullable String duration, String defaultValue) {
@@ -279,7 +260,7 @@ public final class ObservationEndpoints {
   private CompletionStage<HttpResponse> expireSilence(Call call) {
     String id = call.variable("silence");
     if (call.sandbox().activity().silences().stream().noneMatch(each -> each.id().equals(id))) {
-      throw new HttpProblem(StatusCodes.NOT_FOUND, "unknown silence " + id);
+      throw HttpProblem.notFound("unknown silence " + id);
     }
     return handle(
             call,
@@ -306,17 +287,13 @@ public final class ObservationEndpoints {
   /** The tables at one point in time. */
   private record TableSnapshot(List<Table> tables, long dateNanos) {}
 
-  private CompletionStage<HttpResponse> sql(Call call) {
-    return call.json(SqlRequest.class)
-        .thenCompose(
-            request -> {
-              if (request.query() == null) {
-                throw HttpProblem.badRequest("query is required; SHOW TABLES lists the tables");
-              }
-              return sandboxes
-                  .query(call.id(), run -> new TableSnapshot(run.tables(), run.dateNanos()))
-                  .thenCompose(snapshot -> sql.submit(call.id(), () -> execute(snapshot, request)));
-            });
+  private CompletionStage<HttpResponse> sql(Call call, SqlRequest request) {
+    if (request.query() == null) {
+      throw HttpProblem.badRequest("query is required; SHOW TABLES lists the tables");
+    }
+    return sandboxes
+        .query(call.id(), run -> new TableSnapshot(run.tables(), run.dateNanos()))
+        .thenCompose(snapshot -> sql.submit(call.id(), () -> execute(snapshot, request)));
   }
 
   private HttpResponse execute(TableSnapshot snapshot, SqlRequest request) {

@@ -1,7 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.serve.http.routing.Call;
@@ -36,11 +34,11 @@ public record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTimeout) {
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/sandboxes/{id}/metrics", Access.ON_CALL, this::metrics),
-        new Endpoint(GET, WALL_CLOCK, Access.ON_CALL, call -> query(call, false)),
-        new Endpoint(POST, WALL_CLOCK, Access.ON_CALL, call -> query(call, false)),
-        new Endpoint(GET, VIRTUAL_CLOCK, Access.ON_CALL, call -> query(call, true)),
-        new Endpoint(POST, VIRTUAL_CLOCK, Access.ON_CALL, call -> query(call, true)));
+        Access.ON_CALL.get("/api/sandboxes/{id}/metrics", this::metrics),
+        Access.ON_CALL.get(WALL_CLOCK, call -> query(call, false)),
+        Access.ON_CALL.post(WALL_CLOCK, call -> query(call, false)),
+        Access.ON_CALL.get(VIRTUAL_CLOCK, call -> query(call, true)),
+        Access.ON_CALL.post(VIRTUAL_CLOCK, call -> query(call, true)));
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
@@ -47,8 +46,8 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/sandboxes/{id}/map", Access.ON_CALL, this::map),
-        new Endpoint(GET, "/api/sandboxes/{id}/network", Access.TRAINER, this::network));
+        Access.ON_CALL.get("/api/sandboxes/{id}/map", this::map),
+        Access.TRAINER.get("/api/sandboxes/{id}/network", this::network));
   }
 
   private CompletionStage<HttpResponse> map(Call call) {

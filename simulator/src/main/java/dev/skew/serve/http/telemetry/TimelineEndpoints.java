@@ -1,6 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.log.LogLine;
@@ -17,6 +16,7 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.ClaimOrHint;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
@@ -35,29 +35,22 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
 
   public List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/sandboxes/{id}/timeline", Access.ON_CALL, this::timeline),
-        new Endpoint(GET, "/api/sandboxes/{id}/faults", Access.TRAINER, this::faults),
-        new Endpoint(GET, "/api/sandboxes/{id}/log", Access.ON_CALL, this::log));
+        Access.ON_CALL.get("/api/sandboxes/{id}/timeline", this::timeline),
+        Access.TRAINER.get("/api/sandboxes/{id}/faults", this::faults),
+        Access.ON_CALL.get("/api/sandboxes/{id}/log", this::log));
   }
 
   private CompletionStage<HttpResponse> timeline(Call call) {
-    Description sandbox = call.sandbox();
-    return sandboxes.query(
-        call.id(),
-        run ->
-            Bodies.json(
-                json -> {
-                  json.putSeconds("virtualSeconds", run.nowNanos());
-                  counts(json, run.chronicle(), run.nowNanos());
-                  json.putObjects("phases", run.chronicle().phases(), TimelineEndpoints::phase)
-                      .putObjects(
-                          "landmarks", run.chronicle().landmarks(), TimelineEndpoints::landmark)
-                      .putObjects("acts", sandbox.actions(), TimelineEndpoints::writeAction)
-                      .putObjects(
-                          "said",
-                          sandbox.activity().sayings(),
-                          TimelineEndpoints::writeClaimOrHint);
-                }));
+    return sandboxes.query(call.id(), run -> Bodies.json(json -> write(json, run, call.sandbox())));
+  }
+
+  private static void write(JsonObject json, SandboxRun run, Description sandbox) {
+    json.putSeconds("virtualSeconds", run.nowNanos());
+    counts(json, run.chronicle(), run.nowNanos());
+    json.putObjects("phases", run.chronicle().phases(), TimelineEndpoints::phase)
+        .putObjects("landmarks", run.chronicle().landmarks(), TimelineEndpoints::landmark)
+        .putObjects("acts", sandbox.actions(), TimelineEndpoints::writeAction)
+        .putObjects("said", sandbox.activity().sayings(), TimelineEndpoints::writeClaimOrHint);
   }
 
   private static void counts(JsonObject json, Chronicle chronicle, long nowNanos) {
