@@ -19,7 +19,6 @@ public final class SearchJson {
         .putUnlessEmpty("warnings", result.warnings())
         .putUnlessEmpty("failure", result.failure())
         .putObjects("findings", result.findings(), SearchJson::writeFinding);
-
     json.putObjects(
         "tried",
         result.coverage(),

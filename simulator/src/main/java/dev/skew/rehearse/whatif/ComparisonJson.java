@@ -64,7 +64,6 @@ public final class ComparisonJson {
   }
 
   private static void fork(JsonObject json, Fork fork) {
-
     json.putRounded("at", fork.atNanos() / 1e9);
     json.putObjects(
         "with",

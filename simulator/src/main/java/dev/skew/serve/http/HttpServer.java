@@ -97,12 +97,12 @@ public final class HttpServer {
     Database database = new Database(journal(system));
     Jobs jobs = new Jobs(system, database);
     Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
-
     DrillEndpoints drill =
         new DrillEndpoints(sandboxes, new FinalScores(archiver), runner, blocking);
     SqlQueue sql = new SqlQueue(blocking);
     DrillPacer pacer = new DrillPacer(sandboxes, system);
-    CommandRateLimiter rate = new CommandRateLimiter(settings.limits().commandRate());
+    CommandRateLimiter rate =
+        new CommandRateLimiter(settings.limits().commandRate(), System::nanoTime);
     this.endpoints =
         Stream.of(
                 new ServerEndpoints(sandboxes, peers, metrics, probe(system)).all(),
@@ -131,17 +131,10 @@ public final class HttpServer {
                 drill.all(pacer))
             .flatMap(List::stream)
             .toList();
-    this.router = router(sandboxes, peers, metrics);
-  }
-
-  private RequestRouter router(Sandboxes sandboxes, ClusterPeers peers, ServerMetrics metrics) {
-    return new RequestRouter(
-        Stream.concat(endpoints.stream(), new WebUi().all().stream()).toList(),
-        sandboxes,
-        peers,
-        settings,
-        metrics,
-        Materializer.createMaterializer(system));
+    List<Endpoint> routes = Stream.concat(endpoints.stream(), new WebUi().all().stream()).toList();
+    this.router =
+        new RequestRouter(
+            routes, sandboxes, peers, settings, metrics, Materializer.createMaterializer(system));
   }
 
   /** Uses a separate dispatcher, so that long reports do not delay the probe. */

@@ -1,6 +1,5 @@
 package dev.skew.serve.http;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import dev.skew.serve.http.routing.Bodies;

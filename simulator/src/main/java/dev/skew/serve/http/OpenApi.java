@@ -9,15 +9,9 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The OpenAPI document. */
-public final class OpenApi {
+public record OpenApi(JsonNode document) {
 
   private static final String FILE = "openapi.yaml";
-
-  private final JsonNode document;
-
-  private OpenApi(JsonNode document) {
-    this.document = document;
-  }
 
   /** Loaded on first use to shorten startup. */
   private static final class Holder {
@@ -38,17 +32,9 @@ public final class OpenApi {
     return new OpenApi(document);
   }
 
-  public JsonNode document() {
-    return document;
-  }
-
   /** Follows the node's {@code $ref}, if it has one. */
   JsonNode resolve(JsonNode node) {
     JsonNode reference = node.path("$ref");
     return reference.isMissingNode() ? node : document.at(reference.asText().substring(1));
-  }
-
-  String json() {
-    return document.toString();
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.serve.http;
 
-
 import dev.skew.observe.exposition.MetricsPage;
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.serve.http.routing.Bodies;
@@ -30,7 +29,8 @@ record ServerEndpoints(
         Access.PUBLIC.get("/readyz", this::ready),
         Access.SERVER.get("/metrics", this::metrics),
         Access.PUBLIC.get(
-            "/openapi.json", call -> Responses.text("application/json", OpenApi.get().json())));
+            "/openapi.json",
+            call -> Responses.text("application/json", OpenApi.get().document().toString())));
   }
 
   /** Ready means that the journal accepts writes and the list of sandboxes is available. */

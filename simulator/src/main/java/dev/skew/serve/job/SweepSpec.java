@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSeed inclusive
  * @param tradeOff the decision to price; null for a plain sweep
  */
-record SweepSpec(
+public record SweepSpec(
     String id,
     List<Workload> workloads,
     long firstSeed,
@@ -20,7 +20,7 @@ record SweepSpec(
     @Nullable TradeOff tradeOff,
     MonitoringNotes notes) {
 
-  SweepSpec {
+  public SweepSpec {
     workloads = List.copyOf(workloads);
   }
 

@@ -3,7 +3,6 @@ package dev.skew.serve.job;
 import dev.skew.serve.job.JobStore.Query;
 import dev.skew.serve.job.JobStore.Resource;
 import dev.skew.serve.job.JobStore.Row;
-import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,29 +29,8 @@ public final class Sweeps {
     }
   }
 
-  /**
-   * Starts a sweep, and completes once its status can be read.
-   *
-   * @param lastSeed inclusive
-   */
-  public CompletionStage<?> start(
-      String id, Workload workload, long firstSeed, long lastSeed, MonitoringNotes notes) {
-    return start(new SweepSpec(id, List.of(workload), firstSeed, lastSeed, null, notes));
-  }
-
-  /** Starts to price a decision with a sweep over both of its workloads. */
-  public CompletionStage<?> start(String id, TradeOff tradeOff, long firstSeed, long lastSeed) {
-    return start(
-        new SweepSpec(
-            id,
-            List.of(tradeOff.without(), tradeOff.with()),
-            firstSeed,
-            lastSeed,
-            tradeOff,
-            MonitoringNotes.NONE));
-  }
-
-  private CompletionStage<?> start(SweepSpec spec) {
+  /** Starts a sweep, and completes once its status can be read. */
+  public CompletionStage<?> start(SweepSpec spec) {
     CompletableFuture<List<Row>> result = new CompletableFuture<>();
     return jobs.start(name(spec.id()), result, SweepCoordinator.create(spec, result::complete));
   }

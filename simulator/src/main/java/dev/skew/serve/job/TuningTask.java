@@ -1,10 +1,14 @@
 package dev.skew.serve.job;
 
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleSource;
-import dev.skew.serve.job.TuningRun.Outcome;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.tune.advice.Tuner;
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.report.RuleFileUpdater;
+import dev.skew.serve.result.TuneReport;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -12,15 +16,32 @@ import org.jspecify.annotations.Nullable;
 public final class TuningTask extends StatusTask {
 
   private final String id;
-  private final TuningRun run;
+  private final TuningOrder order;
+  private final Tuner tuner;
   private final int runs;
   private final AtomicInteger runsDone = new AtomicInteger();
 
-  public TuningTask(String id, TuningRun run) {
+  /**
+   * The result of a tuning job.
+   *
+   * @param report in the format of {@code skew tune --format json}
+   * @param improvedRules the rule files with the recommendations applied; empty if none could be
+   *     applied
+   */
+  private record Outcome(
+      String report, List<RuleSource> improvedRules, List<Reproduction> reproductions) {}
+
+  /**
+   * Validates the order.
+   *
+   * @throws IllegalArgumentException if there is nothing to tune or a limit is exceeded
+   */
+  public TuningTask(String id, TuningOrder order) {
     super(name(id), "skew.blocking-dispatcher");
     this.id = id;
-    this.run = run;
-    this.runs = run.runs();
+    this.order = order;
+    this.tuner = new Tuner(new Simulation(), order.setup());
+    this.runs = tuner.runs();
   }
 
   public static String name(String id) {
@@ -29,9 +50,34 @@ public final class TuningTask extends StatusTask {
 
   @Override
   protected void step() {
-    Optional<Outcome> outcome = run.step();
+    Outcome outcome = tuner.step() ? null : outcome(tuner.tuning());
     runsDone.updateAndGet(done -> Math.min(done + 1, runs));
-    outcome.ifPresent(last -> finish(document(null, last)));
+    if (outcome != null) {
+      finish(document(null, outcome));
+    }
+  }
+
+  private Outcome outcome(Tuning tuning) {
+    TuneReport report =
+        TuneReport.of(
+            order.monitoring().rules(),
+            tuning,
+            order.gate(),
+            order.plan(),
+            order.profile(),
+            order.monitoring().routing().orElseGet(order.model()::routing));
+    return new Outcome(
+        JsonText.object(report::writeTo), improvedRules(tuning), Reproduction.of(order, tuning));
+  }
+
+  private List<RuleSource> improvedRules(Tuning tuning) {
+    List<RuleSource> sources = order.monitoring().files().sources();
+    try {
+      List<RuleSource> improvedRules = RuleFileUpdater.of(sources, tuning);
+      return improvedRules.equals(sources) ? List.of() : improvedRules;
+    } catch (BadFileException e) {
+      return List.of(); // the report still lists the recommendations
+    }
   }
 
   @Override
@@ -51,7 +97,6 @@ public final class TuningTask extends StatusTask {
   }
 
   private String document(@Nullable String problem, @Nullable Outcome outcome) {
-    TuningOrder order = run.order();
     int done = runsDone.get();
     List<RuleSource> improved = outcome == null ? List.of() : outcome.improvedRules();
     return JsonText.object(

@@ -1,7 +1,9 @@
 package dev.skew.serve.prometheus;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
 /**
@@ -123,6 +125,18 @@ public final class ClockMap {
     }
     double millis = from.wallMillis + (virtualMillis - from.virtualMillis) / from.speed;
     return Math.min(Math.round(millis), isLast ? MAX_MILLIS : anchors.get(next).wallMillis);
+  }
+
+  /** The wall time in RFC 3339. */
+  String toWallDate(long virtualMillis) {
+    return Instant.ofEpochMilli(toWall(virtualMillis)).toString();
+  }
+
+  /** The same, or Go's zero time for an event that has not happened. */
+  String toWallDate(OptionalLong virtualMillis) {
+    return virtualMillis.isPresent()
+        ? toWallDate(virtualMillis.getAsLong())
+        : "0001-01-01T00:00:00Z";
   }
 
   /** The index of the first anchor after a time on the given clock. */

@@ -41,14 +41,14 @@ public final class PrometheusApi {
    */
   public PrometheusApi(
       Monitoring monitoring, ClockMap clock, LongSupplier nowMillis, QueryLimits limits) {
-    WallDates dates = new WallDates(clock);
     long scrapeMillis = monitoring.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
-    QueryAnnotations annotations = new QueryAnnotations(monitoring.series(), scrapeMillis);
+    QueryAnnotations annotations =
+        new QueryAnnotations(new MissingSeries(monitoring.series()), scrapeMillis);
     PromqlOptions options = monitoring.profile().promqlOptions();
     QueryEndpoints queries =
         new QueryEndpoints(monitoring.series(), clock, nowMillis, limits, annotations, options);
-    RuleEndpoints rules = new RuleEndpoints(monitoring, dates, annotations);
-    TargetEndpoints targets = new TargetEndpoints(monitoring, dates);
+    RuleEndpoints rules = new RuleEndpoints(monitoring, clock, annotations);
+    TargetEndpoints targets = new TargetEndpoints(monitoring, clock);
     this.series = new SeriesEndpoints(monitoring.series(), clock, nowMillis, options);
     // status/flags is omitted, because some Grafana releases take a server that has it for Thanos.
     this.endpoints =

@@ -6,7 +6,6 @@ import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult;
-import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,15 +15,7 @@ import java.util.function.Function;
  * Builds the {@code infos} annotations of valid queries and rules: explanations of empty results,
  * and lint findings.
  */
-final class QueryAnnotations {
-
-  private final MissingSeries missing;
-  private final long scrapeMillis;
-
-  QueryAnnotations(SeriesSource source, long scrapeMillis) {
-    this.missing = new MissingSeries(source);
-    this.scrapeMillis = scrapeMillis;
-  }
+record QueryAnnotations(MissingSeries missing, long scrapeMillis) {
 
   /**
    * The annotations of a query.

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The endpoints for rules and alerts. An evaluation takes no virtual time. */
-record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations annotations) {
+record RuleEndpoints(Monitoring monitoring, ClockMap clock, QueryAnnotations annotations) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -109,7 +109,8 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations an
   }
 
   private void writeEvaluation(RuleStatus status, JsonObject json) {
-    json.put("evaluationTime", 0).put("lastEvaluation", dates.of(status.evaluatedAtMillis()));
+    json.put("evaluationTime", 0)
+        .put("lastEvaluation", clock.toWallDate(status.evaluatedAtMillis()));
   }
 
   private void writeAlerts(List<RuleStatus.Alert> alerts, JsonObject json) {
@@ -120,7 +121,7 @@ record RuleEndpoints(Monitoring monitoring, WallDates dates, QueryAnnotations an
             out.put("labels", each.labels().toMap())
                 .put("annotations", each.annotations())
                 .put("state", each.state().label())
-                .put("activeAt", dates.of(each.activeAtMillis()))
+                .put("activeAt", clock.toWallDate(each.activeAtMillis()))
                 .put("value", FloatText.exponential(each.value())));
   }
 }

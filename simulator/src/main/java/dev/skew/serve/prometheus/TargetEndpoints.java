@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint for scrape targets and their last scrapes. */
-record TargetEndpoints(Monitoring monitoring, WallDates dates) {
+record TargetEndpoints(Monitoring monitoring, ClockMap clock) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -53,7 +53,8 @@ record TargetEndpoints(Monitoring monitoring, WallDates dates) {
     json.put("lastError", scrape == null ? "" : error(scrape.answer(), address, url))
         .put(
             "lastScrape",
-            dates.of(scrape == null ? OptionalLong.empty() : OptionalLong.of(scrape.atMillis())))
+            clock.toWallDate(
+                scrape == null ? OptionalLong.empty() : OptionalLong.of(scrape.atMillis())))
         .putSeconds("lastScrapeDuration", scrape == null ? 0 : scrape.tookNanos())
         .put("health", scrape == null ? "unknown" : health(scrape.answer()));
   }

@@ -48,7 +48,6 @@ public final class DashboardJson {
   }
 
   private static void limits(JsonObject json, Limits limits) {
-
     json.put("side", label(limits.side())).put("warn", limits.warn());
     if (Double.isFinite(limits.alert())) {
       json.put("alert", limits.alert());

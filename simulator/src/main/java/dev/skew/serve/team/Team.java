@@ -15,21 +15,11 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.pattern.StatusReply;
 
 /** Asynchronous access to the team history and trainee progress of a server or cluster. */
-public final class Team {
+public record Team(
+    ActorRef<TeamLog.Command> log, ActorRef<TrainingLog.Command> training, Scheduler scheduler) {
 
   /** The same timeout as for sandbox requests. */
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
-
-  private final ActorRef<TeamLog.Command> log;
-  private final ActorRef<TrainingLog.Command> training;
-  private final Scheduler scheduler;
-
-  public Team(
-      ActorRef<TeamLog.Command> log, ActorRef<TrainingLog.Command> training, Scheduler scheduler) {
-    this.training = training;
-    this.log = log;
-    this.scheduler = scheduler;
-  }
 
   /** Stores a run unless it is already stored, and returns its ID. */
   public CompletionStage<String> addRun(PastRun run) {

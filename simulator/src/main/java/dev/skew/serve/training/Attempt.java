@@ -47,27 +47,28 @@ public record Attempt(
 
   /** An attempt that ends now, with a score in the JSON format of the HTTP API. */
   public static Attempt of(String id, String trainee, String drill, long seed, JsonNode score) {
-    return read(id, trainee, drill, seed, score).endedAt(Instant.now());
+    return read(id, trainee, drill, seed, Instant.now(), score);
   }
 
   /** Reads what {@link #writeTo} writes. */
   public static Attempt read(JsonNode json) {
     return read(
-            text(json, "id"),
-            text(json, "trainee"),
-            text(json, "drill"),
-            json.required("seed").asLong(),
-            json)
-        .endedAt(Instant.parse(json.required("ended").asText()));
+        text(json, "id"),
+        text(json, "trainee"),
+        text(json, "drill"),
+        json.required("seed").asLong(),
+        Instant.parse(json.required("ended").asText()),
+        json);
   }
 
-  private static Attempt read(String id, String trainee, String drill, long seed, JsonNode score) {
+  private static Attempt read(
+      String id, String trainee, String drill, long seed, Instant ended, JsonNode score) {
     return new Attempt(
         id,
         trainee,
         drill,
         seed,
-        Instant.EPOCH,
+        ended,
         score.required("medal").asText(),
         seconds(score.path("timeToMitigate")),
         seconds(score.path("timeToResolve")));
@@ -86,10 +87,6 @@ public record Attempt(
       throw new IllegalArgumentException("a time must be a number of seconds, got " + value);
     }
     return value.isNumber() ? value.asDouble() : null;
-  }
-
-  private Attempt endedAt(Instant time) {
-    return new Attempt(id, trainee, drill, seed, time, medal, timeToMitigate, timeToResolve);
   }
 
   /** An unpredictable seed that is short enough to type and exact in JavaScript. */

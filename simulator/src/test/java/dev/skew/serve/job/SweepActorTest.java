@@ -109,8 +109,9 @@ class SweepActorTest {
 
       database.crash();
       assertThat(outcome(sweeps.progress("a"))).contains("\"over\":false");
-      assertThat(outcome(sweeps.start("b", new Workload("b", "", 1), 1, 1, MonitoringNotes.NONE)))
-          .startsWith("the job was not started");
+      SweepSpec spec =
+          new SweepSpec("b", List.of(new Workload("b", "", 1)), 1, 1, null, MonitoringNotes.NONE);
+      assertThat(outcome(sweeps.start(spec))).startsWith("the job was not started");
       runSeed();
       assertThat(outcome(sweeps.progress("a")))
           .isEqualTo("the journal is unavailable; try again later");

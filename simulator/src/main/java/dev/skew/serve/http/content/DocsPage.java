@@ -1,6 +1,5 @@
 package dev.skew.serve.http.content;
 
-
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.content;
 
-
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.content;
 
-
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.rehearse.handbook.Handbook.Page;
 import dev.skew.serve.http.routing.Call;

@@ -19,6 +19,7 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.job.SweepSpec;
 import dev.skew.serve.job.Sweeps;
 import dev.skew.serve.job.TradeOff;
 import dev.skew.serve.job.Workload;
@@ -78,8 +79,11 @@ public record DebtEndpoints(
     long first = request.firstSeed() == null ? 1 : request.firstSeed();
     long last = request.lastSeed() == null ? first + 9 : request.lastSeed();
     SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
+    List<Workload> both = List.of(tradeOff.without(), tradeOff.with());
     return Responses.startJob(
-        "/api/debts", MonitoringNotes.NONE, id -> sweeps.start(id, tradeOff, first, last));
+        "/api/debts",
+        MonitoringNotes.NONE,
+        id -> sweeps.start(new SweepSpec(id, both, first, last, tradeOff, MonitoringNotes.NONE)));
   }
 
   private TradeOff tradeOff(DebtRequest request) {

@@ -13,6 +13,7 @@ import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.job.SweepSpec;
 import dev.skew.serve.job.Sweeps;
 import dev.skew.serve.job.Workload;
 import dev.skew.serve.sandbox.MonitoringSetup;
@@ -67,7 +68,9 @@ public record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, Sandbox
     long last = HttpProblem.required(request.lastSeed(), "lastSeed", "an integer such as 200");
     requireSeeds(first, last, 1, MAX_SEEDS);
     return Responses.startJob(
-        "/api/sweeps", setup.notes(), id -> sweeps.start(id, workload, first, last, setup.notes()));
+        "/api/sweeps",
+        setup.notes(),
+        id -> sweeps.start(new SweepSpec(id, List.of(workload), first, last, null, setup.notes())));
   }
 
   /** Rejects a range of seeds, both ends included, that is too small or too large. */

@@ -24,7 +24,6 @@ import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.job.TuningOrder;
-import dev.skew.serve.job.TuningRun;
 import dev.skew.serve.job.TuningTask;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import java.util.List;
@@ -49,18 +48,15 @@ public record TuningEndpoints(
   }
 
   private CompletionStage<HttpResponse> start(Call call) {
-    return call.json(TuningRequest.class)
-        .thenApplyAsync(this::prepare, blocking)
-        .thenCompose(
-            run ->
-                Responses.startJob(
-                    "/api/tunings", run.notes(), id -> jobs.start(new TuningTask(id, run))));
+    return call.json(TuningRequest.class).thenComposeAsync(this::submit, blocking);
   }
 
-  private TuningRun prepare(TuningRequest request) {
+  private CompletionStage<HttpResponse> submit(TuningRequest request) {
     request.monitoring().requireRules();
     try {
-      return new TuningRun(request.hasScenario() ? inScenario(request) : planned(request));
+      TuningOrder order = request.hasScenario() ? inScenario(request) : planned(request);
+      return Responses.startJob(
+          "/api/tunings", order.monitoring().notes(), id -> jobs.start(new TuningTask(id, order)));
     } catch (BadFileException e) {
       throw MonitoringRequest.invalid("rules", e);
     } catch (IllegalArgumentException e) {

@@ -131,17 +131,14 @@ public final class RequestRouter {
   /** Checks the Origin and Host headers to block cross-site requests and DNS rebinding. */
   private void checkOriginAndHost(HttpRequest request) {
     String host = request.getHeader("Host").map(HttpHeader::value).orElse("");
-    request
-        .getHeader("Origin")
-        .map(HttpHeader::value)
-        .filter(origin -> !origin.replaceFirst("^https?://", "").equals(host))
-        .filter(origin -> !settings.allowedOrigins().contains(origin))
-        .ifPresent(
-            origin -> {
-              throw new HttpProblem(
-                  StatusCodes.FORBIDDEN,
-                  "origin " + origin + " is not allowed; add it to skew.http.allowed-origins");
-            });
+    String origin = request.getHeader("Origin").map(HttpHeader::value).orElse(null);
+    if (origin != null
+        && !origin.replaceFirst("^https?://", "").equals(host)
+        && !settings.allowedOrigins().contains(origin)) {
+      throw new HttpProblem(
+          StatusCodes.FORBIDDEN,
+          "origin " + origin + " is not allowed; add it to skew.http.allowed-origins");
+    }
     if (serverTokenHash.isEmpty() && !host.matches("(localhost|127\\.[\\d.]+|\\[::1])(:\\d+)?|")) {
       throw new HttpProblem(
           StatusCodes.FORBIDDEN,

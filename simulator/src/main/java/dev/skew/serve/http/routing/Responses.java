@@ -31,17 +31,13 @@ public final class Responses {
   public static CompletionStage<HttpResponse> startJob(
       String collection, MonitoringNotes notes, Function<String, CompletionStage<?>> start) {
     String id = UUID.randomUUID().toString().substring(0, 8);
-    return start
-        .apply(id)
-        .thenApply(
-            started ->
-                Bodies.json(
-                        StatusCodes.CREATED,
-                        json -> {
-                          json.put("id", id);
-                          notes.writeTo(json);
-                        })
-                    .addHeader(Location.create(collection + "/" + id)));
+    return start.apply(id).thenApply(started -> created(collection, id, notes::writeTo));
+  }
+
+  /** The ID and location of a new resource, with further fields. */
+  public static HttpResponse created(String collection, String id, JsonObject.Fields fields) {
+    return Bodies.json(StatusCodes.CREATED, json -> fields.writeTo(json.put("id", id)))
+        .addHeader(Location.create(collection + "/" + id));
   }
 
   public static CompletionStage<HttpResponse> json(JsonObject.Fields fields) {

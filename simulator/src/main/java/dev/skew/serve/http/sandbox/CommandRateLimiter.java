@@ -16,10 +16,6 @@ public final class CommandRateLimiter {
   private final Map<String, Integer> counts = new HashMap<>();
   private long windowStartNanos;
 
-  public CommandRateLimiter(int perSecond) {
-    this(perSecond, System::nanoTime);
-  }
-
   public CommandRateLimiter(int perSecond, LongSupplier nanoClock) {
     this.perSecond = perSecond;
     this.nanoClock = nanoClock;

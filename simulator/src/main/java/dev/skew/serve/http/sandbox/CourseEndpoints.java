@@ -1,6 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.course.Course;
@@ -25,8 +24,6 @@ import dev.skew.serve.training.Progress;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.http.javadsl.model.headers.Location;
 import org.jspecify.annotations.Nullable;
 
 /** The course: its drills, the progress of trainees, and new attempts. */
@@ -34,14 +31,14 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
 
   public List<Endpoint> all() {
     return List.of(
-        Access.SERVER.get("/api/course", call -> Responses.completed(catalog())),
+        Access.SERVER.get("/api/course", this::levels),
         Access.SERVER.post("/api/course/attempts", AttemptRequest.class, this::start),
         Access.SERVER.get("/api/course/trainees", this::trainees),
         Access.SERVER.get("/api/course/trainees/{trainee}", this::trainee));
   }
 
-  private static HttpResponse catalog() {
-    return Bodies.json(
+  private CompletionStage<HttpResponse> levels(Call call) {
+    return Responses.json(
         json -> json.putObjects("levels", List.of(Level.values()), CourseEndpoints::level));
   }
 
@@ -58,20 +55,18 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
         .team()
         .trainees()
         .thenApply(
-            all ->
-                Bodies.json(
-                    json ->
-                        json.putObjects(
-                            "trainees",
-                            all,
-                            (out, progress) -> progress.writeTo(out, Course.standard()))));
+            all -> Bodies.json(json -> json.putObjects("trainees", all, CourseEndpoints::write)));
+  }
+
+  private static void write(JsonObject json, Progress progress) {
+    progress.writeTo(json, Course.standard());
   }
 
   private CompletionStage<HttpResponse> trainee(Call call) {
     return archiver
         .team()
         .progress(name(call.variable("trainee")))
-        .thenApply(progress -> Bodies.json(json -> progress.writeTo(json, Course.standard())));
+        .thenApply(progress -> Bodies.json(json -> write(json, progress)));
   }
 
   private static String name(String given) {
@@ -151,12 +146,9 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory) {
 
   /** Omits the seed and the trainer token, either of which would reveal the cause. */
   private static HttpResponse started(SandboxFactory.Created created, Briefing briefing) {
-    return Bodies.json(
-            StatusCodes.CREATED,
-            json -> {
-              json.put("id", created.id()).put("token", created.onCallToken());
-              briefing.writeTo(json.putObject("drill"));
-            })
-        .addHeader(Location.create("/api/sandboxes/" + created.id()));
+    return Responses.created(
+        "/api/sandboxes",
+        created.id(),
+        json -> briefing.writeTo(json.put("token", created.onCallToken()).putObject("drill")));
   }
 }

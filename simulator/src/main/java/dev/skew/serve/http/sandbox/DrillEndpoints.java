@@ -1,6 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
@@ -64,7 +63,7 @@ public record DrillEndpoints(
     String drill = "/api/sandboxes/{id}/drill";
     return List.of(
         Access.ON_CALL.get(drill, this::listClaimsAndHints),
-        Access.ON_CALL.get(drill + "/classes", call -> Responses.completed(classes())),
+        Access.ON_CALL.get(drill + "/classes", DrillEndpoints::classes),
         Access.ON_CALL.post(drill + "/claim", pacer.withStepCost(this::claim)),
         Access.ON_CALL.post(drill + "/hint", pacer.withStepCost(this::hint)),
         Access.ON_CALL.get(drill + "/score", this::score),
@@ -73,8 +72,8 @@ public record DrillEndpoints(
   }
 
   /** Lists all registered classes, whatever the scenario, so that the list reveals no fault. */
-  private static HttpResponse classes() {
-    return Bodies.json(
+  private static CompletionStage<HttpResponse> classes(Call call) {
+    return Responses.json(
         json ->
             json.putObjects(
                 "classes",

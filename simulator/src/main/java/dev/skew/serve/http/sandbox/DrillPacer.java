@@ -9,6 +9,7 @@ import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -94,13 +95,10 @@ public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
         .thenCompose(now -> next.apply(now > sinceNanos));
   }
 
-  private static void requireNoLimit(Call call) {
-    call.sandbox()
-        .status()
-        .limit()
-        .ifPresent(
-            limit -> {
-              throw new HttpProblem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit);
-            });
+  static void requireNoLimit(Call call) {
+    Optional<String> limit = call.sandbox().status().limit();
+    if (limit.isPresent()) {
+      throw new HttpProblem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit.get());
+    }
   }
 }

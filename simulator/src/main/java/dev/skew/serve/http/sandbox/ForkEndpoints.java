@@ -1,6 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.AlertingConfig;

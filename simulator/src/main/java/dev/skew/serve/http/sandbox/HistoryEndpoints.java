@@ -1,6 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.DrillLog;

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-
 import dev.skew.rehearse.runbook.Checklist;
 import dev.skew.rehearse.runbook.ChecklistJson;
 import dev.skew.rehearse.runbook.Runbook;

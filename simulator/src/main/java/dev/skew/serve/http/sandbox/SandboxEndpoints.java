@@ -312,9 +312,8 @@ public record SandboxEndpoints(
   }
 
   private static HttpResponse paceResponse(Call call, SandboxRun run, Pace pace) {
-    Optional<String> limit = call.sandbox().status().limit();
-    if (limit.isPresent() && pace.state() != Pace.State.PAUSED) {
-      throw new HttpProblem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit.get());
+    if (pace.state() != Pace.State.PAUSED) {
+      DrillPacer.requireNoLimit(call);
     }
     return Bodies.json(json -> writeTime(json, run, pace));
   }

@@ -7,9 +7,9 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.HttpSettings;
+import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.sandbox.AccessTokens;
@@ -27,8 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.http.javadsl.model.headers.Location;
 import org.jspecify.annotations.Nullable;
 
 /** Validates and creates sandboxes, and issues their tokens. */
@@ -126,19 +124,18 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
     return create(spec, pace, past)
         .thenApply(
             created ->
-                Bodies.json(
-                        StatusCodes.CREATED,
-                        json -> {
-                          json.put("id", created.id())
-                              .put("scenario", spec.scenarioFile())
-                              .put("seed", spec.seed())
-                              .put("model", spec.model().number());
-                          json.putObject("tokens")
-                              .put("trainer", created.trainerToken())
-                              .put("onCall", created.onCallToken());
-                          extraFields.writeTo(json);
-                        })
-                    .addHeader(Location.create("/api/sandboxes/" + created.id())));
+                Responses.created(
+                    "/api/sandboxes",
+                    created.id(),
+                    json -> {
+                      json.put("scenario", spec.scenarioFile())
+                          .put("seed", spec.seed())
+                          .put("model", spec.model().number());
+                      json.putObject("tokens")
+                          .put("trainer", created.trainerToken())
+                          .put("onCall", created.onCallToken());
+                      extraFields.writeTo(json);
+                    }));
   }
 
   CompletionStage<Created> create(SandboxSpec spec, Pace pace, InheritedHistory past) {

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.shell.ShellAnswer;

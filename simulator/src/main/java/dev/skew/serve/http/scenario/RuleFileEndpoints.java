@@ -1,6 +1,5 @@
 package dev.skew.serve.http.scenario;
 
-
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.rehearse.catalog.Catalog;

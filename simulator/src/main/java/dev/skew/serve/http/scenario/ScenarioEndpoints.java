@@ -1,6 +1,5 @@
 package dev.skew.serve.http.scenario;
 
-
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.scenario.Scenario;

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
@@ -10,6 +9,7 @@ import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
 import dev.skew.observe.table.Table;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
@@ -43,24 +43,7 @@ import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the dashboards, alerts, silences and SQL tables of a sandbox. */
-public final class ObservationEndpoints {
-
-  private final Sandboxes sandboxes;
-  private final SqlLimits limits;
-  private final SqlQueue sql;
-
-  /**
-   * @param queryTimeout the query timeout
-   */
-  public ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, SqlQueue sql) {
-    this.sandboxes = sandboxes;
-    this.limits =
-        new SqlLimits(
-            SqlLimits.STANDARD.rows(),
-            Math.toIntExact(Math.max(1, queryTimeout.toSeconds())),
-            SqlLimits.STANDARD.memoryMegabytes());
-    this.sql = sql;
-  }
+public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, SqlQueue sql) {
 
   public List<Endpoint> all() {
     String sandbox = "/api/sandboxes/{id}";
@@ -75,7 +58,7 @@ public final class ObservationEndpoints {
         Access.ON_CALL.get(sandbox + "/silences", this::silences),
         Access.ON_CALL.post(sandbox + "/silences", SilenceRequest.class, this::silence),
         Access.ON_CALL.delete(sandbox + "/silences/{silence}", this::expireSilence),
-        Access.ON_CALL.post(sandbox + "/sql", SqlRequest.class, this::sql));
+        Access.ON_CALL.post(sandbox + "/sql", SqlRequest.class, this::query));
   }
 
   private CompletionStage<HttpResponse> dashboards(Call call) {
@@ -96,17 +79,13 @@ public final class ObservationEndpoints {
     return sandboxes.query(
         call.id(),
         run -> {
-          long atNanos = Math.min(at.orElse(Long.MAX_VALUE), run.nowNanos());
-          DashboardView view =
-              run.monitoring()
-                  .dashboards()
-                  .view(name, run.monitoring().series(), run.monitoring().millisAt(atNanos));
+          Monitoring monitoring = run.monitoring();
+          long atMillis = monitoring.millisAt(Math.min(at.orElse(Long.MAX_VALUE), run.nowNanos()));
+          DashboardView view = monitoring.dashboards().view(name, monitoring.series(), atMillis);
           return Bodies.json(
               json -> {
                 DashboardJson.write(json, view);
-                json.putIfPresent(
-                    "warning",
-                    run.monitoring().dashboardWarning(name, run.monitoring().millisAt(atNanos)));
+                json.putIfPresent("warning", monitoring.dashboardWarning(name, atMillis));
               });
         });
   }
@@ -287,7 +266,7 @@ public final class ObservationEndpoints {
   /** The tables at one point in time. */
   private record TableSnapshot(List<Table> tables, long dateNanos) {}
 
-  private CompletionStage<HttpResponse> sql(Call call, SqlRequest request) {
+  private CompletionStage<HttpResponse> query(Call call, SqlRequest request) {
     if (request.query() == null) {
       throw HttpProblem.badRequest("query is required; SHOW TABLES lists the tables");
     }
@@ -298,6 +277,9 @@ public final class ObservationEndpoints {
 
   private HttpResponse execute(TableSnapshot snapshot, SqlRequest request) {
     List<String> values = request.values() == null ? List.of() : request.values();
+    int seconds = Math.toIntExact(Math.max(1, queryTimeout.toSeconds()));
+    SqlLimits limits =
+        new SqlLimits(SqlLimits.STANDARD.rows(), seconds, SqlLimits.STANDARD.memoryMegabytes());
     SqlDatabase database =
         new SqlDatabase(snapshot.tables(), snapshot.dateNanos(), limits, Optional.empty());
     try {

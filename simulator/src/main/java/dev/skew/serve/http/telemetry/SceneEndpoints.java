@@ -1,6 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.kernel.text.JsonObject;

@@ -1,6 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogLine.Level;
