@@ -93,13 +93,8 @@ final class HistoryReplay implements TransitionSink {
         };
     for (TimeRange period : TimeRanges.of(range).minus(history.gaps()).list()) {
       long end = period.toMillis();
-      RuleReplay.run(
-          groups,
-          registered,
-          setup,
-          period.fromMillis(),
-          end < range.toMillis() ? end - 1 : end,
-          this);
+      long last = end < range.toMillis() ? end - 1 : end;
+      RuleReplay.run(groups, registered, setup, period.fromMillis(), last, this);
       orderedLogs.forEach(log -> log.stop(end));
       // The next period starts with new rule state, which would never end these series.
       written

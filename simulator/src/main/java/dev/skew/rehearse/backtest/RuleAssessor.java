@@ -46,14 +46,9 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     if (ratio < MIN_TESTED_RATIO && (reasons.isEmpty() || ratio > 0)) {
       reasons.add("complete data for " + (int) (100 * ratio) + " % of the range");
     }
+    TimeRanges evidence = tested.minus(history.excluded());
     return new RuleResult(
-        replay.group(rule),
-        rule,
-        firings,
-        log.pending(),
-        tested,
-        tested.minus(history.excluded()),
-        List.copyOf(reasons));
+        replay.group(rule), rule, firings, log.pending(), tested, evidence, List.copyOf(reasons));
   }
 
   /** Why the rule could not have fired, whatever the values of its series. */
@@ -67,14 +62,10 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     TimeRanges times =
         usable.intersect(
             new TimeRange(history.range().fromMillis() - interval, history.range().toMillis()));
-    return emptyOperand(
-            rule.expression(),
-            inputs,
-            operand -> replay.query(rule, operand, times).allMatch(Samples::isEmpty))
-        .map(
-            operand ->
-                PromqlEngine.format(operand)
-                    + " never returns a value; check its labels and range windows");
+    Predicate<Expr> isEmpty = each -> replay.query(rule, each, times).allMatch(Samples::isEmpty);
+    return emptyOperand(rule.expression(), inputs, isEmpty)
+        .map(PromqlEngine::format)
+        .map(operand -> operand + " never returns a value; check its labels and range windows");
   }
 
   /** Finds a required operand that is always empty although it has no condition. */

@@ -96,16 +96,11 @@ final class RuleLog {
     }
     TimeRange range = new TimeRange(Math.max(from, start.atMillis()), endMillis);
     if (start.to() == AlertState.FIRING) {
-      Map<String, String> annotations = isAlternative ? Map.of() : start.annotations();
+      Map<String, String> texts = isAlternative ? Map.of() : start.annotations();
+      boolean wasFiring = start.atMillis() < from;
+      boolean isExcluded = isExcluded(start, range);
       firings.add(
-          new Firing(
-              start.labels(),
-              range,
-              start.atMillis() < from,
-              end,
-              start.value(),
-              annotations,
-              isExcluded(start, range)));
+          new Firing(start.labels(), range, wasFiring, end, start.value(), texts, isExcluded));
     } else if (!isAlternative) {
       pending.add(range);
     }

@@ -78,16 +78,10 @@ public record IncidentComparison(List<Entry> entries) {
       if (atNanos >= 0 && atNanos < endNanos) {
         commands.add(new TimedCommand(atNanos, each.fault()));
       } else {
-        problems.add(
-            new Problem(
-                each.file(),
-                each.line(),
-                1,
-                "fault",
-                "falls at %s s, outside the run (0s to %s);"
-                        .formatted(
-                            Seconds.text(atNanos), Quantities.duration(Duration.ofNanos(endNanos)))
-                    + " change --begins or increase the scenario's duration"));
+        String message =
+            "falls at %s s, outside the run (0s to %s); change --begins or increase the scenario's duration"
+                .formatted(Seconds.text(atNanos), Quantities.duration(Duration.ofNanos(endNanos)));
+        problems.add(new Problem(each.file(), each.line(), 1, "fault", message));
       }
     }
     if (!problems.isEmpty()) {

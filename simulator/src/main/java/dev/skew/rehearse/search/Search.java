@@ -4,6 +4,7 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Scenario;
@@ -141,11 +142,10 @@ public final class Search {
   /** Whether an alert lasted only as long as a scrape taken before the first election. */
   private boolean isFromStartup(AlertEpisode alert, SearchTrial trial) {
     Duration replaced = STARTUP.plus(scenario.monitoring().longestScrapeInterval());
+    String name = alert.alertName();
     long intervalMillis =
         request.rules().stream()
-            .filter(
-                group ->
-                    group.rules().stream().anyMatch(rule -> rule.name().equals(alert.alertName())))
+            .filter(group -> group.rules().stream().map(Rule::name).anyMatch(name::equals))
             .mapToLong(RuleGroup::intervalMillis)
             .max()
             .orElse(0);

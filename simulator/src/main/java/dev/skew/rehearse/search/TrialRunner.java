@@ -69,13 +69,8 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
       expected.put(expectations.get(i), report.expectations().get(i));
     }
     AlertHistory alerts = listener.alerts(report);
-    return new SearchTrial(
-        schedule,
-        report,
-        expected,
-        listener.outages.get(),
-        alerts,
-        listener.paging(alerts, report));
+    Paging paging = listener.paging(alerts, report);
+    return new SearchTrial(schedule, report, expected, listener.outages.get(), alerts, paging);
   }
 
   /** Collects outages, alerts and pages. */

@@ -121,14 +121,10 @@ public final class RoutineScript {
 
   public long add(long at, long durationSeconds, String command) {
     Duration start = Duration.ofSeconds(at);
+    String id = event.label() + "-" + (entries.size() + 1);
+    TimelineEntry.Window window = new TimelineEntry.Window(start, start);
     try {
-      entries.add(
-          new TimelineEntry(
-              event.label() + "-" + (entries.size() + 1),
-              new TimelineEntry.Window(start, start),
-              null,
-              FaultGrammar.parse(command),
-              ""));
+      entries.add(new TimelineEntry(id, window, null, FaultGrammar.parse(command), ""));
     } catch (FaultSyntaxException e) {
       throw new IllegalStateException("invalid routine command: " + command, e);
     }

@@ -51,12 +51,9 @@ record AlignedMetrics(
           "the timeline starts at %s, but the metrics at %s; use the metrics of the same incident"
               .formatted(start, analysis.start()));
     }
+    boolean isAligned = timeline.start().isPresent() || timeline.rows().isEmpty();
     return new AlignedMetrics(
-        analysis,
-        List.copyOf(findings),
-        start,
-        timeline.start().isPresent() || timeline.rows().isEmpty(),
-        Map.copyOf(overrides));
+        analysis, List.copyOf(findings), start, isAligned, Map.copyOf(overrides));
   }
 
   /** The command for a finding that no row describes; empty if the user removed it. */
@@ -100,14 +97,12 @@ record AlignedMetrics(
   }
 
   List<DraftPlan.Setup> setup(IncidentWindow window) {
-    return analysis.setup().stream()
-        .map(
-            each ->
-                new DraftPlan.Setup(
-                    Duration.ofNanos(window.virtualNanos(offset(each.at()))),
-                    each.command(),
-                    each.reason()))
-        .toList();
+    List<DraftPlan.Setup> entries = new ArrayList<>();
+    for (Analysis.Setup each : analysis.setup()) {
+      Duration at = Duration.ofNanos(window.virtualNanos(offset(each.at())));
+      entries.add(new DraftPlan.Setup(at, each.command(), each.reason()));
+    }
+    return entries;
   }
 
   void writeCluster(YamlWriter yaml) {

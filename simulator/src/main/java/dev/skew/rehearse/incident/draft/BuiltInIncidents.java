@@ -31,14 +31,10 @@ public final class BuiltInIncidents {
   }
 
   public static Optional<BuiltInIncident> find(String name) {
-    return clock(name)
-        .flatMap(
-            clock ->
-                Catalog.installed()
-                    .find(EntryKind.TIMELINE, name)
-                    .map(
-                        entry ->
-                            new BuiltInIncident(name, timeline(entry), scenario(name), clock)));
+    Optional<LongUnaryOperator> clock = clock(name);
+    return clock
+        .flatMap(any -> Catalog.installed().find(EntryKind.TIMELINE, name))
+        .map(entry -> new BuiltInIncident(name, timeline(entry), scenario(name), clock.get()));
   }
 
   /** Maps the offsets of a built-in incident to the virtual time of its scenario. */

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -44,20 +45,16 @@ final class MetricsMerge {
 
   private void pair(List<DraftEntry> entries, BiPredicate<DraftEntry, Finding> fits) {
     for (Finding finding : List.copyOf(unpaired)) {
-      entries.stream()
-          .filter(
-              entry ->
-                  !pairs.containsKey(entry.id())
-                      && isConcurrent(entry, finding)
-                      && fits.test(entry, finding))
-          .min(
-              Comparator.comparingLong(
-                  entry -> Math.abs(entry.atNanos() - metrics.offset(finding.start()))))
-          .ifPresent(
-              entry -> {
-                pairs.put(entry.id(), finding);
-                unpaired.remove(finding);
-              });
+      long startNanos = metrics.offset(finding.start());
+      Optional<DraftEntry> nearest =
+          entries.stream()
+              .filter(entry -> !pairs.containsKey(entry.id()))
+              .filter(entry -> isConcurrent(entry, finding) && fits.test(entry, finding))
+              .min(Comparator.comparingLong(entry -> Math.abs(entry.atNanos() - startNanos)));
+      if (nearest.isPresent()) {
+        pairs.put(nearest.get().id(), finding);
+        unpaired.remove(finding);
+      }
     }
   }
 
@@ -178,12 +175,7 @@ final class MetricsMerge {
                 stated != null && !metrics.covers(stated.atNanos()) && stated.atNanos() > atNanos
                     ? stated
                     : null);
-    return new DraftEntry(
-        entry.id(),
-        entry.row(),
-        entry.part(),
-        atNanos,
-        end,
-        finding.summary() + ". " + finding.evidence());
+    String evidence = finding.summary() + ". " + finding.evidence();
+    return new DraftEntry(entry.id(), entry.row(), entry.part(), atNanos, end, evidence);
   }
 }

@@ -39,6 +39,10 @@ record PhraseRule(
     return kind == Kind.FAULT || kind == Kind.SYMPTOM;
   }
 
+  boolean isSymptom() {
+    return kind == Kind.SYMPTOM;
+  }
+
   /** The role that it requires, if any. */
   Optional<String> role() {
     return scope == Scope.SERVER || scope == Scope.REPLICA ? Optional.of(system) : Optional.empty();

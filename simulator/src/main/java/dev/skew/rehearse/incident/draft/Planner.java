@@ -123,15 +123,13 @@ final class Planner {
   }
 
   private static List<DraftPlan.Setup> setup(DraftInventory inventory) {
-    return inventory.leader().isEmpty()
-        ? List.of()
-        : List.of(
-            new DraftPlan.Setup(
-                Duration.ofSeconds(110),
-                SystemTerms.of(DraftInventory.groupOf(inventory.leader())).text(Setting.LEADER)
-                    + " "
-                    + inventory.leader(),
-                "the rows call this member the leader"));
+    String leader = inventory.leader();
+    if (leader.isEmpty()) {
+      return List.of();
+    }
+    String command = SystemTerms.of(DraftInventory.groupOf(leader)).text(Setting.LEADER);
+    String reason = "the rows call this member the leader";
+    return List.of(new DraftPlan.Setup(Duration.ofSeconds(110), command + " " + leader, reason));
   }
 
   /** The draft's assumptions and the gaps in the rows. */

@@ -101,12 +101,9 @@ final class Suggester {
     if (!given.isEmpty()) {
       return given(given);
     }
+    boolean hasFault = hasFault(parsedRows.get(row));
     parsedRows.get(row).mentions().stream()
-        .sorted(
-            Comparator.comparing(
-                found ->
-                    found.get(0).rule().kind() == PhraseRule.Kind.SYMPTOM
-                        && hasFault(parsedRows.get(row))))
+        .sorted(Comparator.comparing(found -> hasFault && found.get(0).rule().isSymptom()))
         .forEach(this::consider);
     if (!parts.isEmpty()) {
       notes.removeAll(
@@ -161,16 +158,13 @@ final class Suggester {
     if (first.isFault() || !first.template().isEmpty()) {
       return alternatives;
     }
-    return alternatives.stream()
-        .filter(
-            mention ->
-                targets
-                    .of(mention, parsedRows.get(row))
-                    .filter(target -> !endedBy(mention.rule(), target).isEmpty())
-                    .isPresent())
-        .findFirst()
-        .map(List::of)
-        .orElse(alternatives);
+    for (Mention mention : alternatives) {
+      Optional<ClauseTarget> target = targets.of(mention, parsedRows.get(row));
+      if (target.isPresent() && !endedBy(mention.rule(), target.get()).isEmpty()) {
+        return List.of(mention);
+      }
+    }
+    return alternatives;
   }
 
   private void addFault(Mention mention, ClauseTarget target) {
@@ -187,17 +181,15 @@ final class Suggester {
         latest(active, event -> !event.isAction() && explains(event, rule, target));
     if (same.isPresent()) {
       notes.add("repeats row " + (same.get().row() + 1));
-    } else if (rule.kind() == PhraseRule.Kind.SYMPTOM && cause.isPresent()) {
+    } else if (rule.isSymptom() && cause.isPresent()) {
       notes.add("read as an effect of row " + (cause.get().row() + 1));
-    } else if (rule.kind() == PhraseRule.Kind.SYMPTOM
-        && lastFinding > row
-        && !rule.topic().equals("crash")) {
+    } else if (rule.isSymptom() && lastFinding > row && !rule.topic().equals("crash")) {
       notes.add("read as an effect of the cause in row " + (lastFinding + 1));
     } else if (isFinding && isResolved) {
       notes.add("a finding after the incident was resolved");
     } else if (emit(mention, target)) {
       isResolved = false;
-      if (rule.kind() == PhraseRule.Kind.SYMPTOM) {
+      if (rule.isSymptom()) {
         notes.add("the row gives a symptom, and its cause is assumed");
       } else if (isFinding) {
         notes.add("the fault probably began before this row");
@@ -252,11 +244,8 @@ final class Suggester {
   private List<Event> endedBy(PhraseRule rule, ClauseTarget target) {
     List<Event> matching =
         active.stream()
-            .filter(
-                event ->
-                    event.canEnd()
-                        && rule.ends().contains(event.topic())
-                        && event.target().overlaps(target))
+            .filter(event -> event.canEnd() && rule.ends().contains(event.topic()))
+            .filter(event -> event.target().overlaps(target))
             .toList();
     boolean endsAll = target.isStated() || matching.isEmpty() || rule.ends().contains("admit");
     return endsAll ? matching : matching.subList(matching.size() - 1, matching.size());
@@ -338,15 +327,9 @@ final class Suggester {
     if (!template.assumptions().isEmpty()) {
       notes.add("assumed " + String.join(" and ", template.assumptions()));
     }
-    Event event =
-        new Event(
-            Commands.id(row, parts.size()),
-            row,
-            rule.kind(),
-            rule.topic(),
-            target,
-            now(),
-            Commands.canEnd(command.get()));
+    String id = Commands.id(row, parts.size());
+    boolean canEnd = Commands.canEnd(command.get());
+    Event event = new Event(id, row, rule.kind(), rule.topic(), target, now(), canEnd);
     history.add(event);
     if (!command.get().contains("--duration")) {
       active.add(event);

@@ -142,7 +142,7 @@ final class Vocabulary {
       }
     }
     return found.values().stream()
-        .sorted(Comparator.comparing(each -> each.rule().kind() == PhraseRule.Kind.SYMPTOM))
+        .sorted(Comparator.comparing(each -> each.rule().isSymptom()))
         .toList();
   }
 

@@ -70,17 +70,14 @@ final class BiasCorrection {
     if (!finding.kind().equals(Finding.Kind.SLOW_DISK)) {
       return trial.counterpart(finding, tolerance).map(Finding::size).orElse(Double.NaN);
     }
-    return trial.series().stream()
-        .filter(
-            each ->
-                each.name().equals(Signal.DISK_LATENCY) && finding.nodes().contains(each.node()))
-        .mapToDouble(
-            each ->
-                finding.size()
-                    * median(each.simulated(), finding)
-                    / median(each.recorded(), finding))
-        .findFirst()
-        .orElse(Double.NaN);
+    for (ComparedSeries each : trial.series()) {
+      if (each.name().equals(Signal.DISK_LATENCY) && finding.nodes().contains(each.node())) {
+        return finding.size()
+            * median(each.simulated(), finding)
+            / median(each.recorded(), finding);
+      }
+    }
+    return Double.NaN;
   }
 
   private static double median(List<Point> points, Finding during) {

@@ -101,13 +101,9 @@ public final class Fitter {
         }
       }
     }
+    double error = SignalComparison.error(best.series());
     return new Fit(
-        best.findings(),
-        best.series(),
-        unexplained(),
-        initialError,
-        SignalComparison.error(best.series()),
-        tried.size());
+        best.findings(), best.series(), unexplained(), initialError, error, tried.size());
   }
 
   private boolean attemptMove(int index, FitParameter parameter, double step) {

@@ -103,15 +103,9 @@ final class SignalComparison {
         worst.size() >= LASTING_SCRAPES || (error > MAX_EXPLAINED_ERROR && worst.size() > 1);
     boolean varies =
         !worst.isEmpty() || Math.max(spread(recorded), spread(simulated)) > resolution / 2;
+    String mismatch = differs ? describe(worst) : "";
     return new ComparedSeries(
-        signal.name(),
-        signal.node(),
-        signal.unit(),
-        recorded,
-        simulated,
-        error,
-        varies,
-        differs ? describe(worst) : "");
+        signal.name(), signal.node(), signal.unit(), recorded, simulated, error, varies, mismatch);
   }
 
   /** The second largest recorded magnitude, so that one spike does not hide other differences. */

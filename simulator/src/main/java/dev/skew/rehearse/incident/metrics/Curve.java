@@ -185,13 +185,9 @@ public final class Curve {
         while (last + 1 < size() && condition.test(value(last + 1))) {
           last++;
         }
-        episodes.add(
-            new Episode(
-                time(Math.max(0, first - 1)),
-                time(first),
-                time(last),
-                last + 1 < size() ? time(last + 1) : Episode.OPEN,
-                last - first + 1));
+        long before = time(Math.max(0, first - 1));
+        long after = last + 1 < size() ? time(last + 1) : Episode.OPEN;
+        episodes.add(new Episode(before, time(first), time(last), after, last - first + 1));
         first = last;
       }
     }

@@ -93,15 +93,9 @@ final class Outages {
             ? outage.endingIn(restart.startedMillis(), restart.startedMillis())
             : outage;
     boolean lostPower = hostIs(0, outage);
-    return DetectedFault.of(
-            Kind.CRASH,
-            server,
-            when,
-            "%s, and %s%s."
-                .formatted(
-                    describeMissed(outage),
-                    restart.evidence(),
-                    lostPower ? "; its host was down too" : ""))
+    String host = lostPower ? "; its host was down too" : "";
+    String text = "%s, and %s%s.".formatted(describeMissed(outage), restart.evidence(), host);
+    return DetectedFault.of(Kind.CRASH, server, when, text)
         .withFlags(lostPower ? "--kind power" : "--kind kill");
   }
 
@@ -109,12 +103,9 @@ final class Outages {
     boolean isTimed =
         restart.startedMillis() > restart.before() && restart.startedMillis() <= restart.after();
     long started = isTimed ? restart.startedMillis() : restart.after();
-    return DetectedFault.of(
-            Kind.CRASH,
-            server,
-            new Episode(restart.before(), started - 200, started, started, 1),
-            "Between two scrapes, " + restart.evidence() + "; this may be a planned restart.")
-        .withFlags("--kind kill");
+    Episode when = new Episode(restart.before(), started - 200, started, started, 1);
+    String text = "Between two scrapes, " + restart.evidence() + "; this may be a planned restart.";
+    return DetectedFault.of(Kind.CRASH, server, when, text).withFlags("--kind kill");
   }
 
   private DetectedFault ongoing(Episode outage) {

@@ -43,17 +43,14 @@ final class ProfileSection {
   private static YamlBlock job(Map<String, RecordedTarget> targets) {
     RecordedTarget first = targets.values().iterator().next();
     Map<String, String> common = new TreeMap<>(first.labels().toMap());
+    for (RecordedTarget each : targets.values()) {
+      common
+          .entrySet()
+          .removeIf(label -> !each.labels().get(label.getKey()).equals(label.getValue()));
+    }
+    common.keySet().removeIf(label -> label.equals("instance") || !isWritable(label));
     // In the labels of a profile, a dollar sign starts a variable.
-    common
-        .entrySet()
-        .removeIf(
-            label ->
-                label.getValue().contains("$")
-                    || label.getKey().equals("instance")
-                    || !isWritable(label.getKey())
-                    || !targets.values().stream()
-                        .allMatch(
-                            each -> each.labels().get(label.getKey()).equals(label.getValue())));
+    common.values().removeIf(value -> value.contains("$"));
     List<YamlFlow> steps = steps(targets, name -> !common.containsKey(name));
     if (steps.size() > MAX_STEPS) {
       steps = steps(targets, "instance"::equals);

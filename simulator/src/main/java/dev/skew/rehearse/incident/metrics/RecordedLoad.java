@@ -42,14 +42,11 @@ record RecordedLoad(
     if (total == 0) {
       return;
     }
+    String scaling = factor > 1 ? "; scaled down to keep runs short" : "";
     String comment =
         source.isEmpty()
             ? "Assumed: the metrics have no request rates."
-            : "%s requests per second, from %s%s."
-                .formatted(
-                    Units.number(total),
-                    source,
-                    factor > 1 ? "; scaled down to keep runs short" : "");
+            : "%s requests per second, from %s%s.".formatted(Units.number(total), source, scaling);
     YamlFlow mix = new YamlFlow();
     rates.forEach((operation, rate) -> mix.put(operation, Units.round(100 * rate / total)));
     YamlFlow open = new YamlFlow().put("rate", Units.number(total / factor) + "/s");

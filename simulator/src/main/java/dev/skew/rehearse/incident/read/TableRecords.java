@@ -74,16 +74,15 @@ final class TableRecords {
         new Columns(hasHeader ? texts(rows.get(data - 1)) : Collections.nCopies(first.size(), ""));
     columns.assign(timeColumn(first), DATETIME);
     IntStream.range(0, first.size())
-        .filter(
-            i ->
-                !columns.isMapped(i)
-                    && Timestamp.parse(first.get(i).text())
-                        .filter(date -> date.time() == null)
-                        .isPresent())
+        .filter(i -> !columns.isMapped(i) && isDate(first.get(i).text()))
         .findFirst()
         .ifPresent(i -> columns.assign(i, DATE));
     guessMessage(columns, rows.subList(data, rows.size()));
     return new Layout(columns, hasHeader ? data - 1 : -1, data, false);
+  }
+
+  private static boolean isDate(String text) {
+    return Timestamp.parse(text).filter(date -> date.time() == null).isPresent();
   }
 
   private static int timeColumn(List<Cell> row) {

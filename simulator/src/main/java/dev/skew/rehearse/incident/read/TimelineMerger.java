@@ -72,15 +72,10 @@ final class TimelineMerger {
 
   private static Timeline merge(String name, List<Part> parts) {
     // Metrics usually start before the incident, so they set its start only if nothing else does.
-    Instant start =
-        earliestStart(
-                parts.stream()
-                    .filter(
-                        part ->
-                            part.timeline().rows().stream().anyMatch(row -> row.measured() == null))
-                    .toList())
-            .or(() -> earliestStart(parts))
-            .orElse(null);
+    List<Part> withEvents = new ArrayList<>(parts);
+    withEvents.removeIf(
+        part -> part.timeline().rows().stream().allMatch(row -> row.measured() != null));
+    Instant start = earliestStart(withEvents).or(() -> earliestStart(parts)).orElse(null);
     List<Row> rows = new ArrayList<>();
     Set<Identity> seen = new HashSet<>();
     for (Part part : parts) {

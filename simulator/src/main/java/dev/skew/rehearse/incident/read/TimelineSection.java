@@ -185,17 +185,13 @@ final class TimelineSection {
       return;
     }
     endEntry();
-    TableRecords.layout(table)
-        .ifPresentOrElse(
-            layout ->
-                TableRecords.read(
-                    table.stream().map(row -> joinExcess(row, layout.columns())).toList(),
-                    layout,
-                    currentContext(),
-                    records),
-            () ->
-                records.warn(
-                    table.get(0).get(0).line(), "table has no time column and is ignored"));
+    TableRecords.Layout layout = TableRecords.layout(table).orElse(null);
+    if (layout == null) {
+      records.warn(table.get(0).get(0).line(), "table has no time column and is ignored");
+    } else {
+      table.replaceAll(row -> joinExcess(row, layout.columns()));
+      TableRecords.read(table, layout, currentContext(), records);
+    }
     table.clear();
   }
 

@@ -4,7 +4,6 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.tune.advice.Tuning.Addition;
-import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.Candidates.Setting;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
@@ -28,7 +27,14 @@ record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRul
 
   private static final double TOLERANCE_SECONDS = 60;
 
-  private record Option(Addition addition, Score selection) {}
+  private record Option(Addition addition, Score selection) {
+    static Option of(RuleRuns rule, Setting setting, List<Rule.Recording> reads) {
+      String file = rule.candidates().group().file();
+      Rule.Alerting variant = rule.candidates().variant(setting).rule();
+      Addition addition = new Addition(file, variant, reads, rule.half(true).score(setting));
+      return new Option(addition, rule.half(false).score(setting));
+    }
+  }
 
   /**
    * For each fault, a rule that detects it soon and is silent on routine events, if there is one.
@@ -45,30 +51,15 @@ record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRul
     List<Rule.Recording> reads = new ArrayList<>(recordings(rule.rule().expression()));
     List<Rule> present =
         userRules.groups().stream().flatMap(each -> each.rules().stream()).toList();
-    reads.removeIf(
-        read ->
-            present.stream()
-                .anyMatch(
-                    each ->
-                        each.name().equals(read.name())
-                            && each.expression().equals(read.expression())));
+    reads.removeIf(read -> RuleSet.contains(userRules.groups(), read));
     if (present.stream().anyMatch(each -> collides(each, rule.rule(), reads))) {
       return Optional.empty();
     }
     BenignEvidence evidence = new BenignEvidence(rule);
-    Candidates candidates = rule.candidates();
-    return candidates.settings().stream()
+    return rule.candidates().settings().stream()
         .filter(each -> each.forMillis() >= rule.rule().forMillis() && evidence.hasMargin(each))
         .min(Comparator.comparingLong(Setting::forMillis))
-        .map(
-            setting ->
-                new Option(
-                    new Addition(
-                        candidates.group().file(),
-                        candidates.variant(setting).rule(),
-                        reads,
-                        rule.half(true).score(setting)),
-                    rule.half(false).score(setting)));
+        .map(setting -> Option.of(rule, setting, reads));
   }
 
   /**
@@ -97,10 +88,8 @@ record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRul
   private static Optional<Addition> best(NamedFault fault, List<Option> options) {
     List<Option> detecting =
         options.stream()
-            .filter(
-                each ->
-                    each.selection.usuallyDetects(fault)
-                        && each.addition.score().usuallyDetects(fault))
+            .filter(each -> each.selection.usuallyDetects(fault))
+            .filter(each -> each.addition.score().usuallyDetects(fault))
             .toList();
     double fastest =
         detecting.stream()

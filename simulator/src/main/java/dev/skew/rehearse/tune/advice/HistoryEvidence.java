@@ -115,15 +115,13 @@ final class HistoryEvidence {
   }
 
   private static List<Episode> episodes(List<Firing> firings) {
-    return firings.stream()
-        .map(
-            each ->
-                new Episode(
-                    each.labels(),
-                    each.range().fromMillis(),
-                    each.range().toMillis(),
-                    each.end() == Firing.End.STILL_FIRING))
-        .toList();
+    return firings.stream().map(HistoryEvidence::episode).toList();
+  }
+
+  private static Episode episode(Firing firing) {
+    boolean isUnfinished = firing.end() == Firing.End.STILL_FIRING;
+    return new Episode(
+        firing.labels(), firing.range().fromMillis(), firing.range().toMillis(), isUnfinished);
   }
 
   /** The first notification of each false positive to each receiver. */

@@ -21,14 +21,11 @@ record NotificationSource(List<RuleRuns> rules, Predicate<SentNotification> filt
   /** A notification is about a fault if one of its alerts is and the fault is still visible. */
   @Override
   public List<FiringPeriod> causedIn(TrialOutcome outcome, @Nullable TrialOutcome idle) {
+    Predicate<SentNotification> isDetectable =
+        page ->
+            outcome.isDetectableAt(page.firedMillis()) && outcome.isDetectableAt(page.atMillis());
     return alarms(
-        outcome,
-        filter
-            .and(
-                page ->
-                    outcome.isDetectableAt(page.firedMillis())
-                        && outcome.isDetectableAt(page.atMillis()))
-            .and(page -> idle == null || !firesIn(idle, page)));
+        outcome, filter.and(isDetectable).and(page -> idle == null || !firesIn(idle, page)));
   }
 
   private boolean firesIn(TrialOutcome idle, SentNotification page) {

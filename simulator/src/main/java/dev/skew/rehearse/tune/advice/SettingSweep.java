@@ -1,6 +1,6 @@
 package dev.skew.rehearse.tune.advice;
 
-import dev.skew.rehearse.tune.rule.RuleVariant;
+import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.Score.Detection;
 import java.util.ArrayList;

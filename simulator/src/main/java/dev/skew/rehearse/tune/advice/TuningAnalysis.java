@@ -235,16 +235,15 @@ final class TuningAnalysis {
                 each ->
                     !each.alarms(outcome).isEmpty() && !ExpressionTraits.isHeartbeat(each.rule()))
             .toList();
+    List<String> alarms = fired.stream().map(each -> names.get(each.index())).toList();
+    long end = outcome.durationMillis();
     return fired.stream()
         .flatMap(each -> each.alarms(outcome).stream())
         .min(Comparator.comparingLong(FiringPeriod::fromMillis))
         .map(
             first ->
                 new DetectionError(
-                    trial,
-                    first.fromMillis(),
-                    Math.min(first.untilMillis(), outcome.durationMillis()),
-                    fired.stream().map(each -> names.get(each.index())).toList()));
+                    trial, first.fromMillis(), Math.min(first.untilMillis(), end), alarms));
   }
 
   private static Map<NamedFault, String> fastestRules(Score overall, List<RuleTuning> rules) {

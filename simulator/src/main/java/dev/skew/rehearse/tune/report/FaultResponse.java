@@ -5,6 +5,7 @@ import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.UntestedRule;
+import dev.skew.rehearse.tune.advice.UntestedRule.Cause;
 import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.Score.Detection;
@@ -88,10 +89,7 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
   public static List<RuleTuning> evaluated(Tuning tuning, List<UntestedRule> untested) {
     Set<String> excluded =
         untested.stream()
-            .filter(
-                each ->
-                    each.cause() == UntestedRule.Cause.NO_SERIES
-                        || each.cause() == UntestedRule.Cause.TOO_LONG)
+            .filter(each -> each.cause() == Cause.NO_SERIES || each.cause() == Cause.TOO_LONG)
             .map(UntestedRule::rule)
             .collect(Collectors.toSet());
     return tuning.rules().stream()

@@ -12,12 +12,14 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Applies the recommendations of a tuning to rule files, and keeps the rest of their text. */
 public final class RuleFileUpdater {
@@ -75,29 +77,19 @@ public final class RuleFileUpdater {
   }
 
   private static boolean haveTunedAlerts(List<RuleEditor> editors, Tuning tuning) {
-    return editors.stream()
-        .flatMap(editor -> editor.alerts().stream())
-        .map(alert -> PromqlEngine.format(alert.expression()))
-        .toList()
-        .equals(
-            tuning.rules().stream()
-                .map(each -> PromqlEngine.format(each.rule().expression()))
-                .toList());
+    return expressions(editors.stream().flatMap(editor -> editor.alerts().stream()))
+        .equals(expressions(tuning.rules().stream().map(RuleTuning::rule)));
+  }
+
+  private static List<String> expressions(Stream<Rule.Alerting> alerts) {
+    return alerts.map(alert -> PromqlEngine.format(alert.expression())).toList();
   }
 
   /** The added alerts, after those of their recording rules that the files do not have yet. */
   private static RuleGroup additions(Tuning tuning, List<RuleEditor> editors) {
     Set<Rule> rules = new LinkedHashSet<>();
     tuning.additions().values().forEach(each -> rules.addAll(each.reads()));
-    editors.stream()
-        .flatMap(editor -> editor.groups().stream())
-        .flatMap(group -> group.rules().stream())
-        .forEach(
-            own ->
-                rules.removeIf(
-                    rule ->
-                        rule.name().equals(own.name())
-                            && rule.expression().equals(own.expression())));
+    editors.forEach(editor -> rules.removeIf(rule -> RuleSet.contains(editor.groups(), rule)));
     tuning.additions().values().forEach(each -> rules.add(each.rule()));
     return new RuleGroup("", GROUP, INTERVAL_MILLIS, 0, 0, List.copyOf(rules));
   }

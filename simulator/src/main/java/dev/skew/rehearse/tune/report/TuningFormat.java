@@ -5,7 +5,7 @@ import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
-import dev.skew.rehearse.tune.rule.RuleVariant;
+import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
 import dev.skew.rehearse.tune.trial.Interval;
 import dev.skew.rehearse.tune.trial.Score;
 import java.util.ArrayList;

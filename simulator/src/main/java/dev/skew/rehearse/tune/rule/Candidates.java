@@ -128,4 +128,11 @@ public record Candidates(
                 new Rule.Alerting(rule.name(), each, 0, 0, rule.labels(), Map.of(), rule.source()))
         .toList();
   }
+
+  /**
+   * A rule with its original or a changed threshold and {@code for}.
+   *
+   * @param steps its distance from the original, in candidate steps of both settings
+   */
+  public record RuleVariant(Rule.Alerting rule, int steps) {}
 }

@@ -53,6 +53,14 @@ public record RuleSet(List<RuleGroup> groups, Routing routing, List<Rule.Alertin
     return new RuleSet(groups, routing, AlertingConfig.of(groups).alerts());
   }
 
+  /** Whether groups have a rule with the same name and expression. */
+  public static boolean contains(List<RuleGroup> groups, Rule rule) {
+    return groups.stream()
+        .flatMap(group -> group.rules().stream())
+        .anyMatch(
+            own -> own.name().equals(rule.name()) && own.expression().equals(rule.expression()));
+  }
+
   /** A unique display name for each alert. */
   public List<String> names() {
     Set<String> names = new LinkedHashSet<>();

@@ -34,13 +34,11 @@ public record Experiment(
 
   /** One fault per timeline entry, named by its ID. Every seed runs every fault. */
   public static Experiment byEntry(Scenario scenario) {
-    return of(
-        scenario,
-        entry ->
-            classOf(entry)
-                .map(
-                    kind -> new NamedFault(entry.id().isEmpty() ? kind.label() : entry.id(), kind)),
-        false);
+    return of(scenario, entry -> classOf(entry).map(kind -> named(entry, kind)), false);
+  }
+
+  private static NamedFault named(TimelineEntry entry, FaultClass kind) {
+    return entry.id().isEmpty() ? NamedFault.of(kind) : new NamedFault(entry.id(), kind);
   }
 
   /** Operator actions accompany every fault, because they may be what ends it. */

@@ -5,6 +5,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleReplay;
 import dev.skew.observe.alert.RuleSetup;
+import dev.skew.observe.alert.TransitionSink;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
@@ -138,14 +139,10 @@ public record RuleEvaluator(
   private static List<List<AlertTransition>> replay(
       List<RuleGroup> groups, List<? extends Rule> alerts, RuleSetup setup, Input input) {
     IdentityHashMap<Rule, List<AlertTransition>> byRule = new IdentityHashMap<>();
-    RuleReplay.run(
-        groups,
-        rule -> List.of(),
-        setup,
-        input.startMillis,
-        input.endMillis,
+    TransitionSink sink =
         (rule, transition) ->
-            byRule.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition));
+            byRule.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition);
+    RuleReplay.run(groups, rule -> List.of(), setup, input.startMillis, input.endMillis, sink);
     return alerts.stream().map(rule -> byRule.getOrDefault(rule, List.of())).toList();
   }
 }

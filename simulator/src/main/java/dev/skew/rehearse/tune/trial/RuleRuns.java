@@ -6,9 +6,11 @@ import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.trial.Score.AlarmSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -83,27 +85,20 @@ public record RuleRuns(
 
   /** The coverage in the run that has most of the rule's metrics, which diagnoses gaps best. */
   public RuleCoverage coverage() {
+    ToLongFunction<RuleCoverage> unknown =
+        each -> each.gaps().stream().filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC).count();
     return coverages()
-        .min(
-            Comparator.comparingLong(
-                each ->
-                    each.gaps().stream()
-                        .filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
-                        .count()))
+        .min(Comparator.comparingLong(unknown))
         .orElse(new RuleCoverage(false, false, List.of()));
   }
 
   /** The selectors that match nothing in any simulated run. */
   public List<Gap> gaps() {
-    return coverage().gaps().stream()
-        .filter(
-            gap ->
-                coverages()
-                    .allMatch(
-                        run ->
-                            run.gaps().stream()
-                                .anyMatch(each -> each.expression().equals(gap.expression()))))
-        .toList();
+    List<Gap> gaps = new ArrayList<>(coverage().gaps());
+    coverages()
+        .map(run -> run.gaps().stream().map(Gap::expression).toList())
+        .forEach(missing -> gaps.removeIf(gap -> !missing.contains(gap.expression())));
+    return gaps;
   }
 
   /** When a setting fires during the known incidents of history. */
@@ -118,14 +113,9 @@ public record RuleRuns(
 
   /** The runs that select settings, or those that validate them. Both include history. */
   public RuleRuns half(boolean isHeldOut) {
-    return new RuleRuns(
-        candidates,
-        setIndex,
-        index,
-        untested,
-        outcomes.stream()
-            .filter(each -> each.trial().map(trial -> trial.isHeldOut() == isHeldOut).orElse(true))
-            .toList());
+    List<TrialOutcome> half = new ArrayList<>(outcomes);
+    half.removeIf(each -> each.trial().filter(trial -> trial.isHeldOut() != isHeldOut).isPresent());
+    return new RuleRuns(candidates, setIndex, index, untested, half);
   }
 
   public Score score() {

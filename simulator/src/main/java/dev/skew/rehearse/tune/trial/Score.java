@@ -129,13 +129,15 @@ public record Score(
     }
     Map<NamedFault, Detection> detections = new TreeMap<>();
     tallies.forEach((fault, tally) -> detections.put(fault, tally.detections()));
+    List<Noise> noise = Noise.of(outcomes, sources);
+    boolean isAlwaysFiring = 2 * firingAtEnd > baselineRuns;
     return new Score(
         detections,
         truePositives,
         falsePositives,
         inBaseline,
-        Noise.of(outcomes, sources),
-        2 * firingAtEnd > baselineRuns,
+        noise,
+        isAlwaysFiring,
         sorted(resets));
   }
 

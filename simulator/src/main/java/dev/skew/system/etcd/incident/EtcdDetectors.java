@@ -31,23 +31,23 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
   private static final double MIN_ADDED_ROUND_TRIP_SECONDS = 0.015;
 
   void detectPartitions() {
-    if (cluster.servers().stream().noneMatch(each -> each.target().has(ACTIVE_PEERS))) {
+    if (!cluster.has(ACTIVE_PEERS)) {
       cluster.servers().forEach(this::detectLostLeader);
       return;
     }
     List<LinkSymptoms.Cut> cuts = cuts(this::disconnections);
     for (LinkSymptoms.Cut cut : cuts) {
       String text = "The connections to %s were down while both ends were running.";
-      evidence.add(
-          DetectedFault.of(
-                  Kind.PARTITION,
-                  cut.nodes(),
-                  cut.when(),
-                  text.formatted(String.join(", ", cut.peers())))
-              .withAlternatives(
-                  isDuringPacketLoss(cut, cuts) ? new Kind[] {Kind.PACKET_LOSS} : new Kind[0])
-              .withFlags(cut.flags()));
+      evidence.add(fault(Kind.PARTITION, cut, text, isDuringPacketLoss(cut, cuts)));
     }
+  }
+
+  /** The peers replace the {@code %s} of the text. */
+  private static DetectedFault fault(
+      Kind kind, LinkSymptoms.Cut cut, String text, boolean isLossy) {
+    String evidence = text.formatted(String.join(", ", cut.peers()));
+    DetectedFault fault = DetectedFault.of(kind, cut.nodes(), cut.when(), evidence);
+    return (isLossy ? fault.withAlternatives(Kind.PACKET_LOSS) : fault).withFlags(cut.flags());
   }
 
   /** Heavy loss also breaks connections, but repeatedly, or well after retransmissions start. */
@@ -64,16 +64,9 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
   void detectDelays() {
     for (LinkSymptoms.Cut cut : cuts(this::delays)) {
       boolean isLossy = cluster.servers().stream().anyMatch(each -> each.losesPackets(cut.when()));
-      String text = "The round-trip time to %s rose by %s; the direction is unknown.";
-      evidence.add(
-          DetectedFault.of(
-                  Kind.LINK_DELAY,
-                  cut.nodes(),
-                  cut.when(),
-                  text.formatted(String.join(", ", cut.peers()), Units.duration(cut.size())))
-              .withEstimatedSize(cut.size() / 2)
-              .withAlternatives(isLossy ? new Kind[] {Kind.PACKET_LOSS} : new Kind[0])
-              .withFlags(cut.flags()));
+      String rise = Units.duration(cut.size());
+      String text = "The round-trip time to %s rose by " + rise + "; the direction is unknown.";
+      evidence.add(fault(Kind.LINK_DELAY, cut, text, isLossy).withEstimatedSize(cut.size() / 2));
     }
   }
 
@@ -120,14 +113,7 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
     Curve own = member.target().max(HAS_LEADER);
     Curve isolated =
         own.compute(
-            time -> {
-              boolean othersHaveOne =
-                  cluster.peers(member).stream()
-                      .anyMatch(
-                          each ->
-                              each.target().max(HAS_LEADER).at(time, each.intervalMillis()) == 1);
-              return own.at(time, 0) == 1 ? 0 : othersHaveOne ? 1 : Double.NaN;
-            });
+            time -> own.at(time, 0) == 1 ? 0 : othersHaveLeader(member, time) ? 1 : Double.NaN);
     for (Episode each : isolated.episodes(value -> value == 1)) {
       if (each.samples() > 1) {
         evidence.add(
@@ -135,6 +121,11 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
                 Kind.PARTITION, member, each, "It had no leader while other members had one."));
       }
     }
+  }
+
+  private boolean othersHaveLeader(RecordedServer member, long millis) {
+    return cluster.peers(member).stream()
+        .anyMatch(each -> each.target().max(HAS_LEADER).at(millis, each.intervalMillis()) == 1);
   }
 
   private List<LinkSymptoms.Symptom> delays(RecordedServer from, RecordedServer to) {
@@ -148,13 +139,10 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
           each.samples() > 1 || reverse.between(each.before(), each.after()).max() > limit;
       if (isConfirmed && !isDecaying(roundTrip(from, to), each, limit)) {
         // A probe precedes the scrape that reports it by up to one interval.
+        long lag = from.intervalMillis();
+        long last = Math.max(each.first(), each.last() - lag);
         Episode when =
-            new Episode(
-                each.before() - from.intervalMillis(),
-                each.first(),
-                Math.max(each.first(), each.last() - from.intervalMillis()),
-                each.after(),
-                each.samples());
+            new Episode(each.before() - lag, each.first(), last, each.after(), each.samples());
         double added = roundTrip.between(each.first(), each.last()).median() - baseline;
         symptoms.add(new LinkSymptoms.Symptom(from, to, when, added));
       }

@@ -46,6 +46,23 @@ class AnalysisTest {
   }
 
   @Test
+  void aMeasuredLatencyTakesPrecedenceOverAnotherSystemsEstimate() {
+    String yaml =
+        """
+        name: incident
+        duration: 90s
+        topology: { nodes: [{ role: etcd, count: 3 }, { role: store, count: 3 }, { role: client }] }
+        links: { default: { latency: 4ms } }
+        workloads: [{ name: load, target: store, open: { rate: 2/s }, mix: { quorum: 1 } }]
+        """;
+    Analysis analysis = SimulatedIncident.analyze(SimulatedIncident.export(yaml, 1));
+
+    assertThat(SimulatedIncident.draft(analysis, List.of()).yaml())
+        .contains("default: { latency: 4ms } # half of the round-trip", "consensus:", "store:")
+        .doesNotContain("coordinator latency");
+  }
+
+  @Test
   void keepsForeignLabelsInAValidProfile() {
     String dump =
         ETCD.replaceAll(

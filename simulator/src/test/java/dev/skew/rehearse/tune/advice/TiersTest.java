@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.tune.Tunings;
 import dev.skew.rehearse.tune.advice.Tuning.Advice;
-import dev.skew.rehearse.tune.rule.RuleVariant;
+import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
 import dev.skew.rehearse.tune.trial.Score;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.Tunings;
+import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
