@@ -99,10 +99,10 @@ final class Configuration {
 
   /**
    * A conditional write uses up the past value that it follows, so several that expect one value
-   * need an occurrence each.
+   * need an occurrence each. For a single one, {@link #hasSeenAllOf} is enough.
    */
   private boolean hasPlacesOf(@Nullable PastValue others, List<@Nullable OpenWrite> open) {
-    if (others == null || others == seen) {
+    if (others == null || others == seen || countConditional(open) < 2) {
       return true;
     }
     for (OpenWrite write : open) {
@@ -113,6 +113,14 @@ final class Configuration {
       }
     }
     return true;
+  }
+
+  private static int countConditional(List<@Nullable OpenWrite> open) {
+    int count = 0;
+    for (OpenWrite write : open) {
+      count += write == null || write.overwrites() ? 0 : 1;
+    }
+    return count;
   }
 
   private boolean canOmit(long[] otherLinearized, List<@Nullable OpenWrite> open) {
