@@ -9,18 +9,16 @@ final class ArrivalTable {
   private static final Duration MAX_DURATION = Duration.ofDays(31);
   private static final Shape<Integer> SESSIONS = Scalars.count(1, 100_000);
 
-  private static final Field<Arrival.Open, Double> RATE =
-      Field.required(
-          "rate",
-          Scalars.frequency(1_000_000),
-          Arrival.Open::perSecond,
-          "Total operation rate across all clients.");
   static final ObjectShape<Arrival.Open> OPEN =
       ObjectShape.of(
               "open",
               new Arrival.Open(1, 10),
               "Open-loop load: operations arrive at random times, without waiting for responses.")
-          .with(RATE)
+          .required(
+              "rate",
+              Scalars.frequency(1_000_000),
+              Arrival.Open::perSecond,
+              "Total operation rate across all clients.")
           .field(
               "sessions",
               SESSIONS,
@@ -28,18 +26,16 @@ final class ArrivalTable {
               "Number of sessions. Operations are assigned round-robin.")
           .makeRecord();
 
-  private static final Field<Arrival.Closed, Integer> CLOSED_SESSIONS =
-      Field.required(
-          "sessions",
-          SESSIONS,
-          Arrival.Closed::sessions,
-          "Total number of sessions across all clients.");
   static final ObjectShape<Arrival.Closed> CLOSED =
       ObjectShape.of(
               "closed",
               new Arrival.Closed(1, Duration.ZERO, Duration.ZERO),
               "Closed-loop load: each session runs one operation at a time.")
-          .with(CLOSED_SESSIONS)
+          .required(
+              "sessions",
+              SESSIONS,
+              Arrival.Closed::sessions,
+              "Total number of sessions across all clients.")
           .field(
               "think",
               Scalars.duration(Duration.ZERO, MAX_DURATION),

@@ -17,34 +17,31 @@ final class ClockTable {
 
   private static final double MAX_DRIFT_PPM = 500_000;
 
-  private static final Field<Walk, Duration> WALK_INTERVAL =
-      Field.required(
-          "interval",
-          Scalars.duration(Duration.ofMillis(1), Duration.ofDays(1)),
-          Walk::interval,
-          "Interval between steps.");
-  private static final Field<Walk, Double> WALK_STEP =
-      Field.required(
-          "step", Scalars.rate(0, MAX_DRIFT_PPM), Walk::stepPpm, "Standard deviation of a step.");
-  private static final Field<Walk, Double> WALK_BOUND =
-      Field.required(
-          "bound",
-          Scalars.rate(0, MAX_DRIFT_PPM),
-          Walk::boundPpm,
-          "Maximum absolute value of the walk.");
   private static final ObjectShape<Walk> WALK =
       ObjectShape.of("walk", Walk.NONE, "Random walk of the drift rate.")
-          .with(WALK_INTERVAL, WALK_STEP, WALK_BOUND)
+          .required(
+              "interval",
+              Scalars.duration(Duration.ofMillis(1), Duration.ofDays(1)),
+              Walk::interval,
+              "Interval between steps.")
+          .required(
+              "step",
+              Scalars.rate(0, MAX_DRIFT_PPM),
+              Walk::stepPpm,
+              "Standard deviation of a step.")
+          .required(
+              "bound",
+              Scalars.rate(0, MAX_DRIFT_PPM),
+              Walk::boundPpm,
+              "Maximum absolute value of the walk.")
           .makeRecord();
 
-  private static final Field<Server, String> SERVER_NAME =
-      Field.required("name", Scalars.text(253), Server::name, "Server name, as shown by ntpq.");
   private static final ObjectShape<Server> SERVER =
       ObjectShape.of(
               "ntp-server",
               new Server("", 2, Duration.ZERO),
               "An NTP server. Nodes that list the same name share the server.")
-          .with(SERVER_NAME)
+          .required("name", Scalars.text(253), Server::name, "Server name, as shown by ntpq.")
           .field(
               "stratum",
               Scalars.count(1, 15),
@@ -71,7 +68,7 @@ final class ClockTable {
           .makeRecord();
   private static final ObjectShape<MaxChange> MAX_CHANGE =
       ObjectShape.of("max-change", new MaxChange(Duration.ZERO, 1, 0), "The maxchange directive.")
-          .with(Field.required("offset", OFFSET, MaxChange::offset, "Largest accepted offset."))
+          .required("offset", OFFSET, MaxChange::offset, "Largest accepted offset.")
           .field(
               "start",
               Scalars.count(0, MAX_UPDATES),

@@ -18,35 +18,25 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 /** A field that holds a command line; each error is reported at its column. */
 final class CommandField {
 
-  /** Text, for which the schema suggests every declared command. */
-  static final Shape<String> COMMAND =
-      new Shape<>() {
-        private final Shape<String> text = Scalars.text(4_096);
-
-        @Override
-        public @Nullable String read(Node node, Place place, @Nullable String base) {
-          return text.read(node, place, base);
-        }
-
-        @Override
-        public Map<String, Object> schema(Map<String, Object> definitions) {
-          Map<String, Object> schema = new LinkedHashMap<>(text.schema(definitions));
-          schema.put("examples", FaultTypes.verbs().stream().map(Verb::call).toList());
-          return schema;
-        }
-
-        @Override
-        public String description() {
-          return text.description();
-        }
-
-        @Override
-        public String type() {
-          return text.type();
-        }
-      };
+  static final Shape<String> COMMAND = new CommandShape(Scalars.text(4_096));
 
   private CommandField() {}
+
+  /** Text, for which the schema suggests every declared command. */
+  private record CommandShape(Shape<String> syntax) implements DerivedShape<String> {
+
+    @Override
+    public @Nullable String read(Node node, Place place, @Nullable String base) {
+      return syntax.read(node, place, base);
+    }
+
+    @Override
+    public Map<String, Object> schema(Map<String, Object> definitions) {
+      Map<String, Object> schema = new LinkedHashMap<>(syntax.schema(definitions));
+      schema.put("examples", FaultTypes.verbs().stream().map(Verb::call).toList());
+      return schema;
+    }
+  }
 
   /** Reports syntax errors in the command, and commands that this scenario cannot run. */
   static void check(Values values, Field<?, String> field, LineContext given) {

@@ -2,17 +2,10 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.rehearse.scenario.DrillPart.Cause;
 import dev.skew.rehearse.scenario.DrillPart.Clue;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** The fields of {@code drill}. */
 final class DrillTable {
-
-  private static final Field<Clue, String> WHERE =
-      Field.required("where", Scalars.text(300), Clue::where, "First hint: where to look.");
-  private static final Field<Clue, String> WHAT =
-      Field.required("what", Scalars.text(300), Clue::what, "Second hint: the type of fault.");
 
   private static final ObjectShape<Clue> HINT =
       ObjectShape.of(
@@ -25,24 +18,21 @@ final class DrillTable {
               Scalars.name("a name"),
               Clue::fault,
               "ID of the timeline entry (default: all faults without their own hint).")
-          .with(WHERE, WHAT)
+          .required("where", Scalars.text(300), Clue::where, "First hint: where to look.")
+          .required("what", Scalars.text(300), Clue::what, "Second hint: the type of fault.")
           .makeRecord();
 
   private static final Shape<String> PROSE = Scalars.text(10_000);
 
   private static final ObjectShape<Cause> CAUSE =
       ObjectShape.of("drill-cause", new Cause("", ""), "One of the alternative causes of a drill.")
-          .with(
-              Field.required(
-                  "name",
-                  Scalars.name("a name"),
-                  Cause::name,
-                  "The `cause` of its timeline entries."),
-              Field.required(
-                  "debrief",
-                  PROSE,
-                  Cause::debrief,
-                  "What happened, how to recognize it and how to repair it."))
+          .required(
+              "name", Scalars.name("a name"), Cause::name, "The `cause` of its timeline entries.")
+          .required(
+              "debrief",
+              PROSE,
+              Cause::debrief,
+              "What happened, how to recognize it and how to repair it.")
           .makeRecord();
 
   private static final Field<DrillPart, List<Cause>> CAUSES =
@@ -88,17 +78,8 @@ final class DrillTable {
               Scalars.BOOLEAN,
               DrillPart::detection,
               "Lists the drill as a detection exercise: every fault heals alone.")
-          .check(DrillTable::rejectDuplicateCauses, CAUSES)
+          .unique(CAUSES, Cause::name, "duplicate cause \"%s\"; names must be unique")
           .makeRecord();
 
   private DrillTable() {}
-
-  private static void rejectDuplicateCauses(Values values) {
-    Set<String> names = new HashSet<>();
-    for (Cause cause : values.get(CAUSES)) {
-      if (!names.add(cause.name())) {
-        values.reject(CAUSES, "duplicate cause \"" + cause.name() + "\"; names must be unique");
-      }
-    }
-  }
 }

@@ -53,12 +53,7 @@ final class EventKinds {
               if (!known.contains(field)) {
                 place.unknown(map, "field", field, known);
               } else if (NODES.contains(field)) {
-                place.later(
-                    names -> {
-                      if (!names.mayHaveNode(value)) {
-                        place.unknown(map, "node", value, names.nodes());
-                      }
-                    });
+                NodeNames.checkLater(map, place, value);
               }
             });
   }

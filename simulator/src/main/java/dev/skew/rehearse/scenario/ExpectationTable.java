@@ -1,6 +1,11 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.YamlNodes;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.promql.PromqlParseException;
+import dev.skew.observe.promql.ValueType;
 import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.scenario.Expectation.Edge;
@@ -11,8 +16,16 @@ import dev.skew.rehearse.scenario.Expectation.Verdict;
 import dev.skew.world.fault.Quantities;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** The fields of an expectation. */
 final class ExpectationTable {
@@ -131,13 +144,7 @@ final class ExpectationTable {
           Scalars.BOOLEAN,
           Parts::continuous,
           "Require the condition throughout the window. Excludes edge.");
-  private static final Field<Parts, Seeds> IN =
-      Field.of(
-          "in",
-          Shapes.choice(Seeds.values()),
-          Parts::seeds,
-          "Runs of a sweep that must meet the expectation. some-seed never fails a single"
-              + " run.");
+
   private static final Field<Parts, Optional<String>> WORKLOAD =
       Field.of(
           "workload",
@@ -145,8 +152,6 @@ final class ExpectationTable {
           Parts::workload,
           "Limit an operation measure to this workload, or an invariant to the workload's"
               + " whole target.");
-  private static final Field<Parts, String> COMMENT =
-      Field.of("comment", Scalars.text(1_000), Parts::comment, "Explanation shown in the report.");
 
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of(
@@ -167,10 +172,15 @@ final class ExpectationTable {
               START,
               END,
               EDGE,
-              CONTINUOUS,
-              IN,
-              WORKLOAD,
-              COMMENT)
+              CONTINUOUS)
+          .field(
+              "in",
+              Shapes.choice(Seeds.values()),
+              Parts::seeds,
+              "Runs of a sweep that must meet the expectation. some-seed never fails a single"
+                  + " run.")
+          .with(WORKLOAD)
+          .field("comment", Scalars.text(1_000), Parts::comment, "Explanation shown in the report.")
           .oneOf(MEASURE, EVENT, ALERT, METRIC, INVARIANT)
           .requires(MEASURE, COMPARATOR)
           .requires(MEASURE, VALUE)
@@ -187,32 +197,12 @@ final class ExpectationTable {
           .check(ExpectationTable::checkMetric, METRIC)
           .check(ExpectationTable::checkValue, MEASURE, VALUE)
           .check(ExpectationTable::checkWorkload, WORKLOAD)
-          .make(ExpectationTable::parts);
+          .makeRecord();
 
   static final Shape<Expectation> EXPECTATION =
       new MappedShape<>(PARTS, ExpectationTable::expectation);
 
   private ExpectationTable() {}
-
-  private static Parts parts(Values values) {
-    return new Parts(
-        values.get(MEASURE),
-        values.get(EVENT),
-        values.get(ALERT),
-        values.get(METRIC),
-        values.get(INVARIANT),
-        values.get(COMPARATOR),
-        values.get(VALUE),
-        values.get(VERDICT),
-        values.get(WHERE),
-        values.get(START),
-        values.get(END),
-        values.get(EDGE),
-        values.get(CONTINUOUS),
-        values.get(IN),
-        values.get(WORKLOAD),
-        values.get(COMMENT));
-  }
 
   private static void checkKinds(Values values) {
     if (values.isGiven(INVARIANT) && values.isGiven(COMPARATOR)) {
@@ -246,7 +236,20 @@ final class ExpectationTable {
   }
 
   private static void checkMetric(Values values) {
-    values.get(METRIC).ifPresent(expression -> QueryField.check(values, METRIC, expression));
+    String expression = values.orNull(METRIC);
+    if (expression == null) {
+      return;
+    }
+    try {
+      ValueType type =
+          PromqlEngine.typeOf(new PromqlEngine(PromqlOptions.of(Mode.V3)).parse(expression));
+      if (type != ValueType.VECTOR && type != ValueType.SCALAR) {
+        values.reject(METRIC, "must return an instant vector or a scalar, got a " + type.words());
+      }
+    } catch (PromqlParseException e) {
+      int column = CommandField.column(values.nodeOrRecord(METRIC), e.offset());
+      values.reject(METRIC, column, "invalid PromQL: " + e.reason());
+    }
   }
 
   private static void checkValue(Values values) {
@@ -328,5 +331,81 @@ final class ExpectationTable {
       // Double.parseDouble would read 5d as 5.0.
       case FACTOR -> new BigDecimal(text).doubleValue();
     };
+  }
+
+  /** A number with or without a unit, kept as text until its unit is known. */
+  private record QuantityShape() implements Shape<String> {
+
+    private static final String PATTERN = "^[0-9][0-9.a-z]{0,30}(%|/[a-z]{1,3})?$";
+    private static final Pattern QUANTITY = Pattern.compile(PATTERN);
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,15})?");
+
+    @Override
+    public @Nullable String read(Node node, Place place, @Nullable String base) {
+      boolean number = YamlNodes.isNumber(node) && NUMBER.matcher(YamlNodes.text(node)).matches();
+      boolean quantity = YamlNodes.isText(node) && QUANTITY.matcher(YamlNodes.text(node)).matches();
+      if (number || quantity) {
+        return YamlNodes.text(node);
+      }
+      place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node));
+      return null;
+    }
+
+    @Override
+    public Map<String, Object> schema(Map<String, Object> definitions) {
+      return Map.of(
+          "oneOf",
+          List.of(
+              Shapes.keywords("type", "number", "minimum", 0),
+              Shapes.keywords("type", "string", "pattern", PATTERN)));
+    }
+
+    @Override
+    public String description() {
+      return "a number, duration, percentage or rate";
+    }
+  }
+
+  /** A map from event field names to values. */
+  private record WhereShape() implements Shape<Map<String, String>> {
+
+    @Override
+    public @Nullable Map<String, String> read(
+        Node node, Place place, @Nullable Map<String, String> base) {
+      if (!(node instanceof MappingNode mapping)) {
+        place.problem(node, "must be " + description() + ", got " + YamlNodes.describe(node));
+        return null;
+      }
+      Map<String, String> values = new LinkedHashMap<>();
+      for (NodeTuple tuple : mapping.getValue()) {
+        Node value = tuple.getValueNode();
+        boolean single =
+            YamlNodes.isText(value) || YamlNodes.isNumber(value) || YamlNodes.isBoolean(value);
+        if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
+          place.problem(tuple.getKeyNode(), "a key must be a field name");
+        } else if (!single) {
+          place
+              .child(YamlNodes.shorten(key.getValue()))
+              .problem(value, "must be a single value, got " + YamlNodes.describe(value));
+        } else if (values.put(key.getValue(), YamlNodes.text(value)) != null) {
+          place.child(YamlNodes.shorten(key.getValue())).problem(key, "duplicate key; remove one");
+        }
+      }
+      return values;
+    }
+
+    @Override
+    public Map<String, Object> schema(Map<String, Object> definitions) {
+      return Shapes.keywords(
+          "type",
+          "object",
+          "additionalProperties",
+          Map.of("type", List.of("string", "number", "boolean")));
+    }
+
+    @Override
+    public String description() {
+      return "a map of event fields to values";
+    }
   }
 }

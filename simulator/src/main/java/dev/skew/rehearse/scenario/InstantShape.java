@@ -4,7 +4,6 @@ import dev.skew.kernel.text.Timestamp;
 import dev.skew.kernel.text.YamlNodes;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,10 +38,7 @@ record InstantShape() implements Shape<Instant> {
 
   @Override
   public Map<String, Object> schema(Map<String, Object> definitions) {
-    Map<String, Object> schema = new LinkedHashMap<>();
-    schema.put("type", List.of("string", "number"));
-    schema.put("pattern", HAS_TIME);
-    return schema;
+    return Shapes.keywords("type", List.of("string", "number"), "pattern", HAS_TIME);
   }
 
   @Override

@@ -15,8 +15,6 @@ import java.util.function.Function;
 /** The fields of {@code links}. */
 final class LinkTable {
 
-  private static final Field<Loss, Double> LOSS_PROBABILITY =
-      Field.required("probability", Scalars.SHARE, Loss::probability, "Long-run loss rate.");
   private static final Field<Loss, Double> LOSS_CORRELATION =
       Field.of(
           "correlation",
@@ -31,31 +29,28 @@ final class LinkTable {
           "Mean number of packets lost in a row (Gilbert-Elliott).");
   private static final ObjectShape<Loss> LOSS_MAP =
       ObjectShape.of("loss", Loss.NONE, "Packet loss model.")
-          .with(LOSS_PROBABILITY, LOSS_CORRELATION, LOSS_BURST)
+          .required("probability", Scalars.SHARE, Loss::probability, "Long-run loss rate.")
+          .with(LOSS_CORRELATION, LOSS_BURST)
           .check(LinkTable::checkLoss, LOSS_CORRELATION, LOSS_BURST)
           .makeRecord();
 
-  private static final Field<Reorder, Double> REORDER_PROBABILITY =
-      Field.required(
-          "probability",
-          Scalars.SHARE,
-          Reorder::probability,
-          "Probability that an eligible packet is reordered.");
   private static final ObjectShape<Reorder> REORDER_MAP =
       ObjectShape.of(
               "reorder",
               Reorder.NONE,
               "Packet reordering. Reordered packets skip the link latency.")
-          .with(REORDER_PROBABILITY)
+          .required(
+              "probability",
+              Scalars.SHARE,
+              Reorder::probability,
+              "Probability that an eligible packet is reordered.")
           .field("gap", Scalars.count(1, 1_000_000), Reorder::gap, "Every Nth packet is eligible.")
           .makeRecord();
 
-  private static final Field<Bandwidth, Long> RATE =
-      Field.required(
-          "rate", Scalars.bandwidth(), Bandwidth::bitsPerSecond, "Link capacity per second.");
   private static final ObjectShape<Bandwidth> BANDWIDTH_MAP =
       ObjectShape.of("bandwidth", Bandwidth.UNLIMITED, "Bandwidth limit.")
-          .with(RATE)
+          .required(
+              "rate", Scalars.bandwidth(), Bandwidth::bitsPerSecond, "Link capacity per second.")
           .field(
               "queue",
               Scalars.size(1_500, 1L << 30),
@@ -116,9 +111,9 @@ final class LinkTable {
       List.of(LATENCY, JITTER_CORRELATION, LOSS, DUPLICATE, REORDER, CORRUPT, BANDWIDTH, FIFO);
 
   static final ObjectShape<Link> LINK =
-      withLink(
-              ObjectShape.of("link", Link.DEFAULT, "One direction of a link."), Function.identity())
-          .make(LinkTable::link);
+      ObjectShape.of("link", Link.DEFAULT, "One direction of a link.")
+          .withAll(LINK_FIELDS)
+          .makeRecord();
 
   private static final Region PLACEHOLDER_REGION = new Region("somewhere");
 

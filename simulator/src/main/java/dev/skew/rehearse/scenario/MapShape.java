@@ -37,10 +37,13 @@ record MapShape<K, V>(Shape<K> key, Shape<V> value) implements Shape<Map<K, V>> 
 
   @Override
   public Map<String, Object> schema(Map<String, Object> definitions) {
-    Map<String, Object> schema =
-        Shapes.keywords("type", "object", "propertyNames", key.schema(definitions));
-    schema.put("additionalProperties", value.schema(definitions));
-    return schema;
+    return Shapes.keywords(
+        "type",
+        "object",
+        "propertyNames",
+        key.schema(definitions),
+        "additionalProperties",
+        value.schema(definitions));
   }
 
   @Override

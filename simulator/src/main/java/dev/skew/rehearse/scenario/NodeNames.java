@@ -2,14 +2,17 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.world.topology.Region;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The shapes of node and region references, which are checked after the whole file is read. */
 final class NodeNames {
 
-  static final Shape<String> NODE = new NodeShape();
-  static final Shape<Region> REGION = new RegionShape();
+  static final Shape<String> NODE =
+      new Reference<>("a node name", NodeNames::checkLater, name -> name, name -> name);
+  static final Shape<Region> REGION =
+      new Reference<>("a region name", NodeNames::checkRegionLater, Region::new, Region::name);
 
   private static final Shape<String> WORD = Scalars.name("a name");
 
@@ -24,16 +27,28 @@ final class NodeNames {
         });
   }
 
-  /** The name of a node. */
-  private record NodeShape() implements Shape<String> {
+  private static void checkRegionLater(Node node, Place place, String name) {
+    place.later(
+        names -> {
+          if (!names.mayHaveRegion(name)) {
+            place.unknown(node, "region", name, names.regions());
+          }
+        });
+  }
+
+  /** A name that {@code parse} converts, and that {@code check} looks up later. */
+  private record Reference<T>(
+      String description, Lookup check, Function<String, T> parse, Function<T, String> name)
+      implements Shape<T> {
 
     @Override
-    public @Nullable String read(Node node, Place place, @Nullable String base) {
-      String name = WORD.read(node, place, null);
-      if (name != null) {
-        checkLater(node, place, name);
+    public @Nullable T read(Node node, Place place, @Nullable T base) {
+      String text = WORD.read(node, place, null);
+      if (text == null) {
+        return null;
       }
-      return name;
+      check.later(node, place, text);
+      return parse.apply(text);
     }
 
     @Override
@@ -42,47 +57,12 @@ final class NodeNames {
     }
 
     @Override
-    public String description() {
-      return "a node name";
-    }
-
-    @Override
-    public String write(String value) {
-      return value;
+    public String write(T value) {
+      return name.apply(value);
     }
   }
 
-  /** The name of a region. */
-  private record RegionShape() implements Shape<Region> {
-
-    @Override
-    public @Nullable Region read(Node node, Place place, @Nullable Region base) {
-      String name = WORD.read(node, place, null);
-      if (name == null) {
-        return null;
-      }
-      place.later(
-          names -> {
-            if (!names.mayHaveRegion(name)) {
-              place.unknown(node, "region", name, names.regions());
-            }
-          });
-      return new Region(name);
-    }
-
-    @Override
-    public Map<String, Object> schema(Map<String, Object> definitions) {
-      return WORD.schema(definitions);
-    }
-
-    @Override
-    public String description() {
-      return "a region name";
-    }
-
-    @Override
-    public String write(Region value) {
-      return value.name();
-    }
+  private interface Lookup {
+    void later(Node node, Place place, String name);
   }
 }

@@ -7,9 +7,11 @@ import dev.skew.world.plugin.Plugins;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -286,6 +288,11 @@ public final class ObjectShape<T> implements Shape<T> {
       return with(Field.of(key, shape, get, doc));
     }
 
+    /** Adds a required field that no check refers to. */
+    <V> Builder<T> required(String key, Shape<V> shape, Function<T, V> get, String doc) {
+      return with(Field.required(key, shape, get, doc));
+    }
+
     Builder<T> withAll(List<Field<T, ?>> more) {
       fields.addAll(more);
       return this;
@@ -313,6 +320,25 @@ public final class ObjectShape<T> implements Shape<T> {
     public Builder<T> check(Consumer<Values> validator, Field<?, ?>... inputs) {
       checks.add(new Check(validator, List.of(inputs)));
       return this;
+    }
+
+    /**
+     * Rejects each repeated name in a list, except the empty one.
+     *
+     * @param message a format that takes the name
+     */
+    <V> Builder<T> unique(Field<T, List<V>> field, Function<V, String> nameOf, String message) {
+      return check(
+          values -> {
+            Set<String> seen = new HashSet<>();
+            for (V item : values.get(field)) {
+              String itemName = nameOf.apply(item);
+              if (!itemName.isEmpty() && !seen.add(itemName)) {
+                values.reject(field, message.formatted(itemName));
+              }
+            }
+          },
+          field);
     }
 
     public ObjectShape<T> make(Function<Values, T> factory) {

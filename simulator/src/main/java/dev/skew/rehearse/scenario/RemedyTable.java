@@ -13,9 +13,9 @@ final class RemedyTable {
   private static final Duration MAX_DELAY = Duration.ofHours(1);
 
   /** The raw fields. */
-  private record Parts(String alert, Duration after, String fault, String comment) {}
+  private record Parts(String alert, String fault, Duration after, String comment) {}
 
-  private static final Parts TEMPLATE = new Parts("", Duration.ZERO, "", "");
+  private static final Parts TEMPLATE = new Parts("", "", Duration.ZERO, "");
 
   private static final Field<Parts, String> ALERT =
       Field.required(
@@ -40,13 +40,7 @@ final class RemedyTable {
           .with(ALERT, FAULT, AFTER, COMMENT)
           .check(values -> values.place().later(names -> checkAlert(values, names.model())), ALERT)
           .check(values -> CommandField.check(values, FAULT, LineContext.EMPTY), FAULT)
-          .make(
-              values ->
-                  new Parts(
-                      values.get(ALERT),
-                      values.get(AFTER),
-                      values.get(FAULT),
-                      values.get(COMMENT)));
+          .makeRecord();
 
   static final Shape<Remedy> REMEDY = new MappedShape<>(PARTS, RemedyTable::remedy);
 

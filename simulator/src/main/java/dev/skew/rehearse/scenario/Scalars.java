@@ -5,7 +5,6 @@ import dev.skew.world.fault.Quantities;
 import dev.skew.world.version.Version;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -205,10 +204,7 @@ public final class Scalars {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-      Map<String, Object> schema = new LinkedHashMap<>();
-      schema.put("type", "string");
-      schema.put("pattern", pattern);
-      return schema;
+      return Shapes.keywords("type", "string", "pattern", pattern);
     }
 
     @Override
@@ -274,9 +270,7 @@ public final class Scalars {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-      Map<String, Object> schema = Shapes.keywords("type", kind, "minimum", min);
-      schema.put("maximum", max);
-      return schema;
+      return Shapes.keywords("type", kind, "minimum", min, "maximum", max);
     }
 
     @Override
@@ -323,11 +317,7 @@ public final class Scalars {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-      Map<String, Object> schema = new LinkedHashMap<>();
-      schema.put("type", "string");
-      schema.put("pattern", "\\S");
-      schema.put("maxLength", maxLength);
-      return schema;
+      return Shapes.keywords("type", "string", "pattern", "\\S", "maxLength", maxLength);
     }
 
     @Override

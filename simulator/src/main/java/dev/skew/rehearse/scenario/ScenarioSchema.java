@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,11 +34,7 @@ public final class ScenarioSchema {
     printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
     try {
       // The iteration order of Map.of varies between JVM runs.
-      return new ObjectMapper()
-              .configure(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, false)
-              .writer(printer)
-              .writeValueAsString(ordered(schema))
-          + "\n";
+      return new ObjectMapper().writer(printer).writeValueAsString(ordered(schema)) + "\n";
     } catch (JsonProcessingException e) {
       throw new AssertionError("maps of maps can always be written", e);
     }

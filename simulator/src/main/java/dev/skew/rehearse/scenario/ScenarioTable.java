@@ -7,11 +7,9 @@ import dev.skew.world.fault.nemesis.PlannedEntry;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -137,8 +135,8 @@ final class ScenarioTable {
               MONITORING,
               BASELINE)
           .reserve("rules", "pass rule files with --rules")
-          .check(ScenarioTable::rejectDuplicateWorkloads, WORKLOADS)
-          .check(ScenarioTable::rejectDuplicateIds, TIMELINE)
+          .unique(WORKLOADS, Workload::name, "duplicate workload \"%s\"; names must be unique")
+          .unique(TIMELINE, TimelineEntry::id, "duplicate id \"%s\"; ids must be unique")
           .check(ScenarioTable::rejectUnknownHintIds, TIMELINE, DRILL)
           .check(ScenarioTable::checkCauses, TIMELINE, DRILL)
           .make(ScenarioTable::scenario);
@@ -200,25 +198,6 @@ final class ScenarioTable {
           "unknown routine event" + Suggestions.hint(name, ROUTINE_EVENTS));
     }
     return name;
-  }
-
-  private static void rejectDuplicateWorkloads(Values values) {
-    Set<String> names = new HashSet<>();
-    for (Workload workload : values.get(WORKLOADS)) {
-      if (!names.add(workload.name())) {
-        values.reject(
-            WORKLOADS, "duplicate workload \"" + workload.name() + "\"; names must be unique");
-      }
-    }
-  }
-
-  private static void rejectDuplicateIds(Values values) {
-    Set<String> ids = new HashSet<>();
-    for (TimelineEntry entry : values.get(TIMELINE)) {
-      if (!entry.id().isEmpty() && !ids.add(entry.id())) {
-        values.reject(TIMELINE, "duplicate id \"" + entry.id() + "\"; ids must be unique");
-      }
-    }
   }
 
   private static void rejectUnknownHintIds(Values values) {

@@ -20,14 +20,12 @@ public final class Shapes {
 
   private Shapes() {}
 
-  /**
-   * A schema fragment with two keywords in a fixed order, which keeps the published file stable.
-   */
-  static Map<String, Object> keywords(
-      String firstKey, Object first, String secondKey, Object second) {
+  /** A schema fragment from keywords and values. Their order keeps the published file stable. */
+  static Map<String, Object> keywords(Object... keysAndValues) {
     Map<String, Object> ordered = new LinkedHashMap<>();
-    ordered.put(firstKey, first);
-    ordered.put(secondKey, second);
+    for (int i = 0; i < keysAndValues.length; i += 2) {
+      ordered.put((String) keysAndValues[i], keysAndValues[i + 1]);
+    }
     return ordered;
   }
 
@@ -35,7 +33,7 @@ public final class Shapes {
     return choice(List.of(values), Labelled::label);
   }
 
-  static <E> Shape<E> choice(List<E> values, Function<E, String> label) {
+  public static <E> Shape<E> choice(List<E> values, Function<E, String> label) {
     return new ChoiceShape<>(values, label);
   }
 
@@ -144,12 +142,8 @@ public final class Shapes {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-      Map<String, Object> schema = new LinkedHashMap<>();
-      schema.put("type", "array");
-      schema.put("items", element.schema(definitions));
-      schema.put("minItems", min);
-      schema.put("maxItems", max);
-      return schema;
+      return keywords(
+          "type", "array", "items", element.schema(definitions), "minItems", min, "maxItems", max);
     }
 
     @Override
@@ -207,10 +201,7 @@ public final class Shapes {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-      Map<String, Object> schema = new LinkedHashMap<>();
-      schema.put("type", "object");
-      schema.put("additionalProperties", element.schema(definitions));
-      return schema;
+      return keywords("type", "object", "additionalProperties", element.schema(definitions));
     }
 
     @Override
@@ -229,39 +220,18 @@ public final class Shapes {
     }
   }
 
-  /** An optional value. */
-  private record OptionalShape<V>(Shape<V> shape) implements Shape<Optional<V>> {
+  private record OptionalShape<V>(Shape<V> syntax) implements DerivedShape<Optional<V>> {
 
     @Override
     @SuppressWarnings("NullableOptional") // null means invalid, and empty means absent
     public @Nullable Optional<V> read(Node node, Place place, @Nullable Optional<V> base) {
-      V value = shape.read(node, place, base == null ? null : base.orElse(null));
+      V value = syntax.read(node, place, base == null ? null : base.orElse(null));
       return value == null ? null : Optional.of(value);
     }
 
     @Override
-    public Map<String, Object> schema(Map<String, Object> definitions) {
-      return shape.schema(definitions);
-    }
-
-    @Override
-    public List<Shape<?>> parts() {
-      return List.of(shape);
-    }
-
-    @Override
-    public String type() {
-      return shape.type();
-    }
-
-    @Override
-    public String description() {
-      return shape.description();
-    }
-
-    @Override
     public String write(Optional<V> value) {
-      return value.map(shape::write).orElse("");
+      return value.map(syntax::write).orElse("");
     }
   }
 }

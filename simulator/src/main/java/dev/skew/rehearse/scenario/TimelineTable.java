@@ -28,13 +28,13 @@ final class TimelineTable {
 
   /** The raw fields of an entry. */
   private record Parts(
-      String id,
       Window at,
+      String fault,
+      Optional<NodeSelector> nodes,
       Optional<Duration> duration,
       Optional<Duration> every,
       Optional<Duration> until,
-      Optional<NodeSelector> nodes,
-      String fault,
+      String id,
       String comment,
       boolean benign,
       double perWeek,
@@ -42,8 +42,8 @@ final class TimelineTable {
 
   private static final Parts TEMPLATE =
       new Parts(
-          "",
           new Window(Duration.ZERO, Duration.ZERO),
+          "",
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -120,26 +120,11 @@ final class TimelineTable {
           .check(TimelineTable::checkStart, AT)
           .check(TimelineTable::checkRepeats, AT, EVERY, UNTIL)
           .check(values -> CommandField.check(values, FAULT, given(values)), FAULT)
-          .make(TimelineTable::parts);
+          .makeRecord();
 
   static final Shape<TimelineEntry> ENTRY = new MappedShape<>(PARTS, TimelineTable::entry);
 
   private TimelineTable() {}
-
-  private static Parts parts(Values values) {
-    return new Parts(
-        values.get(ID),
-        values.get(AT),
-        values.get(FOR),
-        values.get(EVERY),
-        values.get(UNTIL),
-        values.get(NODES),
-        values.get(FAULT),
-        values.get(COMMENT),
-        values.get(BENIGN),
-        values.get(PER_WEEK),
-        values.get(CAUSE));
-  }
 
   private static TimelineEntry entry(Parts parts) {
     FaultScript script = CommandField.parsed(parts.fault(), given(parts));
@@ -250,9 +235,8 @@ final class TimelineTable {
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
       Map<String, Object> time = TIME.schema(definitions);
-      Map<String, Object> pair = Shapes.keywords("type", "array", "items", time);
-      pair.put("minItems", 2);
-      pair.put("maxItems", 2);
+      Map<String, Object> pair =
+          Shapes.keywords("type", "array", "items", time, "minItems", 2, "maxItems", 2);
       return Map.of("oneOf", List.of(time, pair));
     }
 

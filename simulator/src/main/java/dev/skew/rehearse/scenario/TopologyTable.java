@@ -8,14 +8,13 @@ import dev.skew.world.topology.Region;
 import dev.skew.world.version.Version;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The fields of {@code topology}. */
 final class TopologyTable {
@@ -96,24 +95,15 @@ final class TopologyTable {
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("topology", new Parts(List.of("local"), List.of()), "Regions and nodes.")
           .with(REGIONS, GROUPS)
-          .check(TopologyTable::rejectDuplicateRegions, REGIONS)
+          .unique(REGIONS, region -> region, "duplicate region \"%s\"; remove one")
           .check(TopologyTable::checkNodeLimit, GROUPS)
           .check(TopologyTable::rejectEmptyServices, GROUPS)
           .makeRecord();
 
   /** Reads as much as possible: an error in one part leaves the others available. */
-  static final Shape<Topology> TOPOLOGY = new TopologyShape();
+  static final Shape<Topology> TOPOLOGY = new TopologyShape(PARTS);
 
   private TopologyTable() {}
-
-  private static void rejectDuplicateRegions(Values values) {
-    Set<String> seen = new HashSet<>();
-    for (String region : values.get(REGIONS)) {
-      if (!seen.add(region)) {
-        values.reject(REGIONS, "duplicate region \"" + region + "\"; remove one");
-      }
-    }
-  }
 
   private static void checkService(Values values) {
     Optional<String> service = values.get(SERVICE);
@@ -231,35 +221,13 @@ final class TopologyTable {
   }
 
   /** The shape of the whole section. */
-  private record TopologyShape() implements Shape<Topology> {
+  private record TopologyShape(Shape<Parts> syntax) implements DerivedShape<Topology> {
 
     @Override
-    public @org.jspecify.annotations.Nullable Topology read(
-        org.snakeyaml.engine.v2.nodes.Node node,
-        Place place,
-        @org.jspecify.annotations.Nullable Topology base) {
-      Parts parts = PARTS.read(node, place, null);
+    public @Nullable Topology read(
+        org.snakeyaml.engine.v2.nodes.Node node, Place place, @Nullable Topology base) {
+      Parts parts = syntax.read(node, place, null);
       return parts == null || parts.regions().isEmpty() ? null : topology(parts);
-    }
-
-    @Override
-    public Map<String, Object> schema(Map<String, Object> definitions) {
-      return PARTS.schema(definitions);
-    }
-
-    @Override
-    public List<Shape<?>> parts() {
-      return List.of(PARTS);
-    }
-
-    @Override
-    public String type() {
-      return PARTS.type();
-    }
-
-    @Override
-    public String description() {
-      return PARTS.description();
     }
   }
 }

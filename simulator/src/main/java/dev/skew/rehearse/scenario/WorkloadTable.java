@@ -1,5 +1,6 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.rehearse.scenario.Workload.Arrival;
 import dev.skew.rehearse.scenario.Workload.Keys;
 import dev.skew.rehearse.scenario.Workload.Mix;
@@ -17,27 +18,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The fields of a workload. */
 final class WorkloadTable {
 
   private static final Duration MAX_DURATION = Duration.ofDays(31);
 
-  private static final Field<Skew.Hotspot, Double> HOT_KEYS =
-      Field.required(
-          "keys", Scalars.SHARE, Skew.Hotspot::keyShare, "Percentage of keys that are hot.");
-  private static final Field<Skew.Hotspot, Double> HOT_OPERATIONS =
-      Field.required(
-          "operations",
-          Scalars.SHARE,
-          Skew.Hotspot::operationShare,
-          "Percentage of operations on hot keys.");
   private static final ObjectShape<Skew.Hotspot> HOTSPOT =
       ObjectShape.of(
               "hotspot",
               new Skew.Hotspot(0, 0),
               "A small set of keys that receives most operations.")
-          .with(HOT_KEYS, HOT_OPERATIONS)
+          .required(
+              "keys", Scalars.SHARE, Skew.Hotspot::keyShare, "Percentage of keys that are hot.")
+          .required(
+              "operations",
+              Scalars.SHARE,
+              Skew.Hotspot::operationShare,
+              "Percentage of operations on hot keys.")
           .makeRecord();
 
   /** The raw fields of {@code keys}. */
@@ -166,20 +166,13 @@ final class WorkloadTable {
           Duration.ZERO,
           Optional.empty());
 
-  private static final Field<Parts, String> NAME =
-      Field.required("name", Scalars.name("a name"), Parts::name, "Unique workload name.");
   private static final Field<Parts, WorkloadTarget> TARGET =
       Field.required(
           "target",
           Shapes.choice(WorkloadTarget.all(), WorkloadTarget::name),
           Parts::target,
           "System that receives the load.");
-  private static final Field<Parts, Optional<Region>> REGION =
-      Field.of(
-          "region",
-          Shapes.optional(NodeNames.REGION),
-          Parts::region,
-          "Use only clients in this region (default: all).");
+
   private static final Field<Parts, Optional<Arrival.Open>> OPEN_OF =
       Field.of(
           "open",
@@ -196,12 +189,7 @@ final class WorkloadTable {
       Field.of("keys", KEYS, Parts::keys, "Key set and distribution.");
   private static final Field<Parts, Mix> MIX_OF =
       Field.required("mix", MIX, Parts::mix, "Operation mix.");
-  private static final Field<Parts, Boolean> CARRY_CONTEXT =
-      Field.of(
-          "carryContext",
-          Scalars.BOOLEAN,
-          Parts::carryContext,
-          "Send the session's causal context with each request.");
+
   private static final Field<Parts, Boolean> WAIT_FOR_POSITION =
       Field.of(
           "waitForPosition",
@@ -216,8 +204,7 @@ final class WorkloadTable {
           Parts::route,
           "Request routing. For replicas it applies to reads only, and leader means the"
               + " primary.");
-  private static final Field<Parts, Requests> REQUESTS_OF =
-      Field.of("requests", REQUESTS, Parts::requests, "Client request settings.");
+
   private static final Field<Parts, Duration> START =
       Field.of("start", Scalars.duration(Duration.ZERO, MAX_DURATION), Parts::start, "Start time.");
   private static final Field<Parts, Optional<Duration>> STOP =
@@ -230,20 +217,22 @@ final class WorkloadTable {
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of(
               "workload", TEMPLATE, "A stream of client operations. Set either open or closed.")
-          .with(
-              NAME,
-              TARGET,
-              REGION,
-              OPEN_OF,
-              CLOSED_OF,
-              KEYS_OF,
-              MIX_OF,
-              CARRY_CONTEXT,
-              WAIT_FOR_POSITION,
-              ROUTE,
-              REQUESTS_OF,
-              START,
-              STOP)
+          .required("name", Scalars.name("a name"), Parts::name, "Unique workload name.")
+          .with(TARGET)
+          .field(
+              "region",
+              Shapes.optional(NodeNames.REGION),
+              Parts::region,
+              "Use only clients in this region (default: all).")
+          .with(OPEN_OF, CLOSED_OF, KEYS_OF, MIX_OF)
+          .field(
+              "carryContext",
+              Scalars.BOOLEAN,
+              Parts::carryContext,
+              "Send the session's causal context with each request.")
+          .with(WAIT_FOR_POSITION, ROUTE)
+          .field("requests", REQUESTS, Parts::requests, "Client request settings.")
+          .with(START, STOP)
           .oneOf(OPEN_OF, CLOSED_OF)
           .check(WorkloadTable::checkSpan, START, STOP)
           .check(WorkloadTable::checkMixSupported, TARGET, MIX_OF)
@@ -252,7 +241,7 @@ final class WorkloadTable {
           .check(WorkloadTable::checkWait, TARGET, WAIT_FOR_POSITION)
           .check(WorkloadTable::checkRoles, TARGET)
           .check(WorkloadTable::checkKeyspace, TARGET, KEYS_OF)
-          .make(WorkloadTable::parts);
+          .makeRecord();
 
   static final Shape<Workload> WORKLOAD = new MappedShape<>(PARTS, WorkloadTable::workload);
 
@@ -264,23 +253,16 @@ final class WorkloadTable {
   }
 
   private static ObjectShape<Mix> mix() {
-    ObjectShape.Builder<Mix> builder =
-        ObjectShape.of(
+    List<Field<Mix, ?>> all = new ArrayList<>(READS.values());
+    all.addAll(List.of(WRITE, COMPARE_AND_SET, DELETE, TRANSACTION));
+    return ObjectShape.of(
             "mix",
             EMPTY_MIX,
             "Relative weights of operation types. Parentheses list the targets that support a"
-                + " type.");
-    READS.values().forEach(builder::with);
-    return builder
-        .with(WRITE, COMPARE_AND_SET, DELETE, TRANSACTION)
-        .check(WorkloadTable::checkMix, mixFields())
+                + " type.")
+        .withAll(all)
+        .check(WorkloadTable::checkMix, all.toArray(Field<?, ?>[]::new))
         .make(WorkloadTable::mix);
-  }
-
-  private static Field<?, ?>[] mixFields() {
-    List<Field<?, ?>> all = new ArrayList<>(READS.values());
-    all.addAll(List.of(WRITE, COMPARE_AND_SET, DELETE, TRANSACTION));
-    return all.toArray(Field<?, ?>[]::new);
   }
 
   private static Mix mix(Values values) {
@@ -309,23 +291,6 @@ final class WorkloadTable {
     if (values.get(ZIPF).isPresent() && values.get(HOTSPOT_OF).isPresent()) {
       values.reject(HOTSPOT_OF, "cannot be combined with zipf; remove one");
     }
-  }
-
-  private static Parts parts(Values values) {
-    return new Parts(
-        values.get(NAME),
-        values.get(TARGET),
-        values.get(REGION),
-        values.get(OPEN_OF),
-        values.get(CLOSED_OF),
-        values.get(KEYS_OF),
-        values.get(MIX_OF),
-        values.get(CARRY_CONTEXT),
-        values.get(WAIT_FOR_POSITION),
-        values.get(ROUTE),
-        values.get(REQUESTS_OF),
-        values.get(START),
-        values.get(STOP));
   }
 
   private static Workload workload(Parts parts) {
@@ -443,5 +408,40 @@ final class WorkloadTable {
         .filter(target -> target.has(feature))
         .map(WorkloadTarget::name)
         .collect(Collectors.joining(" or ", "is only valid with target ", ""));
+  }
+
+  /** A client's routing: a named policy or a node name. */
+  private record RouteShape() implements Shape<Route> {
+
+    private static final List<Way> POLICIES =
+        List.of(Way.ROUND_ROBIN, Way.LEADER, Way.NEAREST_REGION);
+
+    @Override
+    public @Nullable Route read(Node node, Place place, @Nullable Route base) {
+      if (YamlNodes.isText(node)) {
+        for (Way policy : POLICIES) {
+          if (policy.label().equals(YamlNodes.text(node))) {
+            return new Route(policy, null);
+          }
+        }
+      }
+      String name = NodeNames.NODE.read(node, place, null);
+      return name == null ? null : new Route(Way.FIXED, name);
+    }
+
+    @Override
+    public Map<String, Object> schema(Map<String, Object> definitions) {
+      return NodeNames.NODE.schema(definitions);
+    }
+
+    @Override
+    public String description() {
+      return "round-robin, leader, nearest-region or a node name";
+    }
+
+    @Override
+    public String write(Route value) {
+      return value.fixed().orElse(value.way().label());
+    }
   }
 }

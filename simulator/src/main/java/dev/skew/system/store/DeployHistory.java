@@ -1,5 +1,7 @@
 package dev.skew.system.store;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.DeployPlan.Change;
 import dev.skew.world.version.Revision;
@@ -30,6 +32,10 @@ final class DeployHistory {
     previousVersions.keySet().retainAll(inProgress.keySet());
     for (Change change : changes) {
       Revision replaced = inProgress.put(change.node(), new Revision(deploys, change.to()));
+      check(
+          replaced == null || replaced.deploy() < deploys,
+          "deploy %d changes a node twice",
+          deploys);
       if (replaced == null) {
         previousVersions.put(change.node(), stores.installed(change.node()));
       } else if (!replaced

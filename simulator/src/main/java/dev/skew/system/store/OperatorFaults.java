@@ -46,18 +46,16 @@ final class OperatorFaults {
   private static final Flag<Duration> TO = Flag.duration("to", null, "time to wait for replicas");
 
   static final List<FaultType<?>> ALL =
-      List.of(
+      StorageFaults.onStores(
           command("enable-compaction", EnableCompaction.class)
               .make("turn automatic compaction on", args -> new EnableCompaction())
-              .select(StorageFaults::stores)
               .validate(StorageFaults::requireEngine)
-              .apply(active -> removeRestriction(active, DisableCompaction.class)),
+              .apply(active -> StorageFaults.removeRestrictions(active, DisableCompaction.class)),
           command("set-throughput", SetThroughput.class)
               .with(THROUGHPUT, SetThroughput::bytesPerSecond)
               .make(
                   "set the throughput of compaction, in place of any throttle",
                   args -> new SetThroughput(args.get(THROUGHPUT)))
-              .select(StorageFaults::stores)
               .validate(StorageFaults::requireEngine)
               .apply(OperatorFaults::setThroughput),
           command("handoff", Handoff.class)
@@ -65,7 +63,6 @@ final class OperatorFaults {
               .make(
                   "turn hinted handoff on or off until the next restart",
                   args -> new Handoff(!args.get(OFF)))
-              .select(StorageFaults::stores)
               .refuse(StorageFaults::requireUp)
               .apply(
                   active -> sendOrder(active, new StoreOrder.Handoff(active.fault().isEnabled()))),
@@ -75,7 +72,6 @@ final class OperatorFaults {
               .make(
                   "set a coordinator timeout until the next restart",
                   args -> new SetTimeout(args.get(WRITE), args.get(TO)))
-              .select(StorageFaults::stores)
               .refuse(StorageFaults::requireUp)
               .apply(
                   active ->
@@ -85,26 +81,18 @@ final class OperatorFaults {
                               active.fault().isWrite(), active.fault().timeout().toNanos()))),
           command("drain", Drain.class)
               .make("flush, and stop serving until the next restart", args -> new Drain())
-              .select(StorageFaults::stores)
               .refuse(StorageFaults::requireUp)
               .apply(OperatorFaults::drain),
           command("delete-volume", DeleteVolume.class)
               .make(
                   "give nodes an empty disk at their next start, which ends false responses",
                   args -> new DeleteVolume())
-              .select(StorageFaults::stores)
               .apply(OperatorFaults::deleteVolume));
 
   private OperatorFaults() {}
 
   private static <F extends Fault> Verb.Builder<F> command(String name, Class<F> type) {
     return FaultType.of(StoreSystem.ROLE, name, type).atOnce();
-  }
-
-  private static void removeRestriction(
-      ActiveFault<?> active, Class<? extends StorageFault> restriction) {
-    active.active(restriction).forEach(each -> each.release(active.nodes()));
-    StorageFaults.updateCompaction(active);
   }
 
   private static void setThroughput(ActiveFault<SetThroughput> active) {
@@ -115,7 +103,7 @@ final class OperatorFaults {
           .setThroughput(
               node, limit == 0 ? UNLIMITED_THROUGHPUT : Math.min(limit, UNLIMITED_THROUGHPUT));
     }
-    removeRestriction(active, ThrottleCompaction.class);
+    StorageFaults.removeRestrictions(active, ThrottleCompaction.class);
   }
 
   private static void drain(ActiveFault<Drain> active) {

@@ -46,8 +46,8 @@ final class ResurrectionDetector {
   Meter expiredTombstones() {
     return meter(
         () ->
-            store.members().stream()
-                .flatMap(member -> Stream.ofNullable(store.node(member)))
+            store
+                .liveNodes()
                 .flatMap(node -> node.storage().tables().stream())
                 .mapToLong(StorageStatus.Table::expiredTombstones)
                 .sum());

@@ -1,5 +1,7 @@
 package dev.skew.system.store;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
@@ -82,6 +84,7 @@ final class RollingDeploy {
     if (cancelled) {
       return;
     }
+    check(restarting.isEmpty(), "step %d begins while %d nodes restart", step, restarting.size());
     if (step == plan.steps().size()) {
       active.end();
       return;

@@ -7,15 +7,11 @@ import dev.skew.world.fault.RunbookAct;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.quorum.KeyspaceSettings;
 import dev.skew.world.quorum.MergePolicy;
-import dev.skew.world.quorum.OpenConflict;
-import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.quorum.StoreOrder;
 import dev.skew.world.quorum.Versioning;
 import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Executes {@code chaos store merge}. */
 final class SiblingMerge {
@@ -52,7 +48,7 @@ final class SiblingMerge {
       }
     }
     boolean isOpen =
-        openConflicts(store)
+        StoreMeters.openConflicts(store)
             .anyMatch(
                 conflict ->
                     (merge.key().isEmpty() || merge.key().equals(conflict.entity()))
@@ -65,13 +61,6 @@ final class SiblingMerge {
             scope.isEmpty()
                 ? StoreReason.NO_CONFLICTS.with()
                 : StoreReason.NO_MATCHING_CONFLICT.with(scope));
-  }
-
-  private static Stream<OpenConflict> openConflicts(StoreObservation store) {
-    return store.members().stream()
-        .flatMap(member -> Stream.ofNullable(store.node(member)))
-        .map(StoreNode::openConflicts)
-        .flatMap(List::stream);
   }
 
   private static Optional<MergePolicy> policy(String keep) {

@@ -1,7 +1,6 @@
 package dev.skew.system.store;
 
 import dev.skew.rehearse.scenario.Field;
-import dev.skew.rehearse.scenario.Labelled;
 import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shapes;
@@ -52,11 +51,11 @@ final class SoftwareTable {
 
   private static final Field<Release, Version> VERSION =
       Field.required("version", Scalars.version(), Release::version, "Version number.");
-  private static final Field<Release, Hash> ROW_HASH =
+  private static final Field<Release, RowHash> ROW_HASH =
       Field.of(
           "rowHash",
-          Shapes.choice(Hash.values()),
-          release -> Hash.of(release.rowHash()),
+          Shapes.choice(List.of(RowHash.values()), RowHash::label),
+          Release::rowHash,
           "Hash function for Merkle trees.");
   private static final Field<Release, Integer> ENCODING =
       Field.of(
@@ -71,10 +70,7 @@ final class SoftwareTable {
               Release.plain(new Version(1, 0, 0)),
               "A software version of the quorum store.")
           .with(VERSION, ROW_HASH, ENCODING)
-          .make(
-              values ->
-                  new Release(
-                      values.get(VERSION), values.get(ROW_HASH).hash, values.get(ENCODING)));
+          .makeRecord();
 
   static final Field<StoreSettings, Beacons> BEACONS =
       Field.of(
@@ -91,30 +87,6 @@ final class SoftwareTable {
               "Allowed software versions. If empty, any version is allowed and all are"
                   + " compatible.")
           .in(StoreSettings::software);
-
-  /** The name of a hash function in a scenario file. */
-  private enum Hash implements Labelled {
-    MURMUR3(RowHash.MURMUR3),
-    XXHASH64(RowHash.XXHASH64);
-
-    private final RowHash hash;
-
-    Hash(RowHash hash) {
-      this.hash = hash;
-    }
-
-    static Hash of(RowHash hash) {
-      return switch (hash) {
-        case MURMUR3 -> MURMUR3;
-        case XXHASH64 -> XXHASH64;
-      };
-    }
-
-    @Override
-    public String label() {
-      return hash.label();
-    }
-  }
 
   private SoftwareTable() {}
 

@@ -12,11 +12,9 @@ import dev.skew.system.store.StorageFault.ResumeCompaction;
 import dev.skew.system.store.StorageFault.ThrottleCompaction;
 import dev.skew.system.store.StorageFault.Wipe;
 import dev.skew.world.fault.FaultScope;
-import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.ActiveFault;
-import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
@@ -51,19 +49,17 @@ final class StorageFaults {
       Flag.toggle("primary-range", "only the ranges of which a node is the first replica");
 
   static final List<FaultType<?>> COMPACTION =
-      List.of(
+      onStores(
           FaultType.of("store", "throttle-compaction", ThrottleCompaction.class)
               .with(THROUGHPUT, ThrottleCompaction::bytesPerSecond)
               .make(
                   "limit the throughput of compaction, so that SSTables accumulate",
                   args -> new ThrottleCompaction(args.get(THROUGHPUT)))
-              .select(StorageFaults::stores)
               .validate(StorageFaults::requireEngine)
               .reconcile(StorageFaults::updateCompaction)
               .drill(BACKLOG),
           FaultType.of("store", "disable-compaction", DisableCompaction.class)
               .make("turn automatic compaction off", args -> new DisableCompaction())
-              .select(StorageFaults::stores)
               .validate(StorageFaults::requireEngine)
               .reconcile(StorageFaults::updateCompaction)
               .drill(BACKLOG),
@@ -73,17 +69,15 @@ final class StorageFaults {
               .make(
                   "restore automatic compaction and its configured throughput",
                   args -> new ResumeCompaction())
-              .select(StorageFaults::stores)
               .validate(StorageFaults::requireEngine)
-              .apply(StorageFaults::resumeCompaction));
+              .apply(active -> removeRestrictions(active, Restriction.class)));
 
   static final List<FaultType<?>> MAINTENANCE =
-      List.of(
+      onStores(
           FaultType.of("store", "flush", Flush.class)
               .onAllNodes()
               .atOnce()
               .make("write the memtables to SSTables", args -> new Flush())
-              .select(StorageFaults::stores)
               .validate(StorageFaults::requireEngine)
               .refuse(StorageFaults::requireUp)
               .apply(active -> sendOrder(active, new StoreOrder.Flush())),
@@ -94,7 +88,6 @@ final class StorageFaults {
               .make(
                   "merge all SSTables and purge expired tombstones",
                   args -> new Compact(args.get(KEYSPACE)))
-              .select(StorageFaults::stores)
               .validate(
                   (compact, scope) ->
                       requireEngine(compact, scope)
@@ -110,7 +103,6 @@ final class StorageFaults {
               .make(
                   "synchronize the token ranges of nodes with their other replicas",
                   args -> new Repair(args.get(KEYSPACE), args.get(PRIMARY)))
-              .select(StorageFaults::stores)
               .validate((repair, scope) -> checkKeyspace(repair.keyspace(), scope))
               .refuse(StorageFaults::requireUp)
               .apply(
@@ -123,14 +115,17 @@ final class StorageFaults {
               .atOnce()
               .make(
                   "delete the data of stopped nodes, so that they start empty", args -> new Wipe())
-              .select(StorageFaults::stores)
               .refuse(StorageFaults::requireStopped)
               .apply(active -> active.nodes().forEach(active.get(StoreDeployment.class)::wipe)));
 
   private StorageFaults() {}
 
-  static List<NodeId> stores(StorageFault fault, NodeSelector selector, Choices choices) {
-    return choices.ofRole(StoreSystem.ROLE, selector);
+  /** Makes each command select among the store nodes. */
+  static List<FaultType<?>> onStores(FaultType<?>... types) {
+    for (FaultType<?> type : types) {
+      type.select((fault, selector, choices) -> choices.ofRole(StoreSystem.ROLE, selector));
+    }
+    return List.of(types);
   }
 
   static Optional<Reason> requireEngine(StorageFault fault, FaultScope scope) {
@@ -162,8 +157,8 @@ final class StorageFaults {
     active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, order));
   }
 
-  private static void resumeCompaction(ActiveFault<?> active) {
-    active.active(Restriction.class).forEach(each -> each.release(active.nodes()));
+  static void removeRestrictions(ActiveFault<?> active, Class<? extends Restriction> kind) {
+    active.active(kind).forEach(each -> each.release(active.nodes()));
     updateCompaction(active);
   }
 

@@ -24,6 +24,7 @@ import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.Untruth;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.quorum.Launch;
+import dev.skew.world.quorum.OpenConflict;
 import dev.skew.world.quorum.StorageEvent;
 import dev.skew.world.quorum.StoreEvent;
 import dev.skew.world.quorum.StoreInput;
@@ -174,7 +175,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
 
   @Override
   public RecoveryCheck recoveryCheck() {
-    return new StoreRecoveryCheck(this, cluster);
+    return new StoreRecoveryCheck(this, cluster, deletions.resurrectedRows());
   }
 
   @Override
@@ -195,13 +196,13 @@ final class StoreDeployment extends Deployment implements DeployTargets {
     }
     return switch (measure) {
       case CONFLICTS -> Meter.events(StoreEvent.ConflictDetected.class);
-      case UNRESOLVED_CONFLICTS -> atNanos -> StoreMeters.unresolved(store);
+      case UNRESOLVED_CONFLICTS -> atNanos -> StoreMeters.conflicts(store, OpenConflict::isManual);
       case CONFLICTS_RESOLVED -> StoreMeters.resolved(store);
-      case CONFLICT_BACKLOG -> atNanos -> StoreMeters.backlog(store);
+      case CONFLICT_BACKLOG -> atNanos -> StoreMeters.conflicts(store, conflict -> true);
       case CONFLICTS_AUTO ->
           Meter.events(StoreEvent.ConflictMerged.class, StoreMeters::isMergedByPolicy);
       case CONFLICTS_MANUAL -> StoreMeters.queued();
-      case DIVERGENT_KEYS -> atNanos -> StoreMeters.divergentKeys(store);
+      case DIVERGENT_KEYS -> atNanos -> StoreMeters.divergentKeys(store).count();
       case COMMIT_WAIT_P99, COMMIT_WAIT_GROWTH ->
           StoreMeters.commitWait(0.99, context.exactSamples());
       case CLOCK_UNCERTAINTY -> StoreMeters.uncertainty(store);

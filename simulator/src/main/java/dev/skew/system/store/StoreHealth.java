@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks whether the replicas of the quorum store agree. */
@@ -29,7 +28,7 @@ final class StoreHealth implements HealthCheck {
   @Override
   public boolean isConverged() {
     if (divergentKey == null || !StoreMeters.isDivergent(store, divergentKey)) {
-      divergentKey = divergentKeys().findFirst().orElse(null);
+      divergentKey = StoreMeters.divergentKeys(store).findFirst().orElse(null);
     }
     return divergentKey == null;
   }
@@ -48,7 +47,7 @@ final class StoreHealth implements HealthCheck {
   public IntSupplier watchDivergence() {
     Map<String, Integer> seconds = new HashMap<>(); // only counted
     return () -> {
-      Set<String> now = divergentKeys().collect(Collectors.toSet());
+      Set<String> now = StoreMeters.divergentKeys(store).collect(Collectors.toSet());
       seconds.keySet().retainAll(now);
       return (int)
           now.stream()
@@ -65,9 +64,5 @@ final class StoreHealth implements HealthCheck {
   @Override
   public long estimatedBytes() {
     return deletions.estimatedBytes();
-  }
-
-  private Stream<String> divergentKeys() {
-    return store.keys().stream().filter(key -> StoreMeters.isDivergent(store, key));
   }
 }

@@ -5,7 +5,6 @@ import dev.skew.rehearse.cluster.ClusterClocks;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Quantiles;
 import dev.skew.world.clock.HybridTimestamp;
-import dev.skew.world.clock.TrueTime;
 import dev.skew.world.quorum.OpenConflict;
 import dev.skew.world.quorum.Row;
 import dev.skew.world.quorum.StoreEvent;
@@ -19,7 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongBinaryOperator;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Meters for replica divergence, conflicts and clocks. */
 final class StoreMeters {
@@ -28,13 +30,9 @@ final class StoreMeters {
 
   private StoreMeters() {}
 
-  /** The number of keys whose live replicas currently differ. */
-  static int divergentKeys(StoreObservation store) {
-    int count = 0;
-    for (String key : store.keys()) {
-      count += isDivergent(store, key) ? 1 : 0;
-    }
-    return count;
+  /** The keys whose live replicas currently differ. */
+  static Stream<String> divergentKeys(StoreObservation store) {
+    return store.keys().stream().filter(key -> isDivergent(store, key));
   }
 
   static boolean isDivergent(StoreObservation store, String key) {
@@ -48,27 +46,13 @@ final class StoreMeters {
     return false;
   }
 
-  /** The number of keys whose siblings need a manual merge. */
-  static int unresolved(StoreObservation store) {
-    return conflicts(store, OpenConflict::isManual);
+  /** The number of keys with siblings that match a filter. */
+  static long conflicts(StoreObservation store, Predicate<OpenConflict> filter) {
+    return openConflicts(store).filter(filter).map(OpenConflict::entity).distinct().count();
   }
 
-  /** The number of keys with siblings, whether merged manually or automatically. */
-  static int backlog(StoreObservation store) {
-    return conflicts(store, conflict -> true);
-  }
-
-  private static int conflicts(StoreObservation store, Predicate<OpenConflict> filter) {
-    TreeSet<String> keys = new TreeSet<>();
-    for (NodeId member : store.members()) {
-      StoreNode node = store.node(member);
-      if (node != null) {
-        node.openConflicts().stream()
-            .filter(filter)
-            .forEach(conflict -> keys.add(conflict.entity()));
-      }
-    }
-    return keys.size();
+  static Stream<OpenConflict> openConflicts(StoreObservation store) {
+    return store.liveNodes().flatMap(node -> node.openConflicts().stream());
   }
 
   static boolean isMergedByPolicy(TraceEvent event) {
@@ -76,7 +60,7 @@ final class StoreMeters {
   }
 
   /** The largest number of versions of a key on any live replica. */
-  static int versions(StoreObservation store, String key) {
+  private static int versions(StoreObservation store, String key) {
     int max = 0;
     for (NodeId owner : store.owners(key)) {
       StoreNode node = store.node(owner);
@@ -167,50 +151,49 @@ final class StoreMeters {
     };
   }
 
-  /** Largest half width of a node's clock interval seen by the samples, in seconds. */
-  public static Meter uncertainty(StoreObservation store) {
+  /** Folds one reading a second into a total that starts at 0, and multiplies that by a scale. */
+  static Meter sampled(LongUnaryOperator reading, LongBinaryOperator fold, double scale) {
     return new Meter() {
-      private long widestNanos;
+      private long total;
 
       @Override
       public void onSample(long atNanos) {
-        for (NodeId member : store.members()) {
-          StoreNode node = store.node(member);
-          if (node != null) {
-            widestNanos = Math.max(widestNanos, node.trueTime().epsilonNanos(atNanos));
-          }
-        }
+        total = fold.applyAsLong(total, reading.applyAsLong(atNanos));
       }
 
       @Override
       public double value(long atNanos) {
-        return widestNanos * SECONDS_PER_NANO;
+        return total * scale;
       }
     };
   }
 
+  /** Largest half width of a node's clock interval seen by the samples, in seconds. */
+  static Meter uncertainty(StoreObservation store) {
+    LongUnaryOperator widest =
+        atNanos ->
+            store
+                .liveNodes()
+                .mapToLong(node -> node.trueTime().epsilonNanos(atNanos))
+                .reduce(0, Math::max);
+    return sampled(widest, Math::max, SECONDS_PER_NANO);
+  }
+
   /** Counts the samples in which true time was outside a node's interval. */
   static Meter uncertaintyViolations(StoreObservation store, ClusterClocks clocks) {
-    return new Meter() {
-      private long violations;
+    return sampled(atNanos -> wrongIntervals(store, clocks, atNanos), Long::sum, 1);
+  }
 
-      @Override
-      public void onSample(long atNanos) {
-        for (NodeId member : store.members()) {
-          StoreNode node = store.node(member);
-          if (node != null) {
-            TrueTime trueTime = node.trueTime();
-            long offset = Math.abs(clocks.of(member).offsetNanos(atNanos));
-            violations += offset > trueTime.epsilonNanos(atNanos) ? 1 : 0;
-          }
-        }
+  private static long wrongIntervals(StoreObservation store, ClusterClocks clocks, long atNanos) {
+    long count = 0;
+    for (NodeId member : store.members()) {
+      StoreNode node = store.node(member);
+      if (node != null) {
+        long offset = Math.abs(clocks.of(member).offsetNanos(atNanos));
+        count += offset > node.trueTime().epsilonNanos(atNanos) ? 1 : 0;
       }
-
-      @Override
-      public double value(long atNanos) {
-        return violations;
-      }
-    };
+    }
+    return count;
   }
 
   /** Counts how often a node's hybrid clock went backward without a restart. */

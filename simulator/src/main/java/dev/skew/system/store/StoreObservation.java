@@ -3,18 +3,16 @@ package dev.skew.system.store;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.check.StoreView;
 import dev.skew.world.kv.MergedValue;
-import dev.skew.world.quorum.KeyedRow;
 import dev.skew.world.quorum.KeyspaceSettings;
 import dev.skew.world.quorum.Row;
 import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.quorum.Versioning;
 import dev.skew.world.topology.NodeId;
-import dev.skew.world.version.Version;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An external, global view of the state of the quorum store. */
@@ -66,33 +64,15 @@ final class StoreObservation implements StoreView {
     return cluster.process(node) instanceof StoreServer server ? server.node() : null;
   }
 
-  /** The version that a node's process runs, empty while it is down. */
-  Optional<Version> version(NodeId node) {
-    return cluster.process(node) instanceof StoreServer server
-        ? Optional.of(server.version())
-        : Optional.empty();
-  }
-
-  boolean allMembersUp() {
-    for (NodeId member : members) {
-      if (node(member) == null) {
-        return false;
-      }
-    }
-    return true;
+  /** The nodes that are up, in member order. */
+  Stream<StoreNode> liveNodes() {
+    return members.stream().flatMap(member -> Stream.ofNullable(node(member)));
   }
 
   @Override
   public Collection<String> keys() {
     TreeSet<String> keys = new TreeSet<>();
-    for (NodeId member : members) {
-      StoreNode node = node(member);
-      if (node != null) {
-        for (KeyedRow row : node.rows()) {
-          keys.add(row.key());
-        }
-      }
-    }
+    liveNodes().forEach(node -> node.rows().forEach(row -> keys.add(row.key())));
     return keys;
   }
 

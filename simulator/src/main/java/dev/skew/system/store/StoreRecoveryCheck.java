@@ -2,10 +2,7 @@ package dev.skew.system.store;
 
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.meter.Meter;
-import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.meter.Verdicts;
-import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
@@ -14,7 +11,6 @@ import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntSupplier;
 
 /**
@@ -28,10 +24,8 @@ final class StoreRecoveryCheck implements RecoveryCheck {
   private final Meter resurrectedRows;
   private final long configuredVersions;
 
-  StoreRecoveryCheck(StoreDeployment store, Cluster cluster) {
-    MeterContext context = new MeterContext(new Verdicts(), 0, WorkloadScope.ALL);
-    this.resurrectedRows =
-        Objects.requireNonNull(store.meter(ResurrectionDetector.RESURRECTED_ROWS, context));
+  StoreRecoveryCheck(StoreDeployment store, Cluster cluster, Meter resurrectedRows) {
+    this.resurrectedRows = resurrectedRows;
     this.store = store;
     this.health = store.health();
     this.divergentKeys = health.watchDivergence();

@@ -60,11 +60,6 @@ final class StoreServer implements NodeProcess {
     this.timeoutFactor = timeoutFactor;
   }
 
-  /** The software version of this process. */
-  public Version version() {
-    return node.revision().version();
-  }
-
   /** The node's state, for external observers. */
   public StoreNode node() {
     return node;
@@ -75,12 +70,8 @@ final class StoreServer implements NodeProcess {
     software.compaction().ifPresent(this::step);
     step(new StoreInput.Started());
     if (timeoutFactor != 1) {
-      scaleTimeouts(timeoutFactor);
+      step(new StoreInput.Stretched(timeoutFactor));
     }
-  }
-
-  void scaleTimeouts(double factor) {
-    step(new StoreInput.Stretched(factor));
   }
 
   @Override
@@ -221,7 +212,7 @@ final class StoreServer implements NodeProcess {
 
   @Override
   public Optional<Version> deployedVersion() {
-    return Optional.of(version());
+    return Optional.of(node.revision().version());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.skew.system.store;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.node.DiskUsage;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.ServerSoftware;
@@ -54,6 +56,11 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
 
   @Override
   public void onDurable(Long record) {
+    check(
+        record > lastDurable,
+        "record %d became durable after record %d",
+        record.longValue(),
+        lastDurable);
     lastDurable = record;
   }
 
@@ -72,9 +79,8 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
     if (!installed.version().equals(running)) {
       context.trace(new VersionStarted(context.self(), running, installed.version()));
     }
-    StoreServer started = new StoreServer(context, node, this, timeoutFactor);
-    server = started;
-    return started;
+    server = new StoreServer(context, node, this, timeoutFactor);
+    return server;
   }
 
   /**
@@ -84,9 +90,8 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
    */
   public void scaleTimeouts(double factor, boolean isUp) {
     timeoutFactor = factor;
-    StoreServer running = server;
-    if (isUp && running != null) {
-      running.scaleTimeouts(factor);
+    if (isUp && server != null) {
+      server.step(new StoreInput.Stretched(factor));
     }
   }
 

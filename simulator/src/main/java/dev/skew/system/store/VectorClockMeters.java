@@ -24,67 +24,46 @@ final class VectorClockMeters {
    * stores.
    */
   static Meter gaps(StoreObservation store) {
-    return new Meter() {
-      private long maxGap;
+    return StoreMeters.sampled(atNanos -> maxGap(store), Math::max, 1);
+  }
 
-      @Override
-      public void onSample(long atNanos) {
-        Map<String, VectorClock> known = new HashMap<>(); // never iterated
-        for (NodeId member : store.members()) {
-          clocks(store, member)
-              .forEach((key, clock) -> known.merge(key, clock, VectorClock::merge));
-        }
-        for (NodeId member : store.members()) {
-          VectorClock own = VectorClock.EMPTY;
-          VectorClock all = VectorClock.EMPTY;
-          for (Map.Entry<String, VectorClock> each : clocks(store, member).entrySet()) {
-            own = own.merge(each.getValue());
-            all = all.merge(known.getOrDefault(each.getKey(), VectorClock.EMPTY));
-          }
-          maxGap = Math.max(maxGap, maxMissing(own, all));
-        }
+  private static long maxGap(StoreObservation store) {
+    Map<String, VectorClock> known = new HashMap<>(); // never iterated
+    for (NodeId member : store.members()) {
+      clocks(store, member).forEach((key, clock) -> known.merge(key, clock, VectorClock::merge));
+    }
+    long max = 0;
+    for (NodeId member : store.members()) {
+      VectorClock own = VectorClock.EMPTY;
+      VectorClock all = VectorClock.EMPTY;
+      for (Map.Entry<String, VectorClock> each : clocks(store, member).entrySet()) {
+        own = own.merge(each.getValue());
+        all = all.merge(known.getOrDefault(each.getKey(), VectorClock.EMPTY));
       }
-
-      @Override
-      public double value(long atNanos) {
-        return maxGap;
+      for (int i = 0; i < all.size(); i++) {
+        max = Math.max(max, all.counterAt(i) - own.get(all.actorAt(i)));
       }
-    };
+    }
+    return max;
   }
 
   /** Counts how often an entry grew by more than {@link #JUMP_THRESHOLD} in one second. */
   static Meter jumps(StoreObservation store) {
-    return new Meter() {
-      private final Map<NodeId, VectorClock> before = new TreeMap<>();
-      private long jumps;
-
-      @Override
-      public void onSample(long atNanos) {
-        for (NodeId member : store.members()) {
-          VectorClock now = VectorClock.EMPTY;
-          for (VectorClock clock : clocks(store, member).values()) {
-            now = now.merge(clock);
-          }
-          VectorClock previous = before.put(member, now);
-          for (int i = 0; previous != null && i < now.size(); i++) {
-            jumps += now.counterAt(i) - previous.get(now.actorAt(i)) > JUMP_THRESHOLD ? 1 : 0;
-          }
-        }
-      }
-
-      @Override
-      public double value(long atNanos) {
-        return jumps;
-      }
-    };
+    Map<NodeId, VectorClock> before = new TreeMap<>();
+    return StoreMeters.sampled(atNanos -> newJumps(store, before), Long::sum, 1);
   }
 
-  private static long maxMissing(VectorClock own, VectorClock all) {
-    long max = 0;
-    for (int i = 0; i < all.size(); i++) {
-      max = Math.max(max, all.counterAt(i) - own.get(all.actorAt(i)));
+  private static long newJumps(StoreObservation store, Map<NodeId, VectorClock> before) {
+    long jumps = 0;
+    for (NodeId member : store.members()) {
+      VectorClock now =
+          clocks(store, member).values().stream().reduce(VectorClock.EMPTY, VectorClock::merge);
+      VectorClock previous = before.put(member, now);
+      for (int i = 0; previous != null && i < now.size(); i++) {
+        jumps += now.counterAt(i) - previous.get(now.actorAt(i)) > JUMP_THRESHOLD ? 1 : 0;
+      }
     }
-    return max;
+    return jumps;
   }
 
   /** The causal contexts of a node's rows; empty if it is down. */

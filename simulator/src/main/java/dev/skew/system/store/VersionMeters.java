@@ -10,10 +10,8 @@ import dev.skew.world.quorum.StoreCounters;
 import dev.skew.world.quorum.StoreCounters.Counter;
 import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.topology.NodeId;
-import dev.skew.world.version.Version;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeSet;
 
 /** Meters for version skew between store nodes. */
 final class VersionMeters {
@@ -22,11 +20,7 @@ final class VersionMeters {
 
   /** The number of distinct versions on running nodes. */
   static int versions(StoreObservation store) {
-    TreeSet<Version> versions = new TreeSet<>();
-    for (NodeId member : store.members()) {
-      store.version(member).ifPresent(versions::add);
-    }
-    return versions.size();
+    return (int) store.liveNodes().map(node -> node.revision().version()).distinct().count();
   }
 
   /** Seconds from the last deploy until all nodes are up with one version; infinite until then. */
@@ -44,7 +38,8 @@ final class VersionMeters {
           startNanos = atNanos;
           convergedNanos = NOT_YET;
         } else if (event instanceof MachineChanged && startNanos != NOT_YET) {
-          boolean isConverged = versions(store) == 1 && store.allMembersUp();
+          boolean isConverged =
+              versions(store) == 1 && store.liveNodes().count() == store.members().size();
           convergedNanos =
               !isConverged ? NOT_YET : convergedNanos == NOT_YET ? atNanos : convergedNanos;
         }
@@ -115,9 +110,7 @@ final class VersionMeters {
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
-        if (event instanceof MachineChanged) {
-          sample(atNanos);
-        }
+        sample(atNanos);
       }
 
       private void sample(long atNanos) {

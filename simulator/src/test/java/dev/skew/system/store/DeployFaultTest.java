@@ -1,6 +1,7 @@
 package dev.skew.system.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.SimTime;
@@ -20,6 +21,7 @@ import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
+import dev.skew.world.version.DeployPlan.Change;
 import dev.skew.world.version.Release;
 import dev.skew.world.version.Revision;
 import dev.skew.world.version.Version;
@@ -70,6 +72,15 @@ class DeployFaultTest {
       })
   void commandsRoundTrip(String line) throws FaultSyntaxException {
     assertThat(FaultGrammar.render(command(line))).isEqualTo(line);
+  }
+
+  @Test
+  void aDeployThatChangesANodeTwiceStopsTheRun() {
+    Change change = new Change(stores.members().get(0).id(), NEW);
+
+    assertThatThrownBy(() -> new DeployHistory().startDeploy(List.of(change, change), stores))
+        .isInstanceOf(AssertionError.class)
+        .hasMessage("deploy 1 changes a node twice");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static dev.skew.world.node.TestNode.CLIENT;
 import static dev.skew.world.node.TestNode.PEER;
 import static dev.skew.world.node.TestNode.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
@@ -54,6 +55,16 @@ class StoreServerTest {
     assertThat(early).isZero();
     assertThat(node.responses().get(0).outcome()).isEqualTo(Outcome.OK);
     assertThat(LongStream.of(software.disk().syncs().counts()).sum()).isPositive();
+  }
+
+  @Test
+  void recordThatBecomesDurableOutOfOrderStopsTheRun() {
+    StoreSoftware software = install(List.of(SELF));
+    software.onDurable(2L);
+
+    assertThatThrownBy(() -> software.onDurable(1L))
+        .isInstanceOf(AssertionError.class)
+        .hasMessage("record 1 became durable after record 2");
   }
 
   @Test
@@ -148,8 +159,8 @@ class StoreServerTest {
     StoreServer after = software.boot(node, 1);
     software.boot(node, 2);
 
-    assertThat(before.version()).isEqualTo(OLD);
-    assertThat(after.version()).isEqualTo(newer);
+    assertThat(before.deployedVersion().orElseThrow()).isEqualTo(OLD);
+    assertThat(after.deployedVersion().orElseThrow()).isEqualTo(newer);
     assertThat(node.traced).containsExactly(new VersionStarted(SELF, OLD, newer));
   }
 
@@ -164,7 +175,7 @@ class StoreServerTest {
     node.runFor(SimTime.MINUTE);
 
     assertThat(node.restarts).containsExactly(SimTime.SECOND);
-    assertThat(software.boot(node, 1).version()).isEqualTo(newer.version());
+    assertThat(software.boot(node, 1).deployedVersion().orElseThrow()).isEqualTo(newer.version());
   }
 
   @Test
