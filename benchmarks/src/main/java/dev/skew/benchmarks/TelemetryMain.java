@@ -18,6 +18,7 @@ import dev.skew.observe.telemetry.StoreSize;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Measures the bytes and time per sample, and range queries in alternation with a real Prometheus
@@ -61,7 +62,8 @@ public final class TelemetryMain {
       Labels labels = Labels.of("job", "member", "instance", "member-" + i);
       SyntheticExporter member =
           new SyntheticExporter(new Seed(1).fork("telemetry", "member-" + i).random());
-      scraper.add(new ScrapeTarget(labels, member, () -> ScrapeAnswer.page(0)), 0);
+      scraper.add(
+          new ScrapeTarget(labels, member, () -> ScrapeAnswer.page(0), Optional.empty()), 0);
     }
     Stopwatch stopwatch = new Stopwatch();
     stopwatch.start();

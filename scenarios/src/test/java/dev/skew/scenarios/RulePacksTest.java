@@ -83,7 +83,7 @@ class RulePacksTest {
         groups.addAll(RuleFile.read(each, text, new Dialect(mode, 60_000)).groups());
       }
 
-      RuleTestReport report = tests.run(groups);
+      RuleTestReport report = tests.run(groups, List.of());
 
       assertThat(report.failures()).as(mode.toString()).isEmpty();
       assertThat(report.checks()).isGreaterThan(5);

@@ -28,21 +28,7 @@ public final class MetricDemand implements Predicate<String> {
 
   @Override
   public boolean test(String name) {
-    for (List<LabelMatcher> matchers : selectors) {
-      if (matchesAll(matchers, name)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean matchesAll(List<LabelMatcher> matchers, String name) {
-    for (LabelMatcher matcher : matchers) {
-      if (!matcher.matches(name)) {
-        return false;
-      }
-    }
-    return true;
+    return selectors.stream().anyMatch(all -> all.stream().allMatch(each -> each.matches(name)));
   }
 
   private void add(Expr expression) {

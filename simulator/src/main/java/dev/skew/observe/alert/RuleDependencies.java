@@ -1,7 +1,7 @@
 package dev.skew.observe.alert;
 
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.Expr.Shift;
+import dev.skew.observe.promql.Expr.Shift.Bound;
 import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -27,13 +27,9 @@ final class RuleDependencies {
    * range.
    */
   static boolean usesRangeBound(Expr expression) {
-    return (expression instanceof VectorSelector selector && isBound(selector.shift()))
-        || (expression instanceof Subquery subquery && isBound(subquery.shift()))
+    return (expression instanceof VectorSelector selector && selector.shift().at() instanceof Bound)
+        || (expression instanceof Subquery subquery && subquery.shift().at() instanceof Bound)
         || expression.children().stream().anyMatch(RuleDependencies::usesRangeBound);
-  }
-
-  private static boolean isBound(Shift shift) {
-    return shift.at() instanceof Shift.Bound;
   }
 
   /** Whether a rule's templates run queries, whose series are known only on expansion. */
@@ -77,9 +73,6 @@ final class RuleDependencies {
   private static boolean matches(List<LabelMatcher> matchers, Map<String, String> output) {
     return matchers.stream()
         .allMatch(
-            each -> {
-              String value = output.get(each.name());
-              return value == null || each.matches(value);
-            });
+            each -> !output.containsKey(each.name()) || each.matches(output.get(each.name())));
   }
 }

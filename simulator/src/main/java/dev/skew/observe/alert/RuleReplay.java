@@ -9,7 +9,6 @@ import dev.skew.observe.promql.PromqlQueryException;
 import dev.skew.observe.promql.PromqlResult.Points;
 import dev.skew.observe.promql.PromqlResult.Sample;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
@@ -54,28 +53,10 @@ public final class RuleReplay {
   }
 
   /**
-   * Returns all transitions in an inclusive time range, ordered by time, group, rule and labels.
+   * Evaluates rules in an inclusive time range, and alternatives to them, whose series are
+   * discarded. Groups that are evaluated step by step have no alternatives.
    *
    * @param setup its source must hold all series of the run and those written to its sink
-   */
-  public static List<AlertTransition> run(
-      List<RuleGroup> groups, RuleSetup setup, long startMillis, long endMillis) {
-    List<AlertTransition> transitions = new ArrayList<>();
-    run(
-        groups,
-        rule -> List.of(),
-        setup,
-        startMillis,
-        endMillis,
-        (rule, transition) -> transitions.add(transition));
-    transitions.sort(Comparator.comparingLong(AlertTransition::atMillis));
-    return transitions;
-  }
-
-  /**
-   * Also evaluates alternatives to the rules, discarding their series. Groups that are evaluated
-   * step by step have no alternatives.
-   *
    * @param sink receives each rule's transitions in time order
    */
   public static void run(

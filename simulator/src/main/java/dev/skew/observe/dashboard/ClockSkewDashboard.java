@@ -9,7 +9,7 @@ import java.util.Map;
  * Shows clock skew. It compares each node's time with the scrape time, because the offset that the
  * kernel reports is capped at half a second.
  */
-final class ClockSkewDashboard implements Dashboard {
+final class ClockSkewDashboard {
 
   private static final String SKEW = "(node_time_seconds%1$s - timestamp(node_time_seconds%1$s))";
 
@@ -34,18 +34,9 @@ final class ClockSkewDashboard implements Dashboard {
 
   private static final int MINUTES = 10;
 
-  @Override
-  public String name() {
-    return "clock-skew";
-  }
+  private ClockSkewDashboard() {}
 
-  @Override
-  public String title() {
-    return "Clock Skew Monitor";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(heatmap(querier), machines(querier));
   }
 

@@ -29,10 +29,6 @@ final class DashboardQuerier {
 
   private final UnaryOperator<String> shownQuery;
 
-  private DashboardQuerier(Function<String, PromqlResult> source) {
-    this(source, query -> query);
-  }
-
   DashboardQuerier(Function<String, PromqlResult> source, UnaryOperator<String> shownQuery) {
     this.source = source;
     this.shownQuery = shownQuery;
@@ -45,7 +41,8 @@ final class DashboardQuerier {
           String key =
               figures.containsKey(query) ? query : FORMER_QUERIES.getOrDefault(query, query);
           return new PromqlResult.Scalar(0, figures.getOrDefault(key, Double.NaN));
-        });
+        },
+        UnaryOperator.identity());
   }
 
   /** Returns the single value of a query, or NaN if it returns no data. */
@@ -60,6 +57,10 @@ final class DashboardQuerier {
 
   Figure figure(Unit unit, Limits limits, String query) {
     return new Figure(value(query), unit, limits, shownQuery.apply(query));
+  }
+
+  Row row(String label, Unit unit, Limits limits, String query) {
+    return new Row(label, figure(unit, limits, query));
   }
 
   /** Returns a figure for each series of a query, keyed by a function of its labels. */

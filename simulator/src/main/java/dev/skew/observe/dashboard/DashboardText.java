@@ -16,33 +16,21 @@ public final class DashboardText {
     this.styler = styler;
   }
 
-  /** Applies terminal styles to text. */
+  /** Applies terminal styles to text. The defaults leave it plain. */
   public interface Styler {
+    Styler NONE = new Styler() {};
 
-    /** Plain text. */
-    Styler NONE =
-        new Styler() {
-          @Override
-          public String title(String text) {
-            return text;
-          }
+    default String title(String text) {
+      return text;
+    }
 
-          @Override
-          public String remark(String text) {
-            return text;
-          }
+    default String remark(String text) {
+      return text;
+    }
 
-          @Override
-          public String severity(Severity severity, String text) {
-            return text;
-          }
-        };
-
-    String title(String text);
-
-    String remark(String text);
-
-    String severity(Severity severity, String text);
+    default String severity(Severity severity, String text) {
+      return text;
+    }
   }
 
   /**
@@ -118,18 +106,14 @@ public final class DashboardText {
       int length = (int) Math.round(BAR_LENGTH * Math.min(1, row.figures().get(0).value()));
       remarks.append("  ").append("#".repeat(length));
     }
-    String word = severityLabel(row.severity());
-    if (!word.isEmpty()) {
+    if (row.severity() != Severity.NONE) {
+      String word = row.severity().name().toLowerCase(Locale.ROOT);
       remarks.append("  ").append(styler.severity(row.severity(), word));
     }
     if (!row.note().isEmpty()) {
       remarks.append("  ").append(row.note());
     }
     return remarks.toString();
-  }
-
-  private static String severityLabel(Severity severity) {
-    return severity == Severity.NONE ? "" : severity.name().toLowerCase(Locale.ROOT);
   }
 
   /** Formats a figure with its unit, at a precision that is easy to compare. */

@@ -7,22 +7,28 @@ import dev.skew.observe.telemetry.SeriesSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Every dashboard, by name. */
 public final class Dashboards {
 
+  /** A set of panels on one subject, with the name by which it is requested. */
+  private record Dashboard(
+      String name, String title, Function<DashboardQuerier, List<Panel>> panels) {}
+
   private static final List<Dashboard> ALL =
       List.of(
-          new TruthHealthDashboard(),
-          new TruthAuditDashboard(),
-          new StandupDashboard(),
-          new PillarsDashboard(),
-          new ClockSkewDashboard(),
-          new MessageFlowDashboard(),
-          new TimeoutsDashboard(),
-          new LogicalClocksDashboard(),
-          new RetryStormDashboard());
+          new Dashboard("truth-health", "Truth Health Monitor", TruthHealthDashboard::panels),
+          new Dashboard("truth-audit", "Daily Truth Audit", TruthAuditDashboard::panels),
+          new Dashboard("standup", "Daily Standup Dashboard", StandupDashboard::panels),
+          new Dashboard("pillars", "Four Pillars of Time Visibility", PillarsDashboard::panels),
+          new Dashboard("clock-skew", "Clock Skew Monitor", ClockSkewDashboard::panels),
+          new Dashboard("message-flow", "Message Flow Reality Check", MessageFlowDashboard::panels),
+          new Dashboard("timeouts", "Timeout Effectiveness Grid", TimeoutsDashboard::panels),
+          new Dashboard(
+              "logical-clocks", "Logical Clock Inspector", LogicalClocksDashboard::panels),
+          new Dashboard("retry-storm", "Retry Storm Radar", RetryStormDashboard::panels));
 
   private final PromqlEngine engine;
   private final UnaryOperator<String> rewriteQuery;
@@ -73,7 +79,8 @@ public final class Dashboards {
   private static DashboardView view(String name, DashboardQuerier querier, long atMillis) {
     for (Dashboard dashboard : ALL) {
       if (dashboard.name().equals(name)) {
-        return new DashboardView(name, dashboard.title(), atMillis, dashboard.panels(querier));
+        return new DashboardView(
+            name, dashboard.title(), atMillis, dashboard.panels().apply(querier));
       }
     }
     throw new IllegalArgumentException(

@@ -1,15 +1,12 @@
 package dev.skew.observe.dashboard;
 
 import dev.skew.observe.telemetry.Labels;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Shows whether vector and hybrid logical clocks order events reliably. */
-final class LogicalClocksDashboard implements Dashboard {
+final class LogicalClocksDashboard {
 
   /** How far behind the newest known event of a member each node is. */
   private static final String GAPS =
@@ -29,18 +26,9 @@ final class LogicalClocksDashboard implements Dashboard {
   private static final Limits JUMP_LIMITS = Limits.above(1_000, 5_000);
   static final Limits HLC_LIMITS = Limits.above(0.1, 0.5);
 
-  @Override
-  public String name() {
-    return "logical-clocks";
-  }
+  private LogicalClocksDashboard() {}
 
-  @Override
-  public String title() {
-    return "Logical Clock Inspector";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         gaps(querier),
         Panel.table(
@@ -65,12 +53,12 @@ final class LogicalClocksDashboard implements Dashboard {
                   .computeIfAbsent(name.substring(space + 1), member -> new TreeMap<>())
                   .put(name.substring(0, space), figure);
             });
-    Set<String> members = new TreeSet<>(byMember.keySet());
+
     return Panel.table(
         "vector-clock-gaps",
         "Vector Clock Gaps",
-        List.copyOf(members),
-        DashboardQuerier.join(new ArrayList<>(byMember.values())));
+        List.copyOf(byMember.keySet()),
+        DashboardQuerier.join(List.copyOf(byMember.values())));
   }
 
   private static String nodeAndMember(Labels labels) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Shows message latency and loss. */
-final class MessageFlowDashboard implements Dashboard {
+final class MessageFlowDashboard {
 
   private static final String QUANTILE =
       "histogram_quantile(%s, sum by (le, service, destination)"
@@ -43,18 +43,9 @@ final class MessageFlowDashboard implements Dashboard {
 
   static final Limits LOSS_LIMITS = Limits.above(0.001, 0.01);
 
-  @Override
-  public String name() {
-    return "message-flow";
-  }
+  private MessageFlowDashboard() {}
 
-  @Override
-  public String title() {
-    return "Message Flow Reality Check";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.table(
             "latency-percentiles",
@@ -75,7 +66,7 @@ final class MessageFlowDashboard implements Dashboard {
         MessageFlowDashboard::path, Unit.SECONDS, Limits.NONE, QUANTILE.formatted(rank));
   }
 
-  private static String path(Labels labels) {
+  static String path(Labels labels) {
     return labels.get("service") + " -> " + labels.get("destination");
   }
 
@@ -99,7 +90,7 @@ final class MessageFlowDashboard implements Dashboard {
     if (late.value() > 0) {
       rows.add(new Row("late", late));
     }
-    rows.add(new Row("never", querier.figure(Unit.SHARE, LOSS_LIMITS, UNANSWERED)));
+    rows.add(querier.row("never", Unit.SHARE, LOSS_LIMITS, UNANSWERED));
     return rows;
   }
 

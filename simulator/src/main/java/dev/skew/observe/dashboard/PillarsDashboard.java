@@ -1,75 +1,53 @@
 package dev.skew.observe.dashboard;
 
+import static dev.skew.observe.dashboard.ClockSkewDashboard.MAX_OFFSET;
+import static dev.skew.observe.dashboard.ClockSkewDashboard.OFFSET_LIMITS;
+import static dev.skew.observe.dashboard.LogicalClocksDashboard.HLC_LIMITS;
+import static dev.skew.observe.dashboard.MessageFlowDashboard.LOSS_LIMITS;
+import static dev.skew.observe.dashboard.MessageFlowDashboard.OVERALL_LOST;
+import static dev.skew.observe.dashboard.MessageFlowDashboard.OVERALL_P99;
+import static dev.skew.observe.dashboard.RetryStormDashboard.MULTIPLIER;
+import static dev.skew.observe.dashboard.RetryStormDashboard.MULTIPLIER_LIMITS;
+import static dev.skew.observe.dashboard.TimeoutsDashboard.IN_TIME_LIMITS;
+import static dev.skew.observe.dashboard.TimeoutsDashboard.OVERALL_IN_TIME;
+
 import java.util.List;
 
 /** Summarizes clocks, messages, ordering and timeouts with two figures each. */
-final class PillarsDashboard implements Dashboard {
+final class PillarsDashboard {
 
   private static final String NOT_SYNCHRONIZED = "count(node_timex_sync_status == 0) or vector(0)";
   private static final String LEADERS = "sum(etcd_server_is_leader)";
   private static final String AHEAD = "max(hlc_ahead_seconds)";
   private static final Limits MUST_BE_ZERO = Limits.above(0, 0);
 
-  @Override
-  public String name() {
-    return "pillars";
-  }
+  private PillarsDashboard() {}
 
-  @Override
-  public String title() {
-    return "Four Pillars of Time Visibility";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
             "clocks",
             "Clock Health",
             "within 100 ms",
-            new Row(
-                "max clock offset",
-                querier.figure(
-                    Unit.SECONDS, ClockSkewDashboard.OFFSET_LIMITS, ClockSkewDashboard.MAX_OFFSET)),
-            new Row(
-                "unsynchronized clocks",
-                querier.figure(Unit.COUNT, MUST_BE_ZERO, NOT_SYNCHRONIZED))),
+            querier.row("max clock offset", Unit.SECONDS, OFFSET_LIMITS, MAX_OFFSET),
+            querier.row("unsynchronized clocks", Unit.COUNT, MUST_BE_ZERO, NOT_SYNCHRONIZED)),
         Panel.figures(
             "messages",
             "Message Reality",
             "loss below 0.1 %",
-            new Row(
-                "p99 latency",
-                querier.figure(Unit.SECONDS, Limits.NONE, MessageFlowDashboard.OVERALL_P99)),
-            new Row(
-                "message loss",
-                querier.figure(
-                    Unit.SHARE,
-                    MessageFlowDashboard.LOSS_LIMITS,
-                    MessageFlowDashboard.OVERALL_LOST))),
+            querier.row("p99 latency", Unit.SECONDS, Limits.NONE, OVERALL_P99),
+            querier.row("message loss", Unit.SHARE, LOSS_LIMITS, OVERALL_LOST)),
         Panel.figures(
             "ordering",
             "Ordering Verification",
             "at most one leader",
-            new Row("leaders", querier.figure(Unit.COUNT, Limits.above(1, 1), LEADERS)),
-            new Row(
-                "HLC ahead of wall clock",
-                querier.figure(Unit.SECONDS, LogicalClocksDashboard.HLC_LIMITS, AHEAD))),
+            querier.row("leaders", Unit.COUNT, Limits.above(1, 1), LEADERS),
+            querier.row("HLC ahead of wall clock", Unit.SECONDS, HLC_LIMITS, AHEAD)),
         Panel.figures(
             "timeouts",
             "Timeout Effectiveness",
             "at least 70 % within timeout",
-            new Row(
-                "within timeout",
-                querier.figure(
-                    Unit.SHARE,
-                    TimeoutsDashboard.IN_TIME_LIMITS,
-                    TimeoutsDashboard.OVERALL_IN_TIME)),
-            new Row(
-                "retry rate multiplier",
-                querier.figure(
-                    Unit.FACTOR,
-                    RetryStormDashboard.MULTIPLIER_LIMITS,
-                    RetryStormDashboard.MULTIPLIER))));
+            querier.row("within timeout", Unit.SHARE, IN_TIME_LIMITS, OVERALL_IN_TIME),
+            querier.row("retry rate multiplier", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER)));
   }
 }

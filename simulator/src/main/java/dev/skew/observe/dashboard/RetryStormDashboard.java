@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Shows how much load retries add. */
-final class RetryStormDashboard implements Dashboard {
+final class RetryStormDashboard {
 
   /** The current fraction of retries, as a multiple of the last hour's. */
   static final String MULTIPLIER =
@@ -33,24 +33,15 @@ final class RetryStormDashboard implements Dashboard {
   /** The failure rate at which a circuit breaker with default settings opens. */
   private static final double OPEN_THRESHOLD = 0.5;
 
-  @Override
-  public String name() {
-    return "retry-storm";
-  }
+  private RetryStormDashboard() {}
 
-  @Override
-  public String title() {
-    return "Retry Storm Radar";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
             "retry-rate",
             "Retry Rate Multiplier",
             "below 2x the 1h baseline",
-            new Row("all layers", querier.figure(Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER))),
+            querier.row("all layers", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER)),
         Panel.table(
             "storm-components",
             "Storm Components",

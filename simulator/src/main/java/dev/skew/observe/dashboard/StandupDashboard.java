@@ -1,16 +1,16 @@
 package dev.skew.observe.dashboard;
 
+import static dev.skew.observe.dashboard.ClockSkewDashboard.MAX_OFFSET;
+import static dev.skew.observe.dashboard.ClockSkewDashboard.OFFSET_LIMITS;
+
 import java.util.List;
 
 /** The daily review of clock skew, retries and write conflicts. */
-final class StandupDashboard implements Dashboard {
+final class StandupDashboard {
 
   /** The increase of the maximum offset over its minimum in the last hour. */
   private static final String SKEW_TREND =
-      ClockSkewDashboard.MAX_OFFSET
-          + " - min_over_time(("
-          + ClockSkewDashboard.MAX_OFFSET
-          + ")[1h:1m])";
+      MAX_OFFSET + " - min_over_time((" + MAX_OFFSET + ")[1h:1m])";
 
   private static final String RETRIES = "sum(increase(requests_total{retry=\"true\"}[24h]))";
   private static final String RETRY_SUCCESS_RATIO =
@@ -23,54 +23,34 @@ final class StandupDashboard implements Dashboard {
 
   private static final Limits SKEW_TREND_LIMITS = Limits.above(0.05, 0.5);
 
-  @Override
-  public String name() {
-    return "standup";
-  }
+  private StandupDashboard() {}
 
-  @Override
-  public String title() {
-    return "Daily Standup Dashboard";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
             "clock-skew",
             "What's our maximum clock skew?",
             "below 100 ms",
-            new Row(
-                "current",
-                querier.figure(
-                    Unit.SECONDS, ClockSkewDashboard.OFFSET_LIMITS, ClockSkewDashboard.MAX_OFFSET)),
-            new Row(
-                "24h max",
-                querier.figure(
-                    Unit.SECONDS,
-                    ClockSkewDashboard.OFFSET_LIMITS,
-                    ClockSkewDashboard.DAILY_MAX_OFFSET)),
-            new Row(
-                "increase over 1h min",
-                querier.figure(Unit.SECONDS, SKEW_TREND_LIMITS, SKEW_TREND))),
+            querier.row("current", Unit.SECONDS, OFFSET_LIMITS, MAX_OFFSET),
+            querier.row(
+                "24h max", Unit.SECONDS, OFFSET_LIMITS, ClockSkewDashboard.DAILY_MAX_OFFSET),
+            querier.row("increase over 1h min", Unit.SECONDS, SKEW_TREND_LIMITS, SKEW_TREND)),
         Panel.figures(
             "retry-loops",
             "How many timeout-retry loops yesterday?",
             "no retry storms",
-            new Row("retries (24h)", querier.figure(Unit.COUNT, Limits.NONE, RETRIES)),
-            new Row(
-                "successful",
-                querier.figure(Unit.SHARE, Limits.warnBelow(0.9), RETRY_SUCCESS_RATIO)),
-            new Row("storms", querier.figure(Unit.COUNT, Limits.above(0, 2), STORMS))),
+            querier.row("retries (24h)", Unit.COUNT, Limits.NONE, RETRIES),
+            querier.row("successful", Unit.SHARE, Limits.warnBelow(0.9), RETRY_SUCCESS_RATIO),
+            querier.row("storms", Unit.COUNT, Limits.above(0, 2), STORMS)),
         Panel.figures(
             "concurrent-writes",
             "Any concurrent writes to same entity?",
             "no manual merges",
-            new Row(
-                "conflicts (24h)",
-                querier.figure(Unit.COUNT, Limits.NONE, TruthHealthDashboard.CONFLICTS)),
-            new Row(
+            querier.row("conflicts (24h)", Unit.COUNT, Limits.NONE, TruthHealthDashboard.CONFLICTS),
+            querier.row(
                 "manual merges needed",
-                querier.figure(Unit.COUNT, Limits.above(0, 10), TruthHealthDashboard.MANUAL))));
+                Unit.COUNT,
+                Limits.above(0, 10),
+                TruthHealthDashboard.MANUAL)));
   }
 }

@@ -1,12 +1,11 @@
 package dev.skew.observe.dashboard;
 
-import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Shows whether call timeouts are too short or too long. */
-final class TimeoutsDashboard implements Dashboard {
+final class TimeoutsDashboard {
 
   private static final String SENT =
       "sum by (service, destination) (increase(messages_sent_total[1h]))";
@@ -44,18 +43,9 @@ final class TimeoutsDashboard implements Dashboard {
    */
   private static final double MAX_RATIO = 3;
 
-  @Override
-  public String name() {
-    return "timeouts";
-  }
+  private TimeoutsDashboard() {}
 
-  @Override
-  public String title() {
-    return "Timeout Effectiveness Grid";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.table(
             "timeout-outcomes",
@@ -63,9 +53,9 @@ final class TimeoutsDashboard implements Dashboard {
             List.of("sent (1h)", "within timeout"),
             DashboardQuerier.join(
                 List.of(
-                    querier.figures(TimeoutsDashboard::path, Unit.COUNT, Limits.NONE, SENT),
+                    querier.figures(MessageFlowDashboard::path, Unit.COUNT, Limits.NONE, SENT),
                     querier.figures(
-                        TimeoutsDashboard::path, Unit.SHARE, IN_TIME_LIMITS, IN_TIME)))),
+                        MessageFlowDashboard::path, Unit.SHARE, IN_TIME_LIMITS, IN_TIME)))),
         Panel.table(
             "timeout-ladder",
             "Timeout Ladder",
@@ -79,9 +69,9 @@ final class TimeoutsDashboard implements Dashboard {
 
   private static List<Row> ladder(DashboardQuerier querier) {
     Map<String, Figure> configured =
-        querier.figures(TimeoutsDashboard::path, Unit.SECONDS, Limits.NONE, CONFIGURED);
+        querier.figures(MessageFlowDashboard::path, Unit.SECONDS, Limits.NONE, CONFIGURED);
     Map<String, Figure> recommended =
-        querier.figures(TimeoutsDashboard::path, Unit.SECONDS, Limits.NONE, RECOMMENDED);
+        querier.figures(MessageFlowDashboard::path, Unit.SECONDS, Limits.NONE, RECOMMENDED);
     List<Row> rows = new ArrayList<>();
     configured.forEach(
         (path, timeout) ->
@@ -101,14 +91,7 @@ final class TimeoutsDashboard implements Dashboard {
           List.of(timeout.with(severity), optimal),
           "too short: causes premature timeouts and retries");
     }
-    if (ratio > MAX_RATIO) {
-      return new Row(
-          path, List.of(timeout.with(Severity.OK), optimal), "too long: delays failure detection");
-    }
-    return new Row(path, List.of(timeout.with(Severity.OK), optimal), "");
-  }
-
-  private static String path(Labels labels) {
-    return labels.get("service") + " -> " + labels.get("destination");
+    String note = ratio > MAX_RATIO ? "too long: delays failure detection" : "";
+    return new Row(path, List.of(timeout.with(Severity.OK), optimal), note);
   }
 }

@@ -25,12 +25,7 @@ public final class Trend {
    */
   public record Run(String name, Map<String, Double> figures) {}
 
-  /** Returns the values of all daily dashboards at the given time, keyed by query. */
-  public static Map<String, Double> figures(SeriesSource series, long atMillis) {
-    return figures(new Dashboards(), series, atMillis);
-  }
-
-  /** Returns the values under a monitoring profile. The keys do not depend on the profile. */
+  /** The values of all daily dashboards, keyed by their queries in the default profile. */
   public static Map<String, Double> figures(
       Dashboards dashboards, SeriesSource series, long atMillis) {
     Map<String, Double> figures = new TreeMap<>();

@@ -3,7 +3,7 @@ package dev.skew.observe.dashboard;
 import java.util.List;
 
 /** The daily audit of partitions, versions, staleness and conflicts; all values should be zero. */
-final class TruthAuditDashboard implements Dashboard {
+final class TruthAuditDashboard {
 
   private static final String WITHOUT_LEADER = "count(etcd_server_has_leader == 0) or vector(0)";
 
@@ -18,48 +18,35 @@ final class TruthAuditDashboard implements Dashboard {
 
   private static final Limits MUST_BE_ZERO = Limits.above(0, 0);
 
-  @Override
-  public String name() {
-    return "truth-audit";
-  }
+  private TruthAuditDashboard() {}
 
-  @Override
-  public String title() {
-    return "Daily Truth Audit";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
             "partitioned-nodes",
             "Any partitioned nodes?",
             "0",
-            new Row(
-                "etcd members without a leader",
-                querier.figure(Unit.COUNT, MUST_BE_ZERO, WITHOUT_LEADER)),
-            new Row(
-                "store nodes marked down by a peer",
-                querier.figure(Unit.COUNT, MUST_BE_ZERO, MARKED_DOWN))),
+            querier.row("etcd members without a leader", Unit.COUNT, MUST_BE_ZERO, WITHOUT_LEADER),
+            querier.row(
+                "store nodes marked down by a peer", Unit.COUNT, MUST_BE_ZERO, MARKED_DOWN)),
         Panel.figures(
             "version-mismatch",
             "Any version mismatch?",
             "0",
-            new Row(
-                "extra versions running",
-                querier.figure(Unit.COUNT, Limits.above(0, 1), EXTRA_VERSIONS))),
+            querier.row("extra versions running", Unit.COUNT, Limits.above(0, 1), EXTRA_VERSIONS)),
         Panel.figures(
             "replica-staleness",
             "Max replica staleness?",
             "below 3 s",
-            new Row(
+            querier.row(
                 "most stale replica",
-                querier.figure(Unit.SECONDS, Limits.above(3, 5), TruthHealthDashboard.STALENESS))),
+                Unit.SECONDS,
+                Limits.above(3, 5),
+                TruthHealthDashboard.STALENESS)),
         Panel.figures(
             "conflict-backlog",
             "Conflict backlog size?",
             "0",
-            new Row(
-                "unresolved conflicts", querier.figure(Unit.COUNT, Limits.above(0, 50), BACKLOG))));
+            querier.row("unresolved conflicts", Unit.COUNT, Limits.above(0, 50), BACKLOG)));
   }
 }

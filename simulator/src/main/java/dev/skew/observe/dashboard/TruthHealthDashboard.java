@@ -3,7 +3,7 @@ package dev.skew.observe.dashboard;
 import java.util.List;
 
 /** Shows the consistency of the cluster in six panels and an overall score. */
-final class TruthHealthDashboard implements Dashboard {
+final class TruthHealthDashboard {
 
   /** The fraction of store writes that did not reach a quorum. */
   static final String STORE_FAILURES =
@@ -68,53 +68,44 @@ final class TruthHealthDashboard implements Dashboard {
   private static final Limits FAILURE_LIMITS = Limits.above(0.005, 0.01);
   private static final Limits SCORE_LIMITS = Limits.below(0.99, 0.9);
 
-  @Override
-  public String name() {
-    return "truth-health";
-  }
+  private TruthHealthDashboard() {}
 
-  @Override
-  public String title() {
-    return "Truth Health Monitor";
-  }
-
-  @Override
-  public List<Panel> panels(DashboardQuerier querier) {
+  static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         Panel.figures(
             "quorum-failures",
             "Write Quorum Failures",
             "below 1 % over 5m",
-            new Row("quorum store", querier.figure(Unit.SHARE, FAILURE_LIMITS, STORE_FAILURES)),
-            new Row("etcd", querier.figure(Unit.SHARE, FAILURE_LIMITS, CONSENSUS_FAILURES))),
+            querier.row("quorum store", Unit.SHARE, FAILURE_LIMITS, STORE_FAILURES),
+            querier.row("etcd", Unit.SHARE, FAILURE_LIMITS, CONSENSUS_FAILURES)),
         Panel.figures(
             "consistency-lag",
             "P99 Consistency Lag",
             "below 5 s",
-            new Row("replica lag", querier.figure(Unit.SECONDS, Limits.above(3, 5), LAG_P99)),
-            new Row(
-                "stopped MySQL replicas",
-                querier.figure(Unit.COUNT, Limits.above(0, 0), STOPPED_REPLICAS))),
+            querier.row("replica lag", Unit.SECONDS, Limits.above(3, 5), LAG_P99),
+            querier.row(
+                "stopped MySQL replicas", Unit.COUNT, Limits.above(0, 0), STOPPED_REPLICAS)),
         Panel.figures(
             "fork-length",
             "Fork Length",
             "at most 1 entry",
-            new Row(
+            querier.row(
                 "uncommitted entries without a leader",
-                querier.figure(Unit.COUNT, Limits.above(1, 2), FORK_LENGTH))),
+                Unit.COUNT,
+                Limits.above(1, 2),
+                FORK_LENGTH)),
         Panel.figures(
             "byzantine-alerts",
             "Byzantine Alerts",
             "0",
-            new Row(
-                "quarantined nodes", querier.figure(Unit.COUNT, Limits.above(0, 1), QUARANTINED))),
+            querier.row("quarantined nodes", Unit.COUNT, Limits.above(0, 1), QUARANTINED)),
         Panel.figures(
             "conflict-resolution",
             "Conflict Resolution",
             "at most 10 manual per day",
-            new Row("conflicts (24h)", querier.figure(Unit.COUNT, Limits.NONE, CONFLICTS)),
-            new Row("auto-resolved", querier.figure(Unit.COUNT, Limits.NONE, RESOLVED)),
-            new Row("manual", querier.figure(Unit.COUNT, Limits.above(10, 50), MANUAL))),
+            querier.row("conflicts (24h)", Unit.COUNT, Limits.NONE, CONFLICTS),
+            querier.row("auto-resolved", Unit.COUNT, Limits.NONE, RESOLVED),
+            querier.row("manual", Unit.COUNT, Limits.above(10, 50), MANUAL)),
         Panel.bars(
             "versions",
             "Version Distribution",
@@ -124,18 +115,11 @@ final class TruthHealthDashboard implements Dashboard {
             "confidence",
             "Truth Confidence Score",
             "above 99 %",
-            new Row("overall score", querier.figure(Unit.SHARE, SCORE_LIMITS, CONFIDENCE)),
-            new Row(
-                "store write success rate",
-                querier.figure(Unit.SHARE, SCORE_LIMITS, STORE_SUCCESS)),
-            new Row(
-                "etcd write success rate",
-                querier.figure(Unit.SHARE, SCORE_LIMITS, CONSENSUS_SUCCESS)),
-            new Row(
-                "etcd members with a leader", querier.figure(Unit.SHARE, SCORE_LIMITS, HAS_LEADER)),
-            new Row("replica freshness", querier.figure(Unit.SHARE, SCORE_LIMITS, FRESHNESS)),
-            new Row(
-                "nodes not quarantined",
-                querier.figure(Unit.SHARE, SCORE_LIMITS, NOT_QUARANTINED))));
+            querier.row("overall score", Unit.SHARE, SCORE_LIMITS, CONFIDENCE),
+            querier.row("store write success rate", Unit.SHARE, SCORE_LIMITS, STORE_SUCCESS),
+            querier.row("etcd write success rate", Unit.SHARE, SCORE_LIMITS, CONSENSUS_SUCCESS),
+            querier.row("etcd members with a leader", Unit.SHARE, SCORE_LIMITS, HAS_LEADER),
+            querier.row("replica freshness", Unit.SHARE, SCORE_LIMITS, FRESHNESS),
+            querier.row("nodes not quarantined", Unit.SHARE, SCORE_LIMITS, NOT_QUARANTINED)));
   }
 }

@@ -10,7 +10,6 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.Labels;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -128,8 +127,8 @@ final class BinaryCoverage {
             .formatted(
                 signature(matching, lefts.iterator().next()),
                 signature(matching, rights.iterator().next()));
-    Gap gap = new Gap(Gap.Cause.VECTOR_MATCHING, binary, List.of(), List.of(), detail);
-    return PossibleSeries.empty(List.of(gap)).requiring(both);
+    Gap gap = new Gap(Gap.Cause.VECTOR_MATCHING, binary, detail);
+    return PossibleSeries.empty(gap).requiring(both);
   }
 
   private static Set<Labels> pair(Binary binary, Set<Labels> many, Set<Labels> one) {

@@ -1,6 +1,5 @@
 package dev.skew.observe.lint;
 
-import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
@@ -26,7 +25,11 @@ final class ExprTrees {
         Stream.of(expression), expression.children().stream().flatMap(ExprTrees::walk));
   }
 
-  /** Strips enclosing parentheses. */
+  /** Returns those of one type. */
+  static <T extends Expr> Stream<T> walk(Expr expression, Class<T> type) {
+    return walk(expression).filter(type::isInstance).map(type::cast);
+  }
+
   static Expr stripParens(Expr expression) {
     return expression instanceof Parens parens ? stripParens(parens.inner()) : expression;
   }
@@ -73,9 +76,5 @@ final class ExprTrees {
   private static boolean preservesLabels(Call call) {
     String name = call.function().name();
     return call.arguments().size() == 1 && !name.startsWith("absent") && !name.equals("scalar");
-  }
-
-  static Binary binary(BinaryOperator operator, Expr left, Expr right, Binary original) {
-    return new Binary(operator, left, right, false, original.matching(), original.span());
   }
 }

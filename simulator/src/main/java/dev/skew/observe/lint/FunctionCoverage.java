@@ -58,10 +58,7 @@ final class FunctionCoverage {
   private static PossibleSeries ofBuckets(Call call, PossibleSeries input) {
     Set<Labels> labels = input.labels();
     if (labels != null && !labels.isEmpty() && labels.stream().noneMatch(each -> each.has("le"))) {
-      return PossibleSeries.empty(
-          List.of(
-              new Gap(
-                  Gap.Cause.NO_BUCKETS, call, List.of(), List.of(), "its input has no le label")));
+      return PossibleSeries.empty(new Gap(Gap.Cause.NO_BUCKETS, call, "its input has no le label"));
     }
     return input.map(each -> each.with("le", ""));
   }

@@ -23,6 +23,11 @@ public record Gap(
     mismatches = List.copyOf(mismatches);
   }
 
+  /** A gap in the expression itself that no matcher causes. */
+  Gap(Cause cause, Expr expression, String detail) {
+    this(cause, expression, List.of(), List.of(), detail);
+  }
+
   /** Why there is no data. */
   public enum Cause implements Keyword {
     UNKNOWN_METRIC,

@@ -29,21 +29,19 @@ record LabelSet(boolean isOpen, Set<String> names) {
   }
 
   private LabelSet with(Collection<String> added) {
-    Set<String> changed = new HashSet<>(names);
-    if (isOpen) {
-      changed.removeAll(added);
-    } else {
-      changed.addAll(added);
-    }
-    return new LabelSet(isOpen, changed);
+    return listing(added, !isOpen);
   }
 
   private LabelSet without(Collection<String> removed) {
+    return listing(removed, isOpen);
+  }
+
+  private LabelSet listing(Collection<String> others, boolean isListed) {
     Set<String> changed = new HashSet<>(names);
-    if (isOpen) {
-      changed.addAll(removed);
+    if (isListed) {
+      changed.addAll(others);
     } else {
-      changed.removeAll(removed);
+      changed.removeAll(others);
     }
     return new LabelSet(isOpen, changed);
   }
@@ -53,16 +51,10 @@ record LabelSet(boolean isOpen, Set<String> names) {
   }
 
   private LabelSet or(LabelSet other) {
-    if (isOpen == other.isOpen) {
-      Set<String> both = new HashSet<>(names);
-      if (isOpen) {
-        both.retainAll(other.names);
-      } else {
-        both.addAll(other.names);
-      }
-      return new LabelSet(isOpen, both);
+    if (isOpen && other.isOpen) {
+      return with(names.stream().filter(other::mayHave).toList());
     }
-    return isOpen ? with(other.names) : other.with(names);
+    return other.isOpen ? other.with(names) : with(other.names);
   }
 
   static LabelSet of(Expr expression) {
@@ -88,14 +80,14 @@ record LabelSet(boolean isOpen, Set<String> names) {
 
   private static LabelSet of(Aggregate aggregate) {
     LabelSet operand = of(aggregate.operand());
-    boolean isWithout = aggregate.grouping().isWithout();
+
     List<String> labels = aggregate.grouping().labels();
+    LabelSet grouped =
+        aggregate.grouping().isWithout() ? operand.without(labels) : operand.keeping(labels);
     return switch (aggregate.operator()) {
       case TOPK, BOTTOMK -> operand;
-      case COUNT_VALUES ->
-          (isWithout ? operand.without(labels) : operand.keeping(labels))
-              .with(stringArguments(aggregate.children()));
-      default -> isWithout ? operand.without(labels) : operand.keeping(labels);
+      case COUNT_VALUES -> grouped.with(stringArguments(aggregate.children()));
+      default -> grouped;
     };
   }
 

@@ -19,9 +19,7 @@ final class MatchingCheck implements RuleLint.Check {
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    ExprTrees.walk(rule.expression())
-        .filter(Binary.class::isInstance)
-        .map(Binary.class::cast)
+    ExprTrees.walk(rule.expression(), Binary.class)
         .filter(each -> !each.operator().isSet() || each.operator() == BinaryOperator.AND)
         .filter(each -> ExprTrees.isVector(each.left()) && ExprTrees.isVector(each.right()))
         .forEach(each -> inspect(each, findings));

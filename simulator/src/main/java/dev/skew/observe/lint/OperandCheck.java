@@ -12,16 +12,13 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Finds binary operations with unintended precedence or vector matching on the same metric. */
 final class OperandCheck implements RuleLint.Check {
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    ExprTrees.walk(rule.expression())
-        .filter(Binary.class::isInstance)
-        .map(Binary.class::cast)
+    ExprTrees.walk(rule.expression(), Binary.class)
         .filter(binary -> !binary.operator().isSet())
         .forEach(
             binary -> {
@@ -36,16 +33,20 @@ final class OperandCheck implements RuleLint.Check {
         && binary.right() instanceof Binary ratio
         && ratio.operator() == BinaryOperator.DIVIDE
         && ExprTrees.stripParens(ratio.right()).equals(ExprTrees.stripParens(binary.left()))) {
+      Binary difference =
+          new Binary(
+              BinaryOperator.SUBTRACT,
+              binary.left(),
+              ratio.left(),
+              false,
+              binary.matching(),
+              binary.span());
       findings.add(
           "precedence",
           binary,
           "division binds tighter than subtraction: a - b / a means a - (b / a)",
           "(%s) / %s"
-              .formatted(
-                  PromqlEngine.format(
-                      ExprTrees.binary(
-                          BinaryOperator.SUBTRACT, binary.left(), ratio.left(), binary)),
-                  PromqlEngine.format(ratio.right())));
+              .formatted(PromqlEngine.format(difference), PromqlEngine.format(ratio.right())));
     }
   }
 
@@ -116,7 +117,7 @@ final class OperandCheck implements RuleLint.Check {
   /** Whether one selector selects a subset of the other's series. */
   private static boolean isNarrower(VectorSelector one, VectorSelector other) {
     Set<LabelMatcher> matchers = new HashSet<>(one.matchers());
-    Set<LabelMatcher> others = other.matchers().stream().collect(Collectors.toSet());
+    Set<LabelMatcher> others = new HashSet<>(other.matchers());
     return matchers.size() > others.size() && matchers.containsAll(others);
   }
 }

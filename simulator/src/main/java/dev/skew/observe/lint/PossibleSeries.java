@@ -49,6 +49,10 @@ record PossibleSeries(State state, @Nullable Set<Labels> labels, List<Gap> gaps)
     }
   }
 
+  static PossibleSeries empty(Gap... gaps) {
+    return empty(List.of(gaps));
+  }
+
   static PossibleSeries empty(List<Gap> gaps) {
     return new PossibleSeries(State.EMPTY, Set.of(), gaps);
   }

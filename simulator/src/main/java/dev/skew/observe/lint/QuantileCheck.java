@@ -13,9 +13,8 @@ final class QuantileCheck implements RuleLint.Check {
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    ExprTrees.walk(rule.expression())
+    ExprTrees.walk(rule.expression(), Call.class)
         .filter(each -> ExprTrees.isCall(each, List.of("histogram_quantile")))
-        .map(Call.class::cast)
         .forEach(call -> inspect(call, findings));
   }
 
@@ -23,11 +22,8 @@ final class QuantileCheck implements RuleLint.Check {
     Expr buckets = call.arguments().get(1);
     // Native histograms have neither _bucket series nor an le label.
     boolean isClassic =
-        ExprTrees.walk(buckets)
-            .anyMatch(
-                each ->
-                    each instanceof VectorSelector selector
-                        && selector.metric().contains("_bucket"));
+        ExprTrees.walk(buckets, VectorSelector.class)
+            .anyMatch(each -> each.metric().contains("_bucket"));
     if (isClassic && !LabelSet.of(buckets).mayHave("le")) {
       findings.add(
           "no-buckets",

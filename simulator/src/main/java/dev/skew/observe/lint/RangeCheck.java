@@ -42,9 +42,7 @@ final class RangeCheck implements RuleLint.Check {
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    ExprTrees.walk(rule.expression())
-        .filter(Binary.class::isInstance)
-        .map(Binary.class::cast)
+    ExprTrees.walk(rule.expression(), Binary.class)
         .forEach(
             binary -> {
               inspect(binary, binary.left(), binary.right(), 1, findings);

@@ -33,7 +33,6 @@ public final class RuleLint {
 
   private RuleLint() {}
 
-  /** One lint check. */
   interface Check {
 
     void inspect(Rule rule, RuleGroup group, FindingCollector findings);
@@ -50,19 +49,18 @@ public final class RuleLint {
 
   /** Returns the findings of a file that is part of a rule set. */
   public static List<Finding> findings(RuleFile file, LintContext context) {
-    List<Finding> found = new ArrayList<>();
-    for (RuleGroup group : file.groups()) {
-      for (Rule rule : group.rules()) {
-        found.addAll(findings(CHECKS, rule, group, ProblemLocator.of(rule), context));
-      }
-    }
+    List<Finding> found = findings(CHECKS, file.groups(), context);
     found.sort(Comparator.comparing(Finding::problem));
     return found;
   }
 
   /** Only the aggregations that a target label keeps from combining targets. */
   public static List<Finding> splitAggregations(List<RuleGroup> groups, LintContext context) {
-    List<Check> checks = List.of(new SplitAggregationCheck());
+    return findings(List.of(new SplitAggregationCheck()), groups, context);
+  }
+
+  private static List<Finding> findings(
+      List<Check> checks, List<RuleGroup> groups, LintContext context) {
     List<Finding> found = new ArrayList<>();
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {

@@ -107,9 +107,8 @@ public final class SelectorCoverage {
     Set<String> names =
         groups.stream()
             .flatMap(group -> group.rules().stream())
-            .flatMap(rule -> ExprTrees.walk(rule.expression()))
-            .filter(VectorSelector.class::isInstance)
-            .map(each -> ((VectorSelector) each).metric())
+            .flatMap(rule -> ExprTrees.walk(rule.expression(), VectorSelector.class))
+            .map(VectorSelector::metric)
             .collect(Collectors.toSet());
     return metric -> names.contains(metric) || names.contains("");
   }
@@ -165,7 +164,7 @@ public final class SelectorCoverage {
     }
     if (expression instanceof Call call) {
       return shortRange(call, operands)
-          .map(gap -> PossibleSeries.empty(List.of(gap)))
+          .map(PossibleSeries::empty)
           .orElseGet(() -> FunctionCoverage.of(call, operands));
     }
     return operands.isEmpty() ? PossibleSeries.CONSTANT : operands.get(0);
@@ -209,14 +208,14 @@ public final class SelectorCoverage {
     String detail =
         "it needs two samples, but the %s is %s"
             .formatted(interval, Durations.format(intervalMillis));
-    return Optional.of(new Gap(Gap.Cause.SHORT_RANGE, call, List.of(), List.of(), detail));
+    return Optional.of(new Gap(Gap.Cause.SHORT_RANGE, call, detail));
   }
 
   private PossibleSeries select(VectorSelector selector) {
     Set<Labels> family = new LinkedHashSet<>(named(seriesByMetric, selector));
     PossibleSeries result =
         matching(new PossibleSeries(State.MEASURED, family, List.of()), selector);
-    PossibleSeries written = PossibleSeries.empty(List.of());
+    PossibleSeries written = PossibleSeries.empty();
     for (Rule writer : named(writersByMetric, selector)) {
       if (mayWrite(writer, selector)) {
         PossibleSeries output = output(writer);
@@ -231,23 +230,16 @@ public final class SelectorCoverage {
         && selector.shift().at() == null
         && selector.shift().offsetMillis() > runMillis) {
       return PossibleSeries.empty(
-          List.of(
-              new Gap(
-                  Gap.Cause.LONG_OFFSET,
-                  selector,
-                  List.of(),
-                  List.of(),
-                  "the offset is longer than the run")));
+          new Gap(Gap.Cause.LONG_OFFSET, selector, "the offset is longer than the run"));
     }
     if (result.state() != State.EMPTY || !result.gaps().isEmpty()) {
       return result;
     }
 
     return PossibleSeries.empty(
-        List.of(
-            family.isEmpty()
-                ? SelectorDiagnosis.unknownMetric(selector, metrics)
-                : SelectorDiagnosis.labelMismatch(selector, family)));
+        family.isEmpty()
+            ? SelectorDiagnosis.unknownMetric(selector, metrics)
+            : SelectorDiagnosis.labelMismatch(selector, family));
   }
 
   private static PossibleSeries matching(PossibleSeries input, VectorSelector selector) {
@@ -259,9 +251,7 @@ public final class SelectorCoverage {
     for (LabelMatcher matcher : selector.matchers()) {
       kept = SelectorDiagnosis.filter(kept, matcher);
     }
-    return kept.isEmpty()
-        ? PossibleSeries.empty(List.of())
-        : input.withLabels(new LinkedHashSet<>(kept));
+    return kept.isEmpty() ? PossibleSeries.empty() : input.withLabels(new LinkedHashSet<>(kept));
   }
 
   private PossibleSeries resultOf(Expr expression) {
@@ -271,7 +261,7 @@ public final class SelectorCoverage {
     }
     if (inProgress.contains(expression)) {
       // A rule gains no series from its own output. A longer cycle is left undecided.
-      return expression.equals(inProgress.peek()) ? PossibleSeries.empty(List.of()) : UNKNOWN;
+      return expression.equals(inProgress.peek()) ? PossibleSeries.empty() : UNKNOWN;
     }
     inProgress.push(expression);
     result = analyze(expression);

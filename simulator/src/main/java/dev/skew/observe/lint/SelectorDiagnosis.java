@@ -32,7 +32,7 @@ final class SelectorDiagnosis {
     String detail =
         (name.contains(":") ? "no rule records this metric" : "no target exports this metric")
             + typo.map(other -> "; did you mean " + other + "?").orElse("");
-    return new Gap(Gap.Cause.UNKNOWN_METRIC, selector, List.of(), List.of(), detail);
+    return new Gap(Gap.Cause.UNKNOWN_METRIC, selector, detail);
   }
 
   private static boolean isTypo(String name, String other) {

@@ -15,9 +15,7 @@ final class SplitAggregationCheck implements RuleLint.Check {
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
     List<Aggregate> aggregates =
-        ExprTrees.walk(rule.expression())
-            .filter(Aggregate.class::isInstance)
-            .map(Aggregate.class::cast)
+        ExprTrees.walk(rule.expression(), Aggregate.class)
             .filter(
                 each ->
                     each.grouping().isWithout() && each.grouping().labels().contains("instance"))

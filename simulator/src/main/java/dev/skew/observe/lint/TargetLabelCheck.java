@@ -32,9 +32,7 @@ final class TargetLabelCheck implements RuleLint.Check {
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    ExprTrees.walk(rule.expression())
-        .filter(Aggregate.class::isInstance)
-        .map(Aggregate.class::cast)
+    ExprTrees.walk(rule.expression(), Aggregate.class)
         .filter(aggregate -> !aggregate.grouping().isWithout())
         .forEach(aggregate -> inspect(aggregate, findings));
   }

@@ -54,14 +54,12 @@ final class WindowCheck implements RuleLint.Check {
   }
 
   private static void checkOffset(Binary binary, FindingCollector findings) {
-    long leftOffset = offset(binary.left());
     long rightOffset = offset(binary.right());
-    if (binary.operator().isSet()
-        || !ExprTrees.isVector(binary.left())
-        || !ExprTrees.isVector(binary.right())) {
-      return;
-    }
-    if (leftOffset == 0 && rightOffset > 0) {
+    boolean joinsVectors =
+        !binary.operator().isSet()
+            && ExprTrees.isVector(binary.left())
+            && ExprTrees.isVector(binary.right());
+    if (joinsVectors && offset(binary.left()) == 0 && rightOffset > 0) {
       findings.add(
           "blind-start",
           binary,
@@ -73,9 +71,8 @@ final class WindowCheck implements RuleLint.Check {
   }
 
   private static long offset(Expr expression) {
-    return ExprTrees.walk(expression)
-        .filter(VectorSelector.class::isInstance)
-        .mapToLong(each -> ((VectorSelector) each).shift().offsetMillis())
+    return ExprTrees.walk(expression, VectorSelector.class)
+        .mapToLong(each -> each.shift().offsetMillis())
         .max()
         .orElse(0);
   }

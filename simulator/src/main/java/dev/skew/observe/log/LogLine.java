@@ -27,7 +27,6 @@ public record LogLine(
     this(node, level, component, message, event, 250);
   }
 
-  /** The log level. */
   public enum Level implements Keyword {
     DEBUG,
     INFO,

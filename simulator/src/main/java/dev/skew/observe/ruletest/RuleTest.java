@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.TemplateFacts.Server;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 
 /**
  * One rule test: input series and the expected alerts and query results.
@@ -28,14 +29,10 @@ public record RuleTest(
 
   /** Returns the time up to which rules must be evaluated. */
   long endMillis() {
-    long end = 0;
-    for (AlertCheck each : alerts) {
-      end = Math.max(end, each.atMillis());
-    }
-    for (ExpressionCheck each : expressions) {
-      end = Math.max(end, each.atMillis());
-    }
-    return end;
+    return LongStream.concat(
+            alerts.stream().mapToLong(AlertCheck::atMillis),
+            expressions.stream().mapToLong(ExpressionCheck::atMillis))
+        .reduce(0, Math::max);
   }
 
   /** The alerts of one name that should fire after the last evaluation at or before a time. */

@@ -40,15 +40,10 @@ public record RuleTestFile(
   }
 
   /**
-   * Runs all tests.
+   * Runs all tests. A check of a skipped alert fails, even if it expects no alert.
    *
    * @param groups those of its rule files, in order
    */
-  public RuleTestReport run(List<RuleGroup> groups) {
-    return run(groups, List.of());
-  }
-
-  /** A check of a skipped alert fails, even if it expects no alert. */
   public RuleTestReport run(List<RuleGroup> groups, List<SkippedRule> skipped) {
     return new RuleTestRunner(this, groups, skipped).run();
   }

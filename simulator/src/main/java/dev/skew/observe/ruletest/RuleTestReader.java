@@ -21,6 +21,7 @@ import dev.skew.observe.template.TemplateFacts.Server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -81,12 +82,7 @@ final class RuleTestReader {
     List<AlertCheck> alerts = new ArrayList<>();
     items(fields, "alert_rule_test").forEach(each -> alerts.add(alert(each)));
     List<ExpressionCheck> expressions = new ArrayList<>();
-    for (YamlValue each : items(fields, "promql_expr_test")) {
-      ExpressionCheck check = expression(each);
-      if (check != null) {
-        expressions.add(check);
-      }
-    }
+    items(fields, "promql_expr_test").forEach(each -> expression(each).ifPresent(expressions::add));
     Server server =
         new Server(Labels.of(map(fields, "external_labels")), text(fields, "external_url"));
     return new RuleTest(test, text(fields, "name"), input, server, alerts, expressions);
@@ -125,7 +121,7 @@ final class RuleTestReader {
     return new AlertCheck(check, duration(fields, "eval_time", 0), name, expected);
   }
 
-  private @Nullable ExpressionCheck expression(YamlValue check) {
+  private Optional<ExpressionCheck> expression(YamlValue check) {
     Map<String, YamlValue> fields = check.fields("expr", "eval_time", "exp_samples");
     Map<Labels, Double> expected = new TreeMap<>();
     for (YamlValue each : items(fields, "exp_samples")) {
@@ -134,7 +130,8 @@ final class RuleTestReader {
     }
     Expr expression = parse(check, fields.get("expr"));
     long at = duration(fields, "eval_time", 0);
-    return expression == null ? null : new ExpressionCheck(check, at, expression, expected);
+    return Optional.ofNullable(expression)
+        .map(each -> new ExpressionCheck(check, at, each, expected));
   }
 
   private @Nullable Expr parse(YamlValue check, @Nullable YamlValue expression) {

@@ -1,6 +1,7 @@
 package dev.skew.observe.ruletest;
 
 import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Phases;
 import dev.skew.observe.alert.RuleEngine;
@@ -86,7 +87,7 @@ final class RuleTestRunner {
       if (!each.error().isEmpty()) {
         String message =
             "%s at %s: %s".formatted(each.rule().name(), Durations.format(atMillis), each.error());
-        fail(test, test.source().problem(0, message));
+        fail(test, test.source(), message);
         return true;
       }
     }
@@ -97,7 +98,7 @@ final class RuleTestRunner {
     checks++;
     for (SkippedRule rule : skipped) {
       if (rule.name().equals(check.alert())) {
-        fail(test, check.source().problem(0, rule.name() + " cannot be tested: " + rule.reason()));
+        fail(test, check.source(), rule.name() + " cannot be tested: " + rule.reason());
         return;
       }
     }
@@ -115,7 +116,7 @@ final class RuleTestRunner {
       String message =
           "%s at %s: expected %s, got %s"
               .formatted(check.alert(), Durations.format(check.atMillis()), expected, actual);
-      fail(test, check.source().problem(0, message));
+      fail(test, check.source(), message);
     }
   }
 
@@ -129,10 +130,10 @@ final class RuleTestRunner {
       if (!areEqual(check.expected(), actual)) {
         String message =
             "%s: expected %s, got %s".formatted(expression + at, check.expected(), actual);
-        fail(test, check.source().problem(0, message));
+        fail(test, check.source(), message);
       }
     } catch (PromqlException e) {
-      fail(test, check.source().problem(0, expression + at + ": " + e.getMessage()));
+      fail(test, check.source(), expression + at + ": " + e.getMessage());
     }
   }
 
@@ -159,14 +160,7 @@ final class RuleTestRunner {
         || (file.isFuzzy() && Math.abs(expected - actual) <= Math.ulp(expected));
   }
 
-  private void fail(RuleTest test, Problem problem) {
-    String name = test.name().isEmpty() ? "" : test.name() + ": ";
-    failures.add(
-        new Problem(
-            problem.file(),
-            problem.line(),
-            problem.column(),
-            problem.path(),
-            name + problem.message()));
+  private void fail(RuleTest test, YamlValue where, String message) {
+    failures.add(where.problem(0, test.name().isEmpty() ? message : test.name() + ": " + message));
   }
 }

@@ -94,14 +94,10 @@ record HavingCheck(String query) {
   /** Strips source locations, so that equal expressions compare equal. */
   private static JsonNode withoutLocations(JsonNode node) {
     JsonNode copy = node.deepCopy();
-    copy.findParents("query_location").forEach(HavingCheck::removeLocation);
-    return copy;
-  }
-
-  private static void removeLocation(JsonNode node) {
-    if (node instanceof ObjectNode object) {
-      object.remove(List.of("query_location", "query_location_length"));
+    for (JsonNode parent : copy.findParents("query_location")) {
+      ((ObjectNode) parent).remove(List.of("query_location", "query_location_length"));
     }
+    return copy;
   }
 
   /** Returns the query text of a tree node. */

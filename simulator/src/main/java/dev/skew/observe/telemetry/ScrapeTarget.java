@@ -24,11 +24,6 @@ public record ScrapeTarget(
     }
   }
 
-  /** A target that uses the settings of the scraper. */
-  public ScrapeTarget(Labels labels, Exporter exporter, Supplier<ScrapeAnswer> request) {
-    this(labels, exporter, request, Optional.empty());
-  }
-
   /** The labels that identify it to the scraper. Relabeling does not change them. */
   public Labels identity() {
     return config.map(TargetConfig::identity).orElse(labels);

@@ -8,7 +8,7 @@ import static dev.skew.observe.template.TemplateFunction.Type.VECTOR;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.template.TemplateFunction.Body;
+import dev.skew.observe.template.TemplateFunction.Call;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The template functions of Go ({@code text/template/funcs.go}) and Prometheus ({@code
@@ -28,11 +29,7 @@ final class Functions {
 
   private static final Map<String, TemplateFunction> ALL = new HashMap<>();
 
-  /**
-   * The data available to functions.
-   *
-   * @param facts of the alert
-   */
+  /** The data available to functions. */
   record Context(TemplateFacts facts, TemplateQuery query) {}
 
   private Functions() {}
@@ -54,11 +51,13 @@ final class Functions {
     return Objects.requireNonNull(ALL.get(name), name);
   }
 
-  private static void add(String name, Body body, TemplateFunction.Type... parameters) {
+  private static void add(
+      String name, Function<Call, Object> body, TemplateFunction.Type... parameters) {
     ALL.put(name, new TemplateFunction(name, List.of(parameters), false, body));
   }
 
-  private static void addVariadic(String name, Body body, TemplateFunction.Type... parameters) {
+  private static void addVariadic(
+      String name, Function<Call, Object> body, TemplateFunction.Type... parameters) {
     ALL.put(name, new TemplateFunction(name, List.of(parameters), true, body));
   }
 
@@ -66,42 +65,38 @@ final class Functions {
    * {@code and} and {@code or} are registered only by name; {@link Execution} short-circuits them.
    */
   private static void addComparisons() {
-    addVariadic("and", (values, context) -> values.get(0), ANY);
-    addVariadic("or", (values, context) -> values.get(0), ANY);
-    add("not", (values, context) -> !GoComparisons.isTrue(values.get(0)), ANY);
-    addVariadic("eq", (values, context) -> GoComparisons.isEqualToAny(values), ANY, ANY);
-    add("ne", (values, context) -> !GoComparisons.isEqualToAny(values), ANY, ANY);
-    add("lt", (values, context) -> isLess(values, 0, 1), ANY, ANY);
-    add("gt", (values, context) -> isLess(values, 1, 0), ANY, ANY);
-    add("le", (values, context) -> isLess(values, 0, 1) || isEqual(values), ANY, ANY);
-    add("ge", (values, context) -> isLess(values, 1, 0) || isEqual(values), ANY, ANY);
+    addVariadic("and", call -> call.get(0), ANY);
+    addVariadic("or", call -> call.get(0), ANY);
+    add("not", call -> !GoComparisons.isTrue(call.get(0)), ANY);
+    addVariadic("eq", call -> isEqual(call), ANY, ANY);
+    add("ne", call -> !isEqual(call), ANY, ANY);
+    add("lt", call -> isLess(call, 0, 1), ANY, ANY);
+    add("gt", call -> isLess(call, 1, 0), ANY, ANY);
+    add("le", call -> isLess(call, 0, 1) || isEqual(call), ANY, ANY);
+    add("ge", call -> isLess(call, 1, 0) || isEqual(call), ANY, ANY);
   }
 
-  private static boolean isLess(List<Object> values, int one, int other) {
-    return GoComparisons.isLess(values.get(one), values.get(other));
+  private static boolean isLess(Call call, int one, int other) {
+    return GoComparisons.isLess(call.get(one), call.get(other));
   }
 
-  private static boolean isEqual(List<Object> values) {
-    return GoComparisons.isEqualToAny(values);
+  private static boolean isEqual(Call call) {
+    return GoComparisons.isEqualToAny(call.values());
   }
 
   private static void addCollections() {
-    add("len", (values, context) -> GoComparisons.length(values.get(0)), ANY);
-    addVariadic("index", (values, context) -> index(values), ANY, ANY);
-    addVariadic("slice", (values, context) -> slice(values), ANY, ANY);
-    addVariadic("args", (values, context) -> arguments(values), ANY);
-    addVariadic("print", (values, context) -> GoFormat.print(values), ANY);
-    addVariadic("println", (values, context) -> line(values), ANY);
-    addVariadic(
-        "printf",
-        (values, context) -> Printf.format(text(values, 0), values.subList(1, values.size())),
-        STRING,
-        ANY);
+    add("len", call -> GoComparisons.length(call.get(0)), ANY);
+    addVariadic("index", call -> index(call), ANY, ANY);
+    addVariadic("slice", call -> slice(call.values()), ANY, ANY);
+    addVariadic("args", call -> arguments(call.values()), ANY);
+    addVariadic("print", call -> GoFormat.print(call.values()), ANY);
+    addVariadic("println", call -> line(call.values()), ANY);
+    addVariadic("printf", call -> Printf.format(call.text(0), call.rest()), STRING, ANY);
   }
 
-  private static Object index(List<Object> values) {
-    Object value = values.get(0);
-    for (Object key : values.subList(1, values.size())) {
+  private static Object index(Call call) {
+    Object value = call.get(0);
+    for (Object key : call.rest()) {
       if (value instanceof Labels labels && key instanceof String name) {
         value = labels.get(name);
       } else if (value instanceof Arguments arguments && key instanceof String name) {
@@ -166,20 +161,12 @@ final class Functions {
   }
 
   private static void addQueries() {
-    add("query", (values, context) -> context.query().run(text(values, 0)), STRING);
-    add("first", (values, context) -> first(vector(values, 0)), VECTOR);
-    add(
-        "label",
-        (values, context) -> sample(values, 1).labels().get(text(values, 0)),
-        STRING,
-        SAMPLE);
-    add("value", (values, context) -> sample(values, 0).value(), SAMPLE);
-    add("strvalue", (values, context) -> sample(values, 0).labels().get("__value__"), SAMPLE);
-    add(
-        "sortByLabel",
-        (values, context) -> sorted(text(values, 0), vector(values, 1)),
-        STRING,
-        VECTOR);
+    add("query", call -> call.context().query().run(call.text(0)), STRING);
+    add("first", call -> first(call.vector(0)), VECTOR);
+    add("label", call -> call.sample(1).labels().get(call.text(0)), STRING, SAMPLE);
+    add("value", call -> call.sample(0).value(), SAMPLE);
+    add("strvalue", call -> call.sample(0).labels().get("__value__"), SAMPLE);
+    add("sortByLabel", call -> sorted(call.text(0), call.vector(1)), STRING, VECTOR);
   }
 
   private static TemplateSample first(List<TemplateSample> vector) {
@@ -196,78 +183,49 @@ final class Functions {
   }
 
   private static void addNumbers() {
-    add("humanize", (values, context) -> Humanize.decimal(number(values)), ANY);
-    add("humanize1024", (values, context) -> Humanize.binary(number(values)), ANY);
-    add("humanizeDuration", (values, context) -> Humanize.duration(number(values)), ANY);
-    add("humanizePercentage", (values, context) -> Humanize.percentage(number(values)), ANY);
-    add("humanizeTimestamp", (values, context) -> Humanize.timestamp(number(values)), ANY);
-    add("toTime", (values, context) -> Humanize.time(number(values)), ANY);
-    add("toDuration", (values, context) -> Duration.ofNanos((long) (number(values) * 1e9)), ANY);
-    add("now", (values, context) -> context.facts().atMillis() / 1000.0);
-    add("parseDuration", (values, context) -> Durations.parse(text(values, 0)) / 1000.0, STRING);
+    add("humanize", call -> Humanize.decimal(call.number()), ANY);
+    add("humanize1024", call -> Humanize.binary(call.number()), ANY);
+    add("humanizeDuration", call -> Humanize.duration(call.number()), ANY);
+    add("humanizePercentage", call -> Humanize.percentage(call.number()), ANY);
+    add("humanizeTimestamp", call -> Humanize.timestamp(call.number()), ANY);
+    add("toTime", call -> Humanize.time(call.number()), ANY);
+    add("toDuration", call -> Duration.ofNanos((long) (call.number() * 1e9)), ANY);
+    add("now", call -> call.context().facts().atMillis() / 1000.0);
+    add("parseDuration", call -> Durations.parse(call.text(0)) / 1000.0, STRING);
   }
 
   private static void addTexts() {
-    add("title", (values, context) -> StringFunctions.title(text(values, 0)), STRING);
-    add("toUpper", (values, context) -> text(values, 0).toUpperCase(Locale.ROOT), STRING);
-    add("toLower", (values, context) -> text(values, 0).toLowerCase(Locale.ROOT), STRING);
-    add(
-        "match",
-        (values, context) -> StringFunctions.matches(text(values, 0), text(values, 1)),
-        STRING,
-        STRING);
+    add("title", call -> StringFunctions.title(call.text(0)), STRING);
+    add("toUpper", call -> call.text(0).toUpperCase(Locale.ROOT), STRING);
+    add("toLower", call -> call.text(0).toLowerCase(Locale.ROOT), STRING);
+    add("match", call -> StringFunctions.matches(call.text(0), call.text(1)), STRING, STRING);
     add(
         "reReplaceAll",
-        (values, context) ->
-            StringFunctions.replaceAll(text(values, 0), text(values, 1), text(values, 2)),
+        call -> StringFunctions.replaceAll(call.text(0), call.text(1), call.text(2)),
         STRING,
         STRING,
         STRING);
-    add("stripPort", (values, context) -> StringFunctions.withoutPort(text(values, 0)), STRING);
-    add("stripDomain", (values, context) -> StringFunctions.withoutDomain(text(values, 0)), STRING);
-    add("graphLink", (values, context) -> StringFunctions.link(text(values, 0), 0), STRING);
-    add("tableLink", (values, context) -> StringFunctions.link(text(values, 0), 1), STRING);
-    add("externalURL", (values, context) -> context.facts().server().url());
-    add("pathPrefix", (values, context) -> StringFunctions.path(context.facts().server().url()));
-    add("safeHtml", (values, context) -> text(values, 0), STRING);
-    addVariadic("html", (values, context) -> StringFunctions.html(GoFormat.print(values)), ANY);
-    addVariadic("js", (values, context) -> StringFunctions.javaScript(GoFormat.print(values)), ANY);
-    addVariadic(
-        "urlquery", (values, context) -> StringFunctions.urlQuery(GoFormat.print(values)), ANY);
-    add("urlQueryEscape", (values, context) -> StringFunctions.urlQuery(text(values, 0)), STRING);
+    add("stripPort", call -> StringFunctions.withoutPort(call.text(0)), STRING);
+    add("stripDomain", call -> StringFunctions.withoutDomain(call.text(0)), STRING);
+    add("graphLink", call -> StringFunctions.link(call.text(0), 0), STRING);
+    add("tableLink", call -> StringFunctions.link(call.text(0), 1), STRING);
+    add("externalURL", call -> call.context().facts().server().url());
+    add("pathPrefix", call -> StringFunctions.path(call.context().facts().server().url()));
+    add("safeHtml", call -> call.text(0), STRING);
+    addVariadic("html", call -> StringFunctions.html(GoFormat.print(call.values())), ANY);
+    addVariadic("js", call -> StringFunctions.javaScript(GoFormat.print(call.values())), ANY);
+    addVariadic("urlquery", call -> StringFunctions.urlQuery(GoFormat.print(call.values())), ANY);
+    add("urlQueryEscape", call -> StringFunctions.urlQuery(call.text(0)), STRING);
   }
 
   /** The additions of vmalert ({@code app/vmalert/templates}). */
   private static void addVmalert() {
-    add("queryEscape", (values, context) -> StringFunctions.urlQuery(text(values, 0)), STRING);
-    add("pathEscape", (values, context) -> StringFunctions.urlPath(text(values, 0)), STRING);
-    add("htmlEscape", (values, context) -> StringFunctions.html(text(values, 0)), STRING);
-    add("jsonEscape", (values, context) -> YamlText.json(text(values, 0)), STRING);
-    add("quotesEscape", (values, context) -> StringFunctions.jsonContent(text(values, 0)), STRING);
-    add(
-        "crlfEscape",
-        (values, context) -> text(values, 0).replace("\n", "\\n").replace("\r", "\\r"),
-        STRING);
-    add(
-        "parseDurationTime",
-        (values, context) -> Duration.ofMillis(Durations.parse(text(values, 0))),
-        STRING);
-  }
-
-  private static double number(List<Object> values) {
-    return Humanize.number(values.get(0));
-  }
-
-  private static String text(List<Object> values, int position) {
-    return (String) values.get(position);
-  }
-
-  private static TemplateSample sample(List<Object> values, int position) {
-    return (TemplateSample) values.get(position);
-  }
-
-  @SuppressWarnings("unchecked") // the only list type in templates
-  private static List<TemplateSample> vector(List<Object> values, int position) {
-    return (List<TemplateSample>) values.get(position);
+    add("queryEscape", call -> StringFunctions.urlQuery(call.text(0)), STRING);
+    add("pathEscape", call -> StringFunctions.urlPath(call.text(0)), STRING);
+    add("htmlEscape", call -> StringFunctions.html(call.text(0)), STRING);
+    add("jsonEscape", call -> YamlText.json(call.text(0)), STRING);
+    add("quotesEscape", call -> StringFunctions.jsonContent(call.text(0)), STRING);
+    add("crlfEscape", call -> call.text(0).replace("\n", "\\n").replace("\r", "\\r"), STRING);
+    add("parseDurationTime", call -> Duration.ofMillis(Durations.parse(call.text(0))), STRING);
   }
 }

@@ -20,6 +20,24 @@ final class GoFormat {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+  /** A value has at most one of these types, so their order does not matter. */
+  private static final Map<Class<?>, String> TYPE_NAMES =
+      Map.ofEntries(
+          Map.entry(String.class, "string"),
+          Map.entry(Long.class, "int"),
+          Map.entry(Double.class, "float64"),
+          Map.entry(Boolean.class, "bool"),
+          Map.entry(Labels.class, "map[string]string"),
+          Map.entry(Arguments.class, "map[string]interface {}"),
+          Map.entry(List.class, "template.queryResult"),
+          Map.entry(TemplateSample.class, "*template.sample"),
+          Map.entry(Instant.class, "*time.Time"),
+          Map.entry(Duration.class, "time.Duration"),
+          Map.entry(
+              TemplateFacts.class,
+              "struct { Labels map[string]string; ExternalLabels map[string]string;"
+                  + " ExternalURL string; Value float64 }"));
+
   private GoFormat() {}
 
   /** Formats a value as {@code %v} does. */
@@ -92,37 +110,11 @@ final class GoFormat {
 
   /** Returns the Go type name of a value, for messages. */
   static String typeOf(Object value) {
-    if (value instanceof String) {
-      return "string";
-    }
-    if (value instanceof Long) {
-      return "int";
-    }
-    if (value instanceof Double) {
-      return "float64";
-    }
-    if (value instanceof Boolean) {
-      return "bool";
-    }
-    if (value instanceof Labels) {
-      return "map[string]string";
-    }
-    if (value instanceof Arguments) {
-      return "map[string]interface {}";
-    }
-    if (value instanceof List) {
-      return "template.queryResult";
-    }
-    if (value instanceof TemplateSample) {
-      return "*template.sample";
-    }
-    if (value instanceof TemplateFacts) {
-      return "struct { Labels map[string]string; ExternalLabels map[string]string;"
-          + " ExternalURL string; Value float64 }";
-    }
-    return value instanceof Instant
-        ? "*time.Time"
-        : value instanceof Duration ? "time.Duration" : "nil";
+    return TYPE_NAMES.entrySet().stream()
+        .filter(type -> type.getKey().isInstance(value))
+        .map(Map.Entry::getValue)
+        .findAny()
+        .orElse("nil");
   }
 
   /**

@@ -2,7 +2,9 @@ package dev.skew.observe.template;
 
 import dev.skew.observe.template.TemplateToken.Kind;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -130,20 +132,11 @@ final class Lexer {
     position = matcher.end();
   }
 
+  /** Each group of {@link #TOKEN} is named after its kind. */
   private static Kind kind(Matcher matcher) {
-    for (Kind kind :
-        List.of(
-            Kind.FIELD,
-            Kind.VARIABLE,
-            Kind.NUMBER,
-            Kind.WORD,
-            Kind.STRING,
-            Kind.CHARACTER,
-            Kind.SIGN)) {
-      if (matcher.group(kind.name().toLowerCase(java.util.Locale.ROOT)) != null) {
-        return kind;
-      }
-    }
-    throw new AssertionError("unknown token kind: " + matcher.group());
+    return EnumSet.range(Kind.FIELD, Kind.SIGN).stream()
+        .filter(kind -> matcher.group(kind.name().toLowerCase(Locale.ROOT)) != null)
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -48,8 +48,7 @@ sealed interface Node {
    * @param variables those assigned the result; a {@code range} can have two
    * @param isDeclaration whether the variables are new
    */
-  record Pipeline(
-      List<String> variables, boolean isDeclaration, List<Command> commands, Location location) {}
+  record Pipeline(List<String> variables, boolean isDeclaration, List<Command> commands) {}
 
   /** A single operand, or a function and its arguments. */
   record Command(List<Operand> operands, Location location) {}

@@ -72,10 +72,7 @@ final class Parser {
    * consumed.
    */
   private List<Node> nodes() {
-    if (++depth > MAX_DEPTH) {
-      throw new TemplateException(
-          peek().offset(), "template nesting exceeds " + MAX_DEPTH + " levels");
-    }
+    descend(peek());
     List<Node> nodes = new ArrayList<>();
     while (peek().kind() != Kind.END && !isEnd()) {
       TemplateToken token = take();
@@ -89,6 +86,12 @@ final class Parser {
     }
     depth--;
     return nodes;
+  }
+
+  private void descend(TemplateToken at) {
+    if (++depth > MAX_DEPTH) {
+      throw new TemplateException(at.offset(), "template nesting exceeds " + MAX_DEPTH + " levels");
+    }
   }
 
   private boolean isEnd() {
@@ -204,7 +207,6 @@ final class Parser {
   }
 
   private Pipeline pipeline(String context) {
-    TemplateToken first = peek();
     List<String> targets = new ArrayList<>();
     boolean isDeclaration = targets(targets, context);
     List<Command> commands = new ArrayList<>();
@@ -221,7 +223,7 @@ final class Parser {
     if (isDeclaration) {
       targets.forEach(variables::push);
     }
-    return new Pipeline(targets, isDeclaration, commands, location(first));
+    return new Pipeline(targets, isDeclaration, commands);
   }
 
   /** Reads {@code $x :=}, {@code $x =} or {@code $i, $x :=} if present; true for a declaration. */
@@ -319,10 +321,7 @@ final class Parser {
   }
 
   private Operand nested(TemplateToken open) {
-    if (++depth > MAX_DEPTH) {
-      throw new TemplateException(
-          open.offset(), "template nesting exceeds " + MAX_DEPTH + " levels");
-    }
+    descend(open);
     Pipeline pipeline = pipeline("parenthesized pipeline");
     if (!takeIf(")")) {
       throw unexpected("parenthesized pipeline");

@@ -5,14 +5,12 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.promql.GoTemplate;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The string functions of templates. */
 final class StringFunctions {
-
-  /** Not escaped in a query; Java's encoder differs by keeping an asterisk and escaping a tilde. */
-  private static final String UNRESERVED = "-_.~";
 
   private StringFunctions() {}
 
@@ -88,18 +86,9 @@ final class StringFunctions {
     return slash < 0 ? "" : url.substring(slash);
   }
 
+  /** Java's encoder differs from Go's by keeping an asterisk and escaping a tilde. */
   static String urlQuery(String text) {
-    StringBuilder escaped = new StringBuilder();
-    for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-      char c = (char) (each & 0xff);
-      boolean isPlain =
-          (c >= 'a' && c <= 'z')
-              || (c >= 'A' && c <= 'Z')
-              || (c >= '0' && c <= '9')
-              || UNRESERVED.indexOf(c) >= 0;
-      escaped.append(isPlain ? String.valueOf(c) : c == ' ' ? "+" : "%%%02X".formatted((int) c));
-    }
-    return escaped.toString();
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("*", "%2A").replace("%7E", "~");
   }
 
   /** Escapes text for a JavaScript string literal. */

@@ -3,19 +3,21 @@ package dev.skew.observe.template;
 import dev.skew.observe.template.Execution.Failure;
 import dev.skew.observe.template.Node.Location;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A template function.
  *
  * @param parameters the types of its arguments; the last may repeat if it is variadic
  */
-record TemplateFunction(String name, List<Type> parameters, boolean isVariadic, Body body) {
+record TemplateFunction(
+    String name, List<Type> parameters, boolean isVariadic, Function<Call, Object> body) {
 
   /** The type of a parameter. */
   enum Type {
     ANY("interface {}"),
     STRING("string"),
-    INTEGER("int"),
+
     SAMPLE("*template.sample"),
     VECTOR("template.queryResult");
 
@@ -29,22 +31,45 @@ record TemplateFunction(String name, List<Type> parameters, boolean isVariadic, 
       return switch (this) {
         case ANY -> true;
         case STRING -> value instanceof String;
-        case INTEGER -> value instanceof Long;
+
         case SAMPLE -> value instanceof TemplateSample;
         case VECTOR -> value instanceof List;
       };
     }
   }
 
-  /** Computes the value of a call. */
-  @FunctionalInterface
-  interface Body {
+  /** The arguments of a call, which have the declared types. */
+  record Call(List<Object> values, Functions.Context context) {
 
-    Object apply(List<Object> arguments, Functions.Context context);
+    Object get(int position) {
+      return values.get(position);
+    }
+
+    /** All but the first. */
+    List<Object> rest() {
+      return values.subList(1, values.size());
+    }
+
+    double number() {
+      return Humanize.number(get(0));
+    }
+
+    String text(int position) {
+      return (String) get(position);
+    }
+
+    TemplateSample sample(int position) {
+      return (TemplateSample) get(position);
+    }
+
+    @SuppressWarnings("unchecked") // the only list type in templates
+    List<TemplateSample> vector(int position) {
+      return (List<TemplateSample>) get(position);
+    }
   }
 
   Object apply(List<Object> arguments, Functions.Context context) {
-    return body.apply(arguments, context);
+    return body.apply(new Call(arguments, context));
   }
 
   void requireCount(int given, Location location) {

@@ -31,11 +31,6 @@ public record CourseDrill(Scenario scenario, String text, Runbook runbook, Strin
     return part().briefing().strip();
   }
 
-  /** The names of the alerts expected for the incident. */
-  public List<String> pages() {
-    return part().pages();
-  }
-
   /** The paragraphs of the debrief for the cause that a seed selects. */
   public List<String> debrief(long seed) {
     return scenario.debrief(seed);

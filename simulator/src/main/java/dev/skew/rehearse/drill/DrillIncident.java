@@ -71,10 +71,6 @@ final class DrillIncident {
     }
   }
 
-  String entry() {
-    return entry;
-  }
-
   FaultClass faultClass() {
     return classes.get(0);
   }
@@ -145,10 +141,10 @@ final class DrillIncident {
     if (affected.isEmpty()) {
       return List.of();
     }
-    if (classes.get(0).equals(FaultClass.PARTITION)) {
+    if (faultClass().equals(FaultClass.PARTITION)) {
       return partitionNodeSets();
     }
-    if (classes.get(0).equals(FaultClass.VERSIONS)) {
+    if (faultClass().equals(FaultClass.VERSIONS)) {
       return versionNodeSets();
     }
     return selected.isEmpty() && !TOLERABLE.contains(faultClass())

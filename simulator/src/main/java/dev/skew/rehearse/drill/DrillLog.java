@@ -23,7 +23,6 @@ public record DrillLog(
   /** A log without claims or hints. */
   public static final DrillLog EMPTY = new DrillLog(List.of(), List.of(), List.of(), ALL_HINTS);
 
-  /** A request for a hint. */
   public record HintRequest(String who, long atNanos) {}
 
   public DrillLog {

@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
  */
 public record DrillScript(DrillLog log, List<ShellLine> typed) {
 
-  /** An empty script. */
   public static final DrillScript IDLE = new DrillScript(DrillLog.EMPTY, List.of());
 
   /** The participant who injects faults for the responders to detect. */

@@ -211,11 +211,6 @@ public final class DrillSession implements AutoCloseable {
     bastion.advanceTo(nanos);
   }
 
-  /** Keeps the drill from ending before the given time. */
-  public void keepOpenUntil(long nanos) {
-    monitor.keepOpenUntil(nanos);
-  }
-
   private DrillLog log() {
     return new DrillLog(
         claims.stream().sorted(Comparator.comparingLong(Claim::atNanos)).toList(),

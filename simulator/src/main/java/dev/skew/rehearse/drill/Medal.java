@@ -41,12 +41,7 @@ public enum Medal implements Keyword {
 
   /** Gold, lowered by one level for each mistake. */
   static Medal afterMistakes(int count) {
-    return switch (count) {
-      case 0 -> GOLD;
-      case 1 -> SILVER;
-      case 2 -> BRONZE;
-      default -> FAIL;
-    };
+    return byThresholds(count, 0, 1, 2);
   }
 
   Medal worseOf(Medal other) {

@@ -47,11 +47,6 @@ public record PlayedDrill(
    * @param base its commands, if any, run before script lines with the same time
    * @param listener receives the run's progress
    */
-  public static PlayedDrill of(RunRequest base, DrillScript script, RunListener listener) {
-    return of(base, script, AlertingConfig.of(base.scenario().builtInRules()), listener);
-  }
-
-  /** Runs a scripted drill with custom rules and routing. */
   public static PlayedDrill of(
       RunRequest base, DrillScript script, AlertingConfig alerting, RunListener listener) {
     try (DrillSession session = new DrillSession(base, alerting, listener)) {

@@ -72,17 +72,6 @@ public record Score(
     hints = List.copyOf(hints);
   }
 
-  /** A score without an outcome, as in model 1. */
-  public Score(
-      Medal medal,
-      List<FaultScore> faults,
-      Optional<Grade> noFaultDiagnosis,
-      Optional<Grade> dataLoss,
-      List<CheckedClaim> claims,
-      List<Hints.Hint> hints) {
-    this(medal, faults, noFaultDiagnosis, dataLoss, claims, hints, Optional.empty());
-  }
-
   /** Scores a finished run. */
   public static Score of(DrillMonitor monitor, Report report, DrillLog log) {
     return new Scorer(monitor, report, log).score();

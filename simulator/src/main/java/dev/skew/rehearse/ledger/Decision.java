@@ -38,7 +38,7 @@ public record Decision(
    * @throws BadFileException with every problem
    */
   public static Decision read(String file, String text) throws BadFileException {
-    return new DecisionReader(file).read(text);
+    return DecisionReader.read(file, text);
   }
 
   /**

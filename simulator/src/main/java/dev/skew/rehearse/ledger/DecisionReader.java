@@ -23,13 +23,10 @@ final class DecisionReader {
 
   private static final Pattern AMOUNT = Pattern.compile("\\d{1,12}(\\.\\d{1,6})?");
 
-  private final Problems problems;
+  private DecisionReader() {}
 
-  DecisionReader(String file) {
-    this.problems = new Problems(file);
-  }
-
-  Decision read(String text) throws BadFileException {
+  static Decision read(String name, String text) throws BadFileException {
+    Problems problems = new Problems(name);
     YamlValue file = YamlValue.read(text, KIND, problems);
     Decision decision = file == null ? null : decision(file);
     problems.throwIfAny();

@@ -56,10 +56,6 @@ final class Criteria {
       double unhealthySeconds,
       boolean neededOperator) {}
 
-  static Criterion dataLoss(Loss loss) {
-    return dataLoss(loss, false);
-  }
-
   /**
    * @param isBeyondRetention whether dropped history may hide a loss
    */

@@ -17,7 +17,8 @@ import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
-import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.world.check.Verdict;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
@@ -136,31 +137,26 @@ final class ExpectationEvaluator {
     }
   }
 
-  Report.ExpectationResult evaluate(boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
+  ExpectationResult evaluate(boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
     String description = Sentences.of(expectation);
-    Report.Scope scope =
-        expectation.seeds() == Expectation.Seeds.EVERY
-            ? Report.Scope.EVERY_SEED
-            : Report.Scope.SOME_SEED;
+    boolean isIncomplete = stoppedNanos < endNanos;
+    Scope scope =
+        expectation.seeds() == Expectation.Seeds.EVERY ? Scope.EVERY_SEED : Scope.SOME_SEED;
     if (expectation.probe() instanceof Probe.OfInvariant probe) {
-      boolean isTruncated =
-          stoppedNanos < endNanos && verdicts.checked(probe.invariant(), target) == 0;
-      return new Report.ExpectationResult(
+      boolean isTruncated = isIncomplete && verdicts.checked(probe.invariant(), target) == 0;
+      return new ExpectationResult(
           description,
           isMet(probe),
           evidence(probe.invariant()),
-          isTruncated ? Report.Scope.NO_SEED : scope);
+          isTruncated ? Scope.NO_SEED : scope);
     }
-    if (stopped && stoppedNanos < endNanos) {
-      return new Report.ExpectationResult(
+    if (stopped && isIncomplete) {
+      return new ExpectationResult(
           description, false, "not evaluated: the run was stopped early", scope);
     }
     if (stoppedNanos < startNanos) {
-      return new Report.ExpectationResult(
-          description,
-          false,
-          "not evaluated: its time window had not started",
-          Report.Scope.NO_SEED);
+      return new ExpectationResult(
+          description, false, "not evaluated: its time window had not started", Scope.NO_SEED);
     }
     end(stoppedNanos);
     if (isKnownAtEndOnly()) {
@@ -168,8 +164,8 @@ final class ExpectationEvaluator {
       undecidedAtEnd = explainUndecided(value, stoppedNanos);
     }
     if (!undecided().isEmpty()) {
-      return new Report.ExpectationResult(
-          description, false, undecided(), stoppedNanos < endNanos ? Report.Scope.NO_SEED : scope);
+      return new ExpectationResult(
+          description, false, undecided(), isIncomplete ? Scope.NO_SEED : scope);
     }
     boolean met =
         switch (expectation.span().edge()) {
@@ -178,14 +174,13 @@ final class ExpectationEvaluator {
           case ALWAYS -> !everFailed;
         };
     double reportedValue = reportedValue();
-    boolean isIncomplete = stoppedNanos < endNanos;
+
     String detail =
         Double.isNaN(reportedValue)
             ? meter.excuse()
             : (isIncomplete ? "so far " : "was ") + format(reportedValue);
-    Report.ExpectationResult result =
-        new Report.ExpectationResult(
-            description, met, detail, isIncomplete ? Report.Scope.NO_SEED : scope);
+    ExpectationResult result =
+        new ExpectationResult(description, met, detail, isIncomplete ? Scope.NO_SEED : scope);
     return meter
         .error()
         .filter(error -> Double.isNaN(reportedValue))

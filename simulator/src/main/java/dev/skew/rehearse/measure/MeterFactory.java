@@ -1,6 +1,7 @@
 package dev.skew.rehearse.measure;
 
 import dev.skew.rehearse.cluster.WriteGate;
+import dev.skew.rehearse.meter.IncreaseMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.meter.OperationMeters;
@@ -53,9 +54,9 @@ record MeterFactory(
       case CAUSALITY_VIOLATIONS, CAUSALITY_PARADOX -> violations("causality");
       case STALE_READS -> violations("read-your-writes");
       case BACKWARD_READS -> violations("monotonic-reads");
-      case RECOVERY_TIME -> gauge(recovery::recoverySeconds);
-      case CONVERGENCE_TIME -> gauge(recovery::convergenceSeconds);
-      case STORM_TIME -> gauge(recovery.storm()::seconds);
+      case RECOVERY_TIME -> atNanos -> recovery.recoverySeconds();
+      case CONVERGENCE_TIME -> atNanos -> recovery.convergenceSeconds();
+      case STORM_TIME -> atNanos -> recovery.storm().seconds();
       case WRITE_AVAILABILITY -> availability(OperationMeters::isWrite);
       case READ_AVAILABILITY -> availability(invocation -> !OperationMeters.isWrite(invocation));
       case OPERATIONS -> OperationMeters.invoked();
@@ -70,16 +71,16 @@ record MeterFactory(
       case WRITE_P99 -> latency(true, 0.99);
       case READ_P50 -> latency(false, 0.5);
       case READ_P99 -> latency(false, 0.99);
-      case RETRANSMISSIONS -> increase(this::retransmissions);
+      case RETRANSMISSIONS -> new IncreaseMeter(this::retransmissions);
       case WRITES_FROZEN ->
           OperationMeters.completed(
               (invocation, completion) -> completion.error().equals(WriteGate.FROZEN));
       case CLOCK_SKEW -> this::skew;
       case NODES_UP -> atNanos -> nodesUp();
-      case BYZANTINE_ACCUSATIONS -> increase(cluster.lies()::accusations);
-      case FALSE_ACCUSATIONS -> increase(cluster.lies()::falseAccusations);
-      case QUARANTINE_TIME -> gauge(cluster.lies()::quarantineSeconds);
-      case QUARANTINED_NODES -> gauge(cluster.lies()::quarantined);
+      case BYZANTINE_ACCUSATIONS -> new IncreaseMeter(cluster.lies()::accusations);
+      case FALSE_ACCUSATIONS -> new IncreaseMeter(cluster.lies()::falseAccusations);
+      case QUARANTINE_TIME -> atNanos -> cluster.lies().quarantineSeconds();
+      case QUARANTINED_NODES -> atNanos -> cluster.lies().quarantined();
       default -> null;
     };
   }
@@ -130,27 +131,6 @@ record MeterFactory(
       @Override
       public double uncertainty() {
         return uncertainty.getAsDouble();
-      }
-    };
-  }
-
-  private static Meter gauge(DoubleSupplier value) {
-    return atNanos -> value.getAsDouble();
-  }
-
-  /** The increase of a counter since the start of the span. */
-  private static Meter increase(DoubleSupplier total) {
-    return new Meter() {
-      private double before;
-
-      @Override
-      public void begin(long atNanos) {
-        before = total.getAsDouble();
-      }
-
-      @Override
-      public double value(long atNanos) {
-        return total.getAsDouble() - before;
       }
     };
   }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The measuring observers of a run: one evaluator per expectation and one meter per measure. */
 public final class Observers implements StepObserver, HistoryObserver {
@@ -56,11 +57,11 @@ public final class Observers implements StepObserver, HistoryObserver {
   private final DegradationMeter degradation;
   private final AuditTrail audit = new AuditTrail();
 
-  private final List<Meter> invocationMeters = new ArrayList<>();
-  private final List<Meter> completionMeters = new ArrayList<>();
-  private final List<ExpectationEvaluator> invocationEvaluators = new ArrayList<>();
-  private final List<ExpectationEvaluator> completionEvaluators = new ArrayList<>();
-  private final List<ExpectationEvaluator> stepEvaluators = new ArrayList<>();
+  private final List<Meter> invocationMeters;
+  private final List<Meter> completionMeters;
+  private final List<ExpectationEvaluator> invocationEvaluators;
+  private final List<ExpectationEvaluator> completionEvaluators;
+  private final List<ExpectationEvaluator> stepEvaluators;
 
   public Observers(
       Cluster cluster,
@@ -81,7 +82,7 @@ public final class Observers implements StepObserver, HistoryObserver {
             telemetry,
             scenario.machinery().retention().quantileSamples());
     for (Expectation expectation : scenario.expect()) {
-      evaluators.add(newEvaluator(expectation, factory, telemetry, verdicts, scenario));
+      evaluators.add(newEvaluator(expectation, factory, scenario));
     }
     List<MeasureType> measures = new ArrayList<>(REPORTED);
     cluster.deployments().forEach(system -> measures.addAll(system.reportedMeasures()));
@@ -90,29 +91,15 @@ public final class Observers implements StepObserver, HistoryObserver {
         new DegradationMeter(DegradationMeter.byRole(cluster), DegradationMeter::degradedSeconds);
     reported.put(Measure.DEGRADED_TIME, degradation);
     meters = List.copyOf(reported.values());
-    subscribe();
+    invocationMeters = meters.stream().filter(Meter::followsInvocations).toList();
+    completionMeters = meters.stream().filter(Meter::followsCompletions).toList();
+    invocationEvaluators = evaluatorsThat(Meter::followsInvocations);
+    completionEvaluators = evaluatorsThat(Meter::followsCompletions);
+    stepEvaluators = evaluatorsThat(Meter::followsSteps);
   }
 
-  private void subscribe() {
-    for (Meter meter : meters) {
-      if (meter.followsInvocations()) {
-        invocationMeters.add(meter);
-      }
-      if (meter.followsCompletions()) {
-        completionMeters.add(meter);
-      }
-    }
-    for (ExpectationEvaluator evaluator : evaluators) {
-      if (evaluator.meter().followsInvocations()) {
-        invocationEvaluators.add(evaluator);
-      }
-      if (evaluator.meter().followsCompletions()) {
-        completionEvaluators.add(evaluator);
-      }
-      if (evaluator.meter().followsSteps()) {
-        stepEvaluators.add(evaluator);
-      }
-    }
+  private List<ExpectationEvaluator> evaluatorsThat(Predicate<Meter> follows) {
+    return evaluators.stream().filter(each -> follows.test(each.meter())).toList();
   }
 
   /** Subscribes the trackers before the meters that query them. */
@@ -179,7 +166,7 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   /** The measures of every report, by name, without those that have no finite value. */
   public Map<String, Number> measures(long atNanos) {
-    Map<String, Number> values = new java.util.LinkedHashMap<>();
+    Map<String, Number> values = new LinkedHashMap<>();
     values.put(Measure.FAILED_TIME.label(), degradation.failedSeconds());
     reported.forEach(
         (measure, meter) -> {
@@ -261,15 +248,11 @@ public final class Observers implements StepObserver, HistoryObserver {
     verdicts.endCompletion();
   }
 
-  private static ExpectationEvaluator newEvaluator(
-      Expectation expectation,
-      MeterFactory meters,
-      TelemetryMeters telemetry,
-      Verdicts verdicts,
-      Scenario scenario) {
+  private ExpectationEvaluator newEvaluator(
+      Expectation expectation, MeterFactory factory, Scenario scenario) {
     Meter meter = atNanos -> 0;
     if (expectation.probe() instanceof Probe.OfMeasure probe) {
-      meter = meters.of(probe.type(), WorkloadScope.of(scenario, expectation.workload()));
+      meter = factory.of(probe.type(), WorkloadScope.of(scenario, expectation.workload()));
     } else if (expectation.probe() instanceof Probe.OfEvent probe) {
       meter = Meter.events(TraceEvent.class, new EventFilter(probe.kind(), probe.where()));
     } else if (expectation.probe() instanceof Probe.OfAlert probe) {
@@ -281,7 +264,7 @@ public final class Observers implements StepObserver, HistoryObserver {
         new ExpectationEvaluator(expectation, meter, verdicts, scenario);
     if (expectation.probe() instanceof Probe.OfMeasure probe
         && probe.type() == Measure.COMMIT_WAIT_GROWTH) {
-      evaluator.compareWith(meters.of(probe.type(), WorkloadScope.ALL));
+      evaluator.compareWith(factory.of(probe.type(), WorkloadScope.ALL));
     }
     return evaluator;
   }

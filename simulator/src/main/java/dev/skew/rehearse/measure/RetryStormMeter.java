@@ -5,6 +5,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
@@ -49,12 +50,13 @@ final class RetryStormMeter {
   /** Called once per virtual second. */
   void onSample(long atNanos) {
     samples++;
-    long all = sum(completed);
+    long all = Arrays.stream(completed).sum();
+    long served = Arrays.stream(succeeded).sum();
     // The second in which the fault ended is incomplete.
     if (samples > WINDOW_SECONDS && all > 0) {
-      if (sum(succeeded) >= HEALTHY_RATIO * all) {
+      if (served >= HEALTHY_RATIO * all) {
         recovery.onHealthy(atNanos);
-      } else if (sum(succeeded) < RELAPSE_RATIO * all) {
+      } else if (served < RELAPSE_RATIO * all) {
         recovery.onRelapse();
       }
     }
@@ -85,13 +87,5 @@ final class RetryStormMeter {
 
   private static int slot(long atNanos) {
     return (int) (atNanos / SimTime.SECOND % WINDOW_SECONDS);
-  }
-
-  private static long sum(long[] values) {
-    long sum = 0;
-    for (long value : values) {
-      sum += value;
-    }
-    return sum;
   }
 }

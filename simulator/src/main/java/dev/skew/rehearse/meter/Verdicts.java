@@ -42,11 +42,7 @@ public final class Verdicts {
 
   /** The number of violations found by the checkers with this name. */
   public double violations(String checker) {
-    long sum = 0;
-    for (CheckReport report : reports(checker)) {
-      sum += report.violationCount();
-    }
-    return sum;
+    return (double) reports(checker, null).stream().mapToLong(CheckReport::violationCount).sum();
   }
 
   /** How often an invariant was violated on one target. */
@@ -57,7 +53,7 @@ public final class Verdicts {
   /** The sum of a measure over the checkers with this name; 0 if none has it. */
   public double measure(String checker, String name) {
     double sum = 0;
-    for (CheckReport report : reports(checker)) {
+    for (CheckReport report : reports(checker, null)) {
       sum += report.measures().getOrDefault(name, 0.0);
     }
     return sum;
@@ -125,10 +121,6 @@ public final class Verdicts {
   /** Every report, in the order of the systems. */
   public List<CheckReport> all() {
     return suites.values().stream().flatMap(suite -> suite.reports().stream()).toList();
-  }
-
-  private List<CheckReport> reports(String checker) {
-    return reports(checker, null);
   }
 
   private List<CheckReport> reports(String checker, @Nullable String target) {

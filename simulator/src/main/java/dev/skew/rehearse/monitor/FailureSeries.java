@@ -50,12 +50,8 @@ public final class FailureSeries {
       List<Labels> series, String name, Labels labels, Scenario scenario) {
     Labels bucket = labels.with(Labels.NAME, name + "_bucket");
     for (double bound : Histogram.ofRequests().upperBounds()) {
-      series.add(
-          bucket.with(
-              "le",
-              scenario.monitoring().mode() == Mode.V3
-                  ? FloatText.bound(bound)
-                  : FloatText.general(bound)));
+      boolean isV3 = scenario.monitoring().mode() == Mode.V3;
+      series.add(bucket.with("le", isV3 ? FloatText.bound(bound) : FloatText.general(bound)));
     }
     series.add(bucket.with("le", "+Inf"));
     series.add(labels.with(Labels.NAME, name + "_sum"));

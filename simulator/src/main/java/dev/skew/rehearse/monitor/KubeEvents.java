@@ -16,7 +16,6 @@ public final class KubeEvents {
   private static final int MAX_EVENTS = 1_000;
   private static final long TIME_TO_LIVE_NANOS = 60 * SimTime.MINUTE;
 
-  /** The cause of an event. */
   public enum Cause {
     NODE_NOT_READY("NodeNotReady", false, "Node %s status is now: NodeNotReady"),
     NODE_READY("NodeReady", false, "Node %s status is now: NodeReady"),

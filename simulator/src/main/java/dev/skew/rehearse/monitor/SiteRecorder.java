@@ -22,7 +22,7 @@ public final class SiteRecorder implements RunListener, Onlooker {
 
   private final Scenario scenario;
   private @Nullable SiteTables tables;
-  private @Nullable Cluster cluster;
+
   private @Nullable Premises premises;
   private long nextNanos = SiteTables.SAMPLE_INTERVAL_NANOS;
 
@@ -35,7 +35,7 @@ public final class SiteRecorder implements RunListener, Onlooker {
 
   @Override
   public List<Onlooker> onlookers(Cluster observed) {
-    cluster = observed;
+
     SiteClocks clocks = new SiteClocks(observed.clocks().wallTime(), observed.clocks()::of);
     List<Machine> machines = machines(observed);
     SiteTables recorded = new SiteTables(clocks, machines);
@@ -111,10 +111,7 @@ public final class SiteRecorder implements RunListener, Onlooker {
 
   /** The current simulated time, in nanoseconds since the Unix epoch. */
   public long nowNanos() {
-    if (cluster == null) {
-      throw new IllegalStateException("no run has begun");
-    }
-    return cluster.clocks().wallTime().nanosAt(cluster.queue().nowNanos());
+    return premises().dateNanos(null);
   }
 
   private SiteTables recorded() {

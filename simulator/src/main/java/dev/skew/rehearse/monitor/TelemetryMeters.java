@@ -6,6 +6,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlQueryException;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.meter.IncreaseMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.Expectation.Condition;
@@ -160,7 +161,7 @@ public final class TelemetryMeters {
   /** Counts the incidents in which an alert started firing. */
   public Meter incidents(String alert) {
     expected.add(alert);
-    return new IncidentMeter(alert);
+    return new IncreaseMeter(() -> incidentCounts.getOrDefault(alert, 0));
   }
 
   /**
@@ -211,30 +212,6 @@ public final class TelemetryMeters {
     @Override
     public Optional<String> error() {
       return Optional.ofNullable(error);
-    }
-  }
-
-  private final class IncidentMeter implements Meter {
-
-    private final String alert;
-    private int before;
-
-    IncidentMeter(String alert) {
-      this.alert = alert;
-    }
-
-    @Override
-    public void begin(long atNanos) {
-      before = total();
-    }
-
-    @Override
-    public double value(long atNanos) {
-      return total() - before;
-    }
-
-    private int total() {
-      return incidentCounts.getOrDefault(alert, 0);
     }
   }
 }

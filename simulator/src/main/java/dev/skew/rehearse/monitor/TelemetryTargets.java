@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -169,5 +171,32 @@ public final class TelemetryTargets {
     FaultTargets.Member member = cluster.members().get(node.index());
     return new DiscoveredTarget(
         job, node.name(), member.role(), member.region().name(), job.port() + portOffset);
+  }
+
+  /**
+   * The servers of one job as a manually maintained list. It is rewritten only when an unlisted
+   * server joins the group, so a removed server stays a target until it is replaced.
+   */
+  private static final class StaticTargets {
+
+    private final Cluster cluster;
+    private final List<NodeId> servers = new ArrayList<>();
+    private final Set<NodeId> listed = new TreeSet<>();
+
+    StaticTargets(Cluster cluster) {
+      this.cluster = cluster;
+    }
+
+    /** Adds a server of the job, and returns a check for whether it is listed. */
+    BooleanSupplier add(NodeId node) {
+      servers.add(node);
+      return () -> {
+        if (!listed.contains(node) && !cluster.isOutside(node)) {
+          listed.clear();
+          servers.stream().filter(each -> !cluster.isOutside(each)).forEach(listed::add);
+        }
+        return listed.contains(node);
+      };
+    }
   }
 }

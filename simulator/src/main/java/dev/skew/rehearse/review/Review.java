@@ -2,7 +2,6 @@ package dev.skew.rehearse.review;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.AlertEpisode;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Page;
 import dev.skew.rehearse.drill.DrillLog;
@@ -108,16 +107,6 @@ public record Review(
       SimulationRunner runner,
       RunRequest request,
       DrillLog log,
-      List<RuleGroup> rules,
-      boolean withImpacts) {
-    return of(runner, request, log, AlertingConfig.of(rules), withImpacts);
-  }
-
-  /** The same with other routing. */
-  public static Review of(
-      SimulationRunner runner,
-      RunRequest request,
-      DrillLog log,
       AlertingConfig alerting,
       boolean withImpacts) {
     DrillMonitor monitor = new DrillMonitor(request, log);
@@ -194,6 +183,6 @@ public record Review(
   }
 
   private static String name(Page.Alert alert) {
-    return String.valueOf(alert.labels().toMap().get("alertname"));
+    return alert.labels().get("alertname");
   }
 }

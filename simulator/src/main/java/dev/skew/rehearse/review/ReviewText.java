@@ -26,7 +26,7 @@ final class ReviewText {
       return "No fault occurred.";
     }
     long detected =
-        score.faults().stream().filter(each -> isFinite(each.detection().value())).count();
+        score.faults().stream().filter(each -> Double.isFinite(each.detection().value())).count();
     long healed =
         score.faults().stream().filter(each -> each.resolution().medal() == Medal.NONE).count();
     long resolved =
@@ -55,10 +55,6 @@ final class ReviewText {
   /** Names the participant only if a path has several. */
   static String participantPrefix(ShellLine step, List<ShellLine> path) {
     return path.stream().allMatch(each -> each.who().equals(step.who())) ? "" : step.who() + ": ";
-  }
-
-  private static boolean isFinite(double value) {
-    return Double.isFinite(value);
   }
 
   /** Formats a time as {@code 4:07}. */

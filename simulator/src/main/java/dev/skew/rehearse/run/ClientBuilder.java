@@ -45,7 +45,7 @@ final class ClientBuilder {
       ClientHost host = new ClientHost(node.id(), cluster.network());
       cluster.network().attach(node.id(), node.region(), host);
       for (Workload workload : scenario.workloads()) {
-        if (workload.region() == null || workload.region().equals(node.region())) {
+        if (runsOn(workload, node)) {
           spawn(workload, node, host);
         }
       }
@@ -99,13 +99,12 @@ final class ClientBuilder {
 
   /** The number of client nodes that run a workload. */
   private int clientCount(Workload workload) {
-    int count = 0;
-    for (Topology.Node node : scenario.topology().withRole(Topology.CLIENT)) {
-      if (workload.region() == null || workload.region().equals(node.region())) {
-        count++;
-      }
-    }
-    return count;
+    List<Topology.Node> clients = scenario.topology().withRole(Topology.CLIENT);
+    return (int) clients.stream().filter(node -> runsOn(workload, node)).count();
+  }
+
+  private static boolean runsOn(Workload workload, Topology.Node node) {
+    return workload.region() == null || workload.region().equals(node.region());
   }
 
   private WorkloadProfile profile(Workload workload, int clientCount) {
@@ -190,24 +189,16 @@ final class ClientBuilder {
             .filter(node -> all.contains(node.id()) && node.region().equals(client.region()))
             .map(Topology.Node::id)
             .toList();
-    return new KnownEndpoints(all, near.isEmpty() ? all : near);
+    return new KnownEndpoints(cluster, List.copyOf(all), near.isEmpty() ? List.copyOf(all) : near);
   }
 
   /** The configured endpoints that a client's balancer may choose. */
-  private final class KnownEndpoints implements Endpoints {
-
-    private final List<NodeId> all;
-    private final List<NodeId> nearest;
-
-    KnownEndpoints(List<NodeId> all, List<NodeId> nearest) {
-
-      this.all = List.copyOf(all);
-      this.nearest = List.copyOf(nearest);
-    }
+  private record KnownEndpoints(Cluster cluster, List<NodeId> known, List<NodeId> near)
+      implements Endpoints {
 
     @Override
     public List<NodeId> all() {
-      return cluster.balanced(all);
+      return cluster.balanced(known);
     }
 
     @Override
@@ -217,7 +208,7 @@ final class ClientBuilder {
 
     @Override
     public List<NodeId> nearest() {
-      return cluster.balanced(nearest);
+      return cluster.balanced(near);
     }
   }
 }

@@ -6,17 +6,24 @@ import dev.skew.kernel.Trace;
 import dev.skew.kernel.pekko.VirtualActorSystem;
 import dev.skew.rehearse.cluster.ClientHost;
 import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.SystemFactory;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.host.HostSetup;
+import dev.skew.world.host.HostSpec;
+import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.MachineSetup;
 import dev.skew.world.node.NodeActor;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.node.ServiceProfile;
 import dev.skew.world.plugin.Plugins;
+import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,6 +64,7 @@ final class ClusterBuilder {
       }
       system.connect();
     }
+    installOperatingSystems();
     return cluster;
   }
 
@@ -103,5 +111,32 @@ final class ClusterBuilder {
     ActorRef<NodeActor.Command> actor =
         cluster.actors().spawn(NodeActor.create(setup), node.id().name());
     cluster.add(new Cluster.Host(node.id(), actor, handle, software));
+  }
+
+  private void installOperatingSystems() {
+    HostSettings settings = scenario.machinery().section(HostSettings.class);
+    List<NodeId> nodes = cluster.members().stream().map(FaultTargets.Member::id).toList();
+    for (Cluster.Host host : cluster.hosts()) {
+      NodeId id = host.id();
+      HostSpec spec = settings.of(id.name());
+      String unit = SystemSchema.of(cluster.members().get(id.index()).role()).unit();
+      host.handle()
+          .unit()
+          .configure(spec.restart(), spec.maxServerFiles(), () -> !cluster.isOutside(id));
+      cluster.add(
+          id,
+          new OperatingSystem(
+              new HostSetup(
+                  id,
+                  unit,
+                  spec,
+                  host.handle(),
+                  host.software(),
+                  cluster.network(),
+                  nodes,
+                  cluster.queue(),
+                  cluster.trace(),
+                  command -> cluster.tell(id, command))));
+    }
   }
 }

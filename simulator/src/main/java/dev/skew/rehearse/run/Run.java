@@ -101,7 +101,7 @@ public final class Run implements AutoCloseable {
     VirtualActorSystem actors = VirtualActorSystem.create(queue, trace, options);
     try {
       Cluster cluster = ClusterBuilder.build(request.scenario(), seed, queue, trace, actors);
-      HostBuilder.install(cluster);
+
       Run run = new Run(request, cluster, seed, listener);
       run.start();
       return run;

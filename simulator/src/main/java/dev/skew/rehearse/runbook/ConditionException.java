@@ -8,8 +8,4 @@ final class ConditionException extends Exception {
   ConditionException(String reason) {
     super(reason);
   }
-
-  String reason() {
-    return String.valueOf(getMessage());
-  }
 }

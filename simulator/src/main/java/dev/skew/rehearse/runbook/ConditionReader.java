@@ -14,8 +14,8 @@ import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import dev.skew.world.fault.nemesis.FaultEvent;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,19 +26,11 @@ final class ConditionReader {
   private final PromqlEngine promql = new PromqlEngine(PromqlOptions.of(Mode.V3));
 
   List<Condition> all(@Nullable YamlValue done) {
-    List<Condition> conditions = new ArrayList<>();
-    if (done == null) {
-      return conditions;
-    }
-    done.fields("did", "typed", "promql", "sql", "resolved")
-        .forEach(
-            (kind, value) -> {
-              Condition condition = condition(kind, value);
-              if (condition != null) {
-                conditions.add(condition);
-              }
-            });
-    return conditions;
+    Map<String, YamlValue> fields =
+        done == null ? Map.of() : done.fields("did", "typed", "promql", "sql", "resolved");
+    return fields.entrySet().stream()
+        .flatMap(each -> Stream.ofNullable(condition(each.getKey(), each.getValue())))
+        .toList();
   }
 
   private @Nullable Condition condition(String kind, YamlValue value) {

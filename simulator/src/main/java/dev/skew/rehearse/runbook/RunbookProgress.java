@@ -66,7 +66,7 @@ final class RunbookProgress {
       done = done(index);
       started = started(step);
     } catch (ConditionException e) {
-      problem = e.reason();
+      problem = String.valueOf(e.getMessage());
     }
     if (step.isBlocking() && !isBlocked) {
       isBlocked = done.isEmpty();

@@ -48,7 +48,6 @@ public final class Chronicle implements TraceListener {
   /** A notable log line. */
   public record Landmark(long atNanos, LogRecord line) {}
 
-  /** Records a log line. */
   public void onLine(long atNanos, LogRecord line) {
     lines.add(atNanos, LEVELS.indexOf(line.line().level()));
     if (line.line().node() == null

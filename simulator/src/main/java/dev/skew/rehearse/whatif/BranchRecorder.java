@@ -1,14 +1,11 @@
 package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.TraceListener;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
-import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -57,7 +54,9 @@ final class BranchRecorder implements RunListener {
     trace = listener;
     progress = progressFactory.get();
     Report report =
-        runner.run(request, monitoring == null ? this : new Listeners(List.of(this, alerting)));
+        runner.run(
+            request,
+            monitoring == null ? this : new Listeners(List.of(this, monitoring, alerting)));
     AlertHistory alerts =
         monitoring == null ? AlertHistory.NONE : monitoring.alerts(alerting, report.virtualNanos());
     branch = new Branch(report, alerts);
@@ -86,15 +85,5 @@ final class BranchRecorder implements RunListener {
             trace.onTraceEvent(atNanos, event);
           }
         });
-  }
-
-  @Override
-  public List<Onlooker> onlookers(Cluster cluster) {
-    return monitoring == null ? List.of() : monitoring.onlookers(cluster);
-  }
-
-  @Override
-  public List<RuleGroup> ruleGroups() {
-    return monitoring == null ? List.of() : monitoring.ruleGroups();
   }
 }

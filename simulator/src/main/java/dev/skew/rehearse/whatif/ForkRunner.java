@@ -33,11 +33,6 @@ public record ForkRunner(
     rules = List.copyOf(rules);
   }
 
-  /** With the default routing. */
-  public ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executor executor) {
-    this(runner, rules, executor, Optional.empty());
-  }
-
   /**
    * Runs and compares both branches.
    *

@@ -1,6 +1,8 @@
 package dev.skew.rehearse.whatif;
 
+import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.Report;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +20,34 @@ public record MeasureDifference(String name, @Nullable Number base, @Nullable Nu
 
   /** A smaller difference can result from message timing alone. */
   private static final double NOTABLE_FRACTION = 0.1;
+
+  /** Measures that neither set lists count failures or durations, so less is better. */
+  private static final Set<Measure> MORE_IS_BETTER =
+      EnumSet.of(
+          Measure.WRITE_AVAILABILITY,
+          Measure.WRITE_AVAILABILITY_MAJORITY,
+          Measure.READ_AVAILABILITY,
+          Measure.MINORITY_READ_AVAILABILITY,
+          Measure.CONFLICTS_RESOLVED,
+          Measure.REQUEST_SUCCESS,
+          Measure.CRITICAL_SUCCESS,
+          Measure.ATTEMPT_SUCCESS,
+          Measure.GOODPUT,
+          Measure.NODES_UP);
+
+  private static final Set<Measure> NEUTRAL =
+      EnumSet.of(
+          Measure.OPERATIONS,
+          Measure.LEADERS,
+          Measure.PRIMARIES,
+          Measure.VERSIONS,
+          Measure.CONFLICTS,
+          Measure.CONFLICTS_AUTO,
+          Measure.CONFLICTS_MANUAL,
+          Measure.BYZANTINE_ACCUSATIONS,
+          Measure.QUARANTINED_NODES,
+          Measure.HASH_MISMATCHES,
+          Measure.WRITES_FROZEN);
 
   /** All differing measures, sorted by name. */
   public static List<MeasureDifference> between(Report base, Report forked) {
@@ -39,15 +69,15 @@ public record MeasureDifference(String name, @Nullable Number base, @Nullable Nu
   }
 
   public Change change() {
-    if (base == null || forked == null) {
+    if (base == null || forked == null || isIn(NEUTRAL)) {
       return Change.OTHER;
     }
-    boolean more = forked.doubleValue() > base.doubleValue();
-    return switch (MeasureDirection.of(name)) {
-      case MORE_IS_BETTER -> more ? Change.BETTER : Change.WORSE;
-      case LESS_IS_BETTER -> more ? Change.WORSE : Change.BETTER;
-      case NEITHER -> Change.OTHER;
-    };
+    boolean isMore = forked.doubleValue() > base.doubleValue();
+    return isMore == isIn(MORE_IS_BETTER) ? Change.BETTER : Change.WORSE;
+  }
+
+  private boolean isIn(Set<Measure> measures) {
+    return measures.stream().anyMatch(measure -> measure.label().equals(name));
   }
 
   /** Whether it is large enough to report. */

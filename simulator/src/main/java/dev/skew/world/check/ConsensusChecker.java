@@ -256,4 +256,24 @@ final class ConsensusChecker {
     }
     return bytes;
   }
+
+  /** The last observed state of one consensus node. */
+  private static final class ObservedMember {
+
+    final NodeId node;
+    long incarnation = -1;
+    long term;
+    boolean leader;
+    long commit;
+    @Nullable Object log;
+    long lastIndex;
+
+    /** The terms of its log entries, used to find where the log was truncated. */
+    final EntryWindow terms;
+
+    ObservedMember(NodeId node, int window) {
+      this.node = node;
+      this.terms = new EntryWindow(window, 1);
+    }
+  }
 }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +33,7 @@ final class Counterexample {
         isViolation(calls, history.key, budget)
             ? minimize(calls, history.key, budget)
             : calls.subList(Math.max(0, calls.size() - 10), calls.size());
-    StringBuilder text = new StringBuilder();
-    for (KeyOperation call : needed) {
-      text.append(text.isEmpty() ? "" : "\n").append(call);
-    }
-    return text.toString();
+    return needed.stream().map(KeyOperation::toString).collect(Collectors.joining("\n"));
   }
 
   private static List<KeyOperation> minimize(List<KeyOperation> calls, String key, int budget) {

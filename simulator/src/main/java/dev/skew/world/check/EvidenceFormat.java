@@ -27,7 +27,6 @@ final class EvidenceFormat {
     return client.name() + "/" + session;
   }
 
-  /** Formats the result of a read. */
   static String readResult(List<String> values) {
     return values.isEmpty() ? "nothing" : String.join(" | ", values);
   }

@@ -52,11 +52,6 @@ final class KeyLinearizer {
   private int explored;
   private boolean budgetExceeded;
 
-  /** Creates a linearizer for an initially absent key. */
-  KeyLinearizer(int budget) {
-    this(budget, List.of(ABSENT));
-  }
-
   /**
    * @param initial the possible initial values of the key
    */

@@ -50,10 +50,6 @@ final class ResponseComparison {
     return comparison;
   }
 
-  boolean isContradictory() {
-    return isContradictory;
-  }
-
   /** Whether a write has two values and neither could be accepted. */
   boolean isUnresolved() {
     return isUnresolved;

@@ -62,10 +62,6 @@ final class RowTable {
     return entry == null ? null : entry.row;
   }
 
-  @Nullable Entry entry(String key) {
-    return entries.get(key);
-  }
-
   /** Inserts or replaces the row of a key, and returns its entry. */
   Entry put(String key, Row row) {
     Entry entry = entries.get(key);

@@ -388,7 +388,6 @@ public sealed interface StoreMessage extends WireMessage {
       return !isReply || !digest.equals(Digest.NONE);
     }
 
-    /** Whether the digest matches the rows. */
     boolean digestMatchesRows() {
       long sum = 0;
       for (KeyedRow row : rows) {

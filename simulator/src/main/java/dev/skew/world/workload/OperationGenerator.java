@@ -39,7 +39,6 @@ public final class OperationGenerator {
     lastSeen = new @Nullable String[profile.mix().compareAndSets() > 0 ? keySpace.count() : 0];
   }
 
-  /** The next operation. */
   public Operation next() {
     double point = random.nextDouble() * cumulative[cumulative.length - 1];
     int kind = 0;

@@ -36,9 +36,4 @@ public record OperationMix(
           "weights of a mix must not be negative and one must be positive");
     }
   }
-
-  /** Reads at one consistency and blind writes, nothing else. */
-  public static OperationMix readsAndWrites(Consistency consistency, double readFraction) {
-    return new OperationMix(Map.of(consistency, readFraction), 1 - readFraction, 0, 0, 0);
-  }
 }

@@ -32,9 +32,4 @@ public record RequestPolicy(
       throw new IllegalArgumentException("critical share must be in [0, 1], got " + criticalShare);
     }
   }
-
-  /** One attempt, values of 100 bytes, nothing critical. */
-  public static RequestPolicy withTimeout(long timeoutNanos) {
-    return new RequestPolicy(timeoutNanos, 0, 0, 100, 0);
-  }
 }

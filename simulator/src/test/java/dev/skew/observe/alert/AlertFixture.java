@@ -62,7 +62,7 @@ final class AlertFixture {
 
   /** Returns the transitions up to a time, computed by replay. */
   List<AlertTransition> replay(Phases phases, long seconds) {
-    return RuleReplay.run(groups, setupWith(phases), 0, seconds * 1000);
+    return Replays.run(groups, setupWith(phases), 0, seconds * 1000);
   }
 
   /** Returns the transitions up to a time, computed step by step. */

@@ -82,7 +82,7 @@ class RuleTestFileTest {
             Mode.V3);
 
     RuleTestReport report =
-        tests.run(RuleFile.read("r.yml", rules, RuleFile.Dialect.DEFAULT).groups());
+        tests.run(RuleFile.read("r.yml", rules, RuleFile.Dialect.DEFAULT).groups(), List.of());
 
     assertThat(report.failures())
         .singleElement()
@@ -115,6 +115,6 @@ class RuleTestFileTest {
 
   private static RuleTestReport run(String tests) throws BadFileException {
     List<RuleGroup> groups = RuleFile.read("r.yml", RULES, RuleFile.Dialect.DEFAULT).groups();
-    return RuleTestFile.read("t.yml", tests, Mode.V3).run(groups);
+    return RuleTestFile.read("t.yml", tests, Mode.V3).run(groups, List.of());
   }
 }

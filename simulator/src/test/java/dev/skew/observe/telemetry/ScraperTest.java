@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.skew.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class ScraperTest {
   }
 
   private void add(Labels labels, Exporter exporter) {
-    scraper.add(new ScrapeTarget(labels, exporter, () -> answer), 0);
+    scraper.add(new ScrapeTarget(labels, exporter, () -> answer, Optional.empty()), 0);
   }
 
   @Test

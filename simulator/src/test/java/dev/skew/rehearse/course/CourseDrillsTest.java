@@ -138,7 +138,7 @@ class CourseDrillsTest {
         .map(alert -> alert.labels().get("alertname"))
         .as("pages")
         .isNotEmpty()
-        .isSubsetOf(each.drill().pages());
+        .isSubsetOf(each.drill().scenario().drill().orElseThrow().pages());
   }
 
   private static Score scoreWithClaimsOf(PlayedDrill reference, PlayedDrill played) {

@@ -63,7 +63,8 @@ class CourseTest {
         .allSatisfy(
             drill -> {
               assertThat(List.of(drill.title(), drill.briefing())).noneMatch(String::isBlank);
-              assertThat(RulePack.alertNames()).containsAll(drill.pages());
+              assertThat(RulePack.alertNames())
+                  .containsAll(drill.scenario().drill().orElseThrow().pages());
               assertThat(LongStream.rangeClosed(1, 10).mapToObj(drill::debrief))
                   .noneMatch(List::isEmpty);
               assertThat(

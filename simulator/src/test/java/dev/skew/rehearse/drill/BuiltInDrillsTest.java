@@ -132,7 +132,7 @@ class BuiltInDrillsTest {
     DrillScript restarts =
         DrillScript.read("reckless", Files.readString(SCRIPTS.resolve("reckless.drill")), scenario);
 
-    PlayedDrill ideal = PlayedDrill.of(request, runbook, RunListener.NONE);
+    PlayedDrill ideal = ScriptedDrills.play(request, runbook, RunListener.NONE);
     assertThat(ideal.answers()).as(name).allMatch(each -> each.answer().exitCode() == 0);
     Score best = ideal.score();
     assertThat(best.medal()).as("%s: %s", name, best).isEqualTo(Medal.GOLD);
@@ -142,11 +142,12 @@ class BuiltInDrillsTest {
     Score idle =
         ideal.request().commands().isEmpty()
             ? ideal.scoreOf(DrillLog.EMPTY)
-            : PlayedDrill.of(request, DrillScript.IDLE, RunListener.NONE).score();
+            : ScriptedDrills.play(request, DrillScript.IDLE, RunListener.NONE).score();
     assertThat(idle.medal()).as(name).isEqualTo(Medal.FAIL);
     assertThat(idle.faults()).as(name).noneMatch(each -> isMedal(each.resolution()));
     Score reckless =
-        PlayedDrill.of(request, new DrillScript(runbook.log(), restarts.typed()), RunListener.NONE)
+        ScriptedDrills.play(
+                request, new DrillScript(runbook.log(), restarts.typed()), RunListener.NONE)
             .score();
     assertThat(reckless.medal()).as(name).isNotEqualTo(Medal.GOLD);
     return "| [%s](../scenarios/%s.yaml) | %s | %d | %s | %s | %s |\n"

@@ -91,7 +91,7 @@ class DrillOutcomeTest {
         """;
 
     List<PlayedDrill.LineResult> answers =
-        PlayedDrill.of(
+        ScriptedDrills.play(
                 RunRequest.of(scenario, 1),
                 DrillScript.read("script", script, scenario),
                 RunListener.NONE)

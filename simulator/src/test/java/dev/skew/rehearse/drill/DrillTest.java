@@ -145,7 +145,7 @@ class DrillTest {
     Scenario scenario = scenario(PARTITIONED);
 
     PlayedDrill drill =
-        PlayedDrill.of(
+        ScriptedDrills.play(
             RunRequest.of(scenario, 1),
             DrillScript.read("script", script, scenario),
             RunListener.NONE);
@@ -220,7 +220,8 @@ class DrillTest {
     try {
       Scenario scenario = scenario(scenarioText);
       DrillScript script = DrillScript.read("script", scriptText, scenario);
-      return PlayedDrill.of(new RunRequest(scenario, 1, List.of(), until), script, RunListener.NONE)
+      return ScriptedDrills.play(
+              new RunRequest(scenario, 1, List.of(), until), script, RunListener.NONE)
           .score();
     } catch (DrillSyntaxException error) {
       throw new AssertionError(error);

@@ -83,8 +83,8 @@ class CriteriaTest {
 
   @Test
   void oneLostWriteIsDataLoss() {
-    Criterion none = Criteria.dataLoss(new Loss(true, 10_000, 0, 3));
-    Criterion one = Criteria.dataLoss(new Loss(true, 10_000, 1, 0));
+    Criterion none = Criteria.dataLoss(new Loss(true, 10_000, 0, 3), false);
+    Criterion one = Criteria.dataLoss(new Loss(true, 10_000, 1, 0), false);
 
     assertThat(none.judgement()).isEqualTo(Judgement.MET);
     assertThat(none.figures()).containsEntry("unjudged", 3L);
@@ -94,11 +94,11 @@ class CriteriaTest {
 
   @Test
   void dataLossIsNotApplicableWithoutEvidence() {
-    assertThat(Criteria.dataLoss(new Loss(true, 0, 0, 0)).judgement())
+    assertThat(Criteria.dataLoss(new Loss(true, 0, 0, 0), false).judgement())
         .isEqualTo(Judgement.NOT_APPLICABLE);
-    assertThat(Criteria.dataLoss(new Loss(false, 10, 0, 0)).judgement())
+    assertThat(Criteria.dataLoss(new Loss(false, 10, 0, 0), false).judgement())
         .isEqualTo(Judgement.NOT_APPLICABLE);
-    assertThat(Criteria.dataLoss(new Loss(true, 10, 0, 10)).judgement())
+    assertThat(Criteria.dataLoss(new Loss(true, 10, 0, 10), false).judgement())
         .isEqualTo(Judgement.NOT_APPLICABLE);
   }
 

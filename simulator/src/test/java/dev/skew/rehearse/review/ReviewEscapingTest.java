@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.drill.ScriptedDrills;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
@@ -33,9 +35,11 @@ class ReviewEscapingTest {
         ScenarioReader.read(
             "a.yaml", "{name: a, duration: 5s, topology: {nodes: [{role: etcd, count: 1}]}}");
     PlayedDrill drill =
-        PlayedDrill.of(
+        ScriptedDrills.play(
             RunRequest.of(scenario, 1), DrillScript.read("script", "", scenario), RunListener.NONE);
-    base = Review.of(new Simulation(), drill.request(), drill.log(), List.of(), false);
+    base =
+        Review.of(
+            new Simulation(), drill.request(), drill.log(), AlertingConfig.of(List.of()), false);
   }
 
   @ParameterizedTest

@@ -8,10 +8,12 @@ import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.drill.ScriptedDrills;
 import dev.skew.rehearse.review.Review.Source;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
@@ -49,8 +51,14 @@ class ReviewTest {
   void drill() throws ScenarioException, DrillSyntaxException {
     Scenario scenario = ScenarioReader.read("cut.yaml", SCENARIO);
     DrillScript script = DrillScript.read("script", SCRIPT, scenario);
-    PlayedDrill drill = PlayedDrill.of(RunRequest.of(scenario, 1), script, RunListener.NONE);
-    review = Review.of(new Simulation(), drill.request(), drill.log(), RulePack.standard(), true);
+    PlayedDrill drill = ScriptedDrills.play(RunRequest.of(scenario, 1), script, RunListener.NONE);
+    review =
+        Review.of(
+            new Simulation(),
+            drill.request(),
+            drill.log(),
+            AlertingConfig.of(RulePack.standard()),
+            true);
   }
 
   @Test

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Replays;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RuleReplay;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
@@ -104,7 +104,7 @@ public final class Tunings {
     Monitoring monitoring = new Monitoring(request, List.of());
     long nanos = new Simulation().run(request, monitoring).virtualNanos();
     List<RuleGroup> groups = List.of(new RuleGroup("rules.yml", "g", intervalMillis, 0, 0, rules));
-    return RuleReplay.run(
+    return Replays.run(
             groups, monitoring.hindsight(), monitoring.millisAt(0), monitoring.millisAt(nanos))
         .stream()
         .filter(each -> each.to() == AlertState.FIRING)

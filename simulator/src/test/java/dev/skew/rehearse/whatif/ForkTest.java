@@ -13,6 +13,7 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -122,7 +123,7 @@ class ForkTest {
   }
 
   private static RunComparison compare(Fork fork) throws ForkException {
-    return new ForkRunner(new Simulation(), List.of(), Runnable::run)
+    return new ForkRunner(new Simulation(), List.of(), Runnable::run, Optional.empty())
         .compare(fork, () -> checkpoint -> {});
   }
 

@@ -6,6 +6,7 @@ import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.drill.ScriptedDrills;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunListener;
@@ -39,7 +40,8 @@ class TutorialTest {
     Scenario scenario = ScenarioReader.read(SCENARIO);
     DrillScript script = DrillScript.read(TUTORIAL.toString(), toScript(page), scenario);
 
-    PlayedDrill drill = PlayedDrill.of(RunRequest.of(scenario, SEED), script, RunListener.NONE);
+    PlayedDrill drill =
+        ScriptedDrills.play(RunRequest.of(scenario, SEED), script, RunListener.NONE);
 
     List<String> actual = withOutput(page, drill.answers().iterator());
     List<Score.CategoryGrade> earned = drill.score().earned();

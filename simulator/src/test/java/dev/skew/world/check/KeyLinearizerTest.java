@@ -11,7 +11,8 @@ class KeyLinearizerTest {
 
   private static final int ROUNDS = 200;
 
-  private final KeyLinearizer key = new KeyLinearizer(CheckOptions.DEFAULT_BUDGET);
+  private final KeyLinearizer key =
+      new KeyLinearizer(CheckOptions.DEFAULT_BUDGET, List.of(KeyLinearizer.ABSENT));
 
   @Test
   void concurrentWritesDuringAHangingReadDoNotMultiplyConfigurations() {

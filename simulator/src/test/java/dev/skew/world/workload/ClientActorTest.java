@@ -90,7 +90,7 @@ class ClientActorTest {
         LoadRig.profile(
             new Arrival.OpenLoop(100, 10),
             LoadRig.halfReads(),
-            RequestPolicy.withTimeout(LoadRig.SECOND)),
+            LoadRig.withTimeout(LoadRig.SECOND)),
         new Seed(42),
         queue,
         history,

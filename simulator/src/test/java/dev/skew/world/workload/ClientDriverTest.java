@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a client's arrivals and its handling of responses and timeouts. */
 class ClientDriverTest {
 
-  private static final RequestPolicy LONG_TIMEOUT = RequestPolicy.withTimeout(SECOND);
+  private static final RequestPolicy LONG_TIMEOUT = LoadRig.withTimeout(SECOND);
 
   @Test
   void openLoopBeginsOperationsAsAPoissonProcess() {
@@ -166,7 +166,7 @@ class ClientDriverTest {
   @Test
   void timeoutIsUnknownAndALateResponseIsRecordedSeparately() {
     Arrival arrival = new Arrival.ClosedLoop(1, 0, 0);
-    RequestPolicy shortTimeout = RequestPolicy.withTimeout(50 * MILLI);
+    RequestPolicy shortTimeout = LoadRig.withTimeout(50 * MILLI);
     LoadRig rig =
         new LoadRig(
             LoadRig.profile(arrival, LoadRig.halfReads(), shortTimeout),
@@ -239,7 +239,7 @@ class ClientDriverTest {
   @Test
   void retriedWriteKeepsItsOriginalContext() {
     Arrival arrival = new Arrival.OpenLoop(500, 1);
-    OperationMix writes = OperationMix.readsAndWrites(Consistency.QUORUM, 0);
+    OperationMix writes = LoadRig.readsAndWrites(Consistency.QUORUM, 0);
     RequestPolicy retrying = new RequestPolicy(100 * MILLI, 1, MILLI, 10, 0);
     Map<String, List<String>> contexts = new HashMap<>();
     LoadRig rig =

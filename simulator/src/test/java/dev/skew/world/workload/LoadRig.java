@@ -9,6 +9,7 @@ import dev.skew.world.kv.Outcome;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,7 @@ final class LoadRig implements HistoryObserver {
   }
 
   static OperationMix halfReads() {
-    return OperationMix.readsAndWrites(Consistency.LINEARIZABLE, 0.5);
+    return readsAndWrites(Consistency.LINEARIZABLE, 0.5);
   }
 
   ClientDriver driver() {
@@ -177,5 +178,15 @@ final class LoadRig implements HistoryObserver {
     public void cancel(long handle) {
       cancelled.add(handle);
     }
+  }
+
+  /** Reads at one consistency and blind writes, nothing else. */
+  static OperationMix readsAndWrites(Consistency consistency, double readFraction) {
+    return new OperationMix(Map.of(consistency, readFraction), 1 - readFraction, 0, 0, 0);
+  }
+
+  /** One attempt, values of 100 bytes, nothing critical. */
+  static RequestPolicy withTimeout(long timeoutNanos) {
+    return new RequestPolicy(timeoutNanos, 0, 0, 100, 0);
   }
 }

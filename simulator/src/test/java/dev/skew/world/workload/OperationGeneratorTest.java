@@ -26,7 +26,7 @@ class OperationGeneratorTest {
             mix,
             SessionContext.OF_KEY,
             new TargetPolicy.RoundRobin(),
-            RequestPolicy.withTimeout(1));
+            LoadRig.withTimeout(1));
     return new OperationGenerator("c", profile, new Seed(7).random());
   }
 

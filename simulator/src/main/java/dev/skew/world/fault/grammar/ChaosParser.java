@@ -86,7 +86,10 @@ final class ChaosParser {
     if (!words.hasNext() || words.peek().text().startsWith("--")) {
       addError(
           group,
-          "chaos " + group.text() + " requires a subcommand; expected one of " + join(names));
+          "chaos "
+              + group.text()
+              + " requires a subcommand; expected one of "
+              + String.join(", ", names));
       return null;
     }
     Word name = words.next();
@@ -102,10 +105,6 @@ final class ChaosParser {
 
   private static String firstWord(Verb<?> verb) {
     return verb.group().isEmpty() ? verb.name() : verb.group();
-  }
-
-  private static String join(List<String> names) {
-    return String.join(", ", names);
   }
 
   static List<Flag<?>> flags(Verb<?> verb) {

@@ -3,6 +3,7 @@ package dev.skew.world.fault.grammar;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.FaultCommand.Require;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
@@ -10,12 +11,10 @@ import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.Words;
 import dev.skew.world.fault.spi.Words.Word;
 import dev.skew.world.plugin.Plugins;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Parses the commands that a runbook runs on a node into the equivalent faults. */
 record HostParser(Words words, LineContext context, List<Mistake> errors) {
@@ -49,16 +48,11 @@ record HostParser(Words words, LineContext context, List<Mistake> errors) {
     try {
       NodeSelector targets = nodes == null ? NodeSelector.ALL : nodes;
       return command.apply(words).stream()
-          .map(fault -> toCommand(fault, targets, context.duration()))
+          .map(fault -> new FaultCommand(fault, targets, Require.ANY, context.duration()))
           .toList();
     } catch (IllegalArgumentException e) {
       errors.add(new Mistake(name.offset(), name.text() + ": " + e.getMessage()));
       return List.of();
     }
-  }
-
-  private static FaultCommand toCommand(
-      Fault fault, NodeSelector nodes, @Nullable Duration duration) {
-    return new FaultCommand(fault, nodes, FaultCommand.Require.ANY, duration);
   }
 }

@@ -97,12 +97,13 @@ final class LineParser {
       return;
     }
     Word time = words.next();
+    String text = time.text();
     // As in coreutils, a bare number is in seconds.
-    boolean bare = !time.text().isEmpty() && Character.isDigit(lastOf(time.text()));
+    boolean bare = !text.isEmpty() && Character.isDigit(text.charAt(text.length() - 1));
     try {
-      Duration pause = Quantities.duration(bare ? time.text() + "s" : time.text());
+      Duration pause = Quantities.duration(bare ? text + "s" : text);
       if (pause.compareTo(MAX_SLEEP) > 0) {
-        throw new IllegalArgumentException("must be at most 1d, got " + time.text());
+        throw new IllegalArgumentException("must be at most 1d, got " + text);
       }
       elapsed = elapsed.plus(pause);
     } catch (IllegalArgumentException e) {
@@ -111,9 +112,5 @@ final class LineParser {
     if (words.hasNext()) {
       errors.add(new Mistake(words.offset(), "sleep takes exactly one argument"));
     }
-  }
-
-  private static char lastOf(String text) {
-    return text.charAt(text.length() - 1);
   }
 }

@@ -13,7 +13,6 @@ import java.util.Optional;
 public record FaultAuditEntry(
     long atNanos, Kind kind, String entry, String command, List<NodeId> nodes) {
 
-  /** The kind of entry. */
   public enum Kind {
     INJECTED,
     CLEARED,

@@ -7,6 +7,7 @@ import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A trace event of the nemesis. */
 public sealed interface FaultEvent extends TraceEvent {
@@ -108,10 +109,6 @@ public sealed interface FaultEvent extends TraceEvent {
   }
 
   private static String names(List<NodeId> nodes) {
-    StringBuilder names = new StringBuilder();
-    for (NodeId node : nodes) {
-      names.append(names.isEmpty() ? "" : ",").append(node.name());
-    }
-    return names.toString();
+    return nodes.stream().map(NodeId::name).collect(Collectors.joining(","));
   }
 }

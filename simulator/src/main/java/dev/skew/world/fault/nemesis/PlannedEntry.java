@@ -1,7 +1,9 @@
 package dev.skew.world.fault.nemesis;
 
 import dev.skew.kernel.Seed;
+import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ public record PlannedEntry(TimelineEntry entry, String name, Seed stream, long s
     List<PlannedEntry> planned = new ArrayList<>();
     String cause = cause(timeline, seed).orElse("");
     for (TimelineEntry entry : timeline) {
-      String name = EntryNames.of(entry);
+      String name = nameOf(entry);
       int ordinal = nameCounts.merge(name, 1, Integer::sum);
       if (entry.cause().isEmpty() || entry.cause().equals(cause)) {
         planned.add(planned(entry, ordinal == 1 ? name : name + " #" + ordinal, seed));
@@ -57,6 +59,19 @@ public record PlannedEntry(TimelineEntry entry, String name, Seed stream, long s
     Seed block = new Seed(Math.floorDiv(seed.value(), count)).fork("timeline", "cause");
     int position = Math.floorMod(seed.value(), count) + block.random().nextInt(count);
     return Optional.of(causes.get(position % count));
+  }
+
+  /** An unnamed entry is named after its time and commands. */
+  private static String nameOf(TimelineEntry entry) {
+    if (!entry.id().isEmpty()) {
+      return entry.id();
+    }
+    TimelineEntry.Window window = entry.window();
+    String at = Quantities.duration(window.from());
+    String when =
+        window.from().equals(window.to()) ? at : at + ".." + Quantities.duration(window.to());
+    // The name seeds the entry's random stream, so the cause must not change the time or the nodes.
+    return when + " " + FaultGrammar.render(entry.script().withoutCauses());
   }
 
   private static PlannedEntry planned(TimelineEntry entry, String name, Seed seed) {

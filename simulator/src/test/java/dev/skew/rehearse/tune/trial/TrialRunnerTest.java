@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.Replays;
 import dev.skew.observe.alert.RulePack;
-import dev.skew.observe.alert.RuleReplay;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
@@ -56,7 +56,7 @@ class TrialRunnerTest {
 
     List<AlertEpisode> episodes =
         AlertEpisode.of(
-            RuleReplay.run(
+            Replays.run(
                 RulePack.standard(),
                 afterwards.hindsight(),
                 afterwards.millisAt(0),
