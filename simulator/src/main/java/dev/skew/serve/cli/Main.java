@@ -1,8 +1,12 @@
 package dev.skew.serve.cli;
 
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.Mode;
 import dev.skew.rehearse.backtest.HistoryException;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.alert.BacktestCommand;
 import dev.skew.serve.cli.alert.TestRulesCommand;
 import dev.skew.serve.cli.alert.TuneCommand;
@@ -10,6 +14,7 @@ import dev.skew.serve.cli.assess.DebtCommand;
 import dev.skew.serve.cli.assess.FidelityCommand;
 import dev.skew.serve.cli.assess.MaturityCommand;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
@@ -19,6 +24,8 @@ import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.drill.DrillCommand;
 import dev.skew.serve.cli.drill.ShellCommand;
 import dev.skew.serve.cli.drill.TrainCommand;
+import dev.skew.serve.cli.input.Export;
+import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.QueryTime;
 import dev.skew.serve.cli.query.DashboardCommand;
 import dev.skew.serve.cli.query.PromqlTestCommand;
@@ -69,31 +76,31 @@ public final class Main {
   Main(Services services, Console console) {
     this.services = services;
     this.console = console;
-    commands.put("run", () -> new RunCommand(services, console));
-    commands.put("list", () -> new ListCommand(services, console));
-    commands.put("show", () -> new ShowCommand(console));
-    commands.put("init", () -> new InitCommand(services, console));
-    commands.put("check", () -> new CheckCommand(services, console));
-    commands.put("replay", () -> new ReplayCommand(services, console));
-    commands.put("fork", () -> new ForkCommand(services, console));
-    commands.put("train", () -> new TrainCommand(services, console));
-    commands.put("drill", () -> new DrillCommand(services, console));
-    commands.put("search", () -> new SearchCommand(services, console));
-    commands.put("import", () -> new ImportCommand(services, console));
-    commands.put("debt", () -> new DebtCommand(services, console));
-    commands.put("maturity", () -> new MaturityCommand(console));
-    commands.put("fidelity", () -> new FidelityCommand(services, console));
-    commands.put("query", () -> new QueryCommand(services, console));
-    commands.put("sql", () -> new SqlCommand(services, console));
-    commands.put("shell", () -> new ShellCommand(services, console));
-    commands.put("dashboard", () -> new DashboardCommand(services, console));
-    commands.put("serve", () -> new ServeCommand(services, console));
-    commands.put("chaos", () -> new ChaosCommand(console));
-    commands.put("promql-test", () -> new PromqlTestCommand(console));
-    commands.put("tune", () -> new TuneCommand(services, console));
-    commands.put("backtest", () -> new BacktestCommand(console));
-    commands.put("test-rules", () -> new TestRulesCommand(console));
-    commands.put("warm-up", () -> new WarmUpCommand(services, console));
+    commands.put("run", RunCommand::new);
+    commands.put("list", ListCommand::new);
+    commands.put("show", ShowCommand::new);
+    commands.put("init", InitCommand::new);
+    commands.put("check", CheckCommand::new);
+    commands.put("replay", ReplayCommand::new);
+    commands.put("fork", ForkCommand::new);
+    commands.put("train", TrainCommand::new);
+    commands.put("drill", DrillCommand::new);
+    commands.put("search", SearchCommand::new);
+    commands.put("import", ImportCommand::new);
+    commands.put("debt", DebtCommand::new);
+    commands.put("maturity", MaturityCommand::new);
+    commands.put("fidelity", FidelityCommand::new);
+    commands.put("query", QueryCommand::new);
+    commands.put("sql", SqlCommand::new);
+    commands.put("shell", ShellCommand::new);
+    commands.put("dashboard", DashboardCommand::new);
+    commands.put("serve", ServeCommand::new);
+    commands.put("chaos", ChaosCommand::new);
+    commands.put("promql-test", PromqlTestCommand::new);
+    commands.put("tune", TuneCommand::new);
+    commands.put("backtest", BacktestCommand::new);
+    commands.put("test-rules", TestRulesCommand::new);
+    commands.put("warm-up", WarmUpCommand::new);
     commands.put("help", CommandLine.HelpCommand::new);
     commands.put("generate-completion", AutoComplete.GenerateCompletion::new);
   }
@@ -114,9 +121,7 @@ public final class Main {
             terminalColumns());
     Services services =
         new Services(
-            Preloader.before(Wiring.runner(), arguments),
-            Wiring::parse,
-            Wiring::study,
+            Preloader.before(new Simulation(), arguments),
             version(),
             DisplayText.quoted(System.getProperty("skew.program", "skew")),
             System::nanoTime);
@@ -140,6 +145,7 @@ public final class Main {
     CommandLine commandLine = new CommandLine(skew);
     commandsToLoad(arguments).forEach(name -> commandLine.addSubcommand(name, create(name)));
     addStandardOptions(commandLine);
+    commandLine.getSubcommands().values().forEach(this::addStandardOptions);
     CommandLine chaos = commandLine.getSubcommands().get("chaos");
     if (chaos != null) {
       chaos.setUnmatchedOptionsArePositionalParams(true); // they belong to the fault
@@ -150,11 +156,11 @@ public final class Main {
     commandLine.registerConverter(SeedRange.class, SeedRange::parse);
     commandLine.registerConverter(QueryTime.class, QueryTime::parse);
     commandLine.registerConverter(Mode.class, Main::promqlMode);
+    commandLine.registerConverter(Model.class, ModelOption::parse);
+    commandLine.registerConverter(Export.class, Export::parse);
     commandLine.setUsageHelpWidth(100);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-    commandLine.setColorScheme(
-        CommandLine.Help.defaultColorScheme(
-            console.colors() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
+    commandLine.setColorScheme(Help.defaultColorScheme(console.colors() ? Ansi.ON : Ansi.OFF));
     commandLine.setParameterExceptionHandler(this::handleUsageError);
     commandLine.setExecutionExceptionHandler((e, command, parsed) -> handleFailure(e));
     return commandLine;
@@ -171,26 +177,21 @@ public final class Main {
   }
 
   private Object create(String name) {
-    return Objects.requireNonNull(commands.get(name)).get();
+    Object command = Objects.requireNonNull(commands.get(name)).get();
+    return command instanceof CliCommand own ? own.bind(services, console) : command;
   }
 
-  /** Adds the help and version options to every command. */
+  /** Adds the help and version options. */
   private void addStandardOptions(CommandLine commandLine) {
     IVersionProvider version = () -> new String[] {"skew " + services.version()};
     commandLine.getCommandSpec().mixinStandardHelpOptions(true).versionProvider(version);
-    commandLine
-        .getSubcommands()
-        .values()
-        .forEach(
-            each -> each.getCommandSpec().mixinStandardHelpOptions(true).versionProvider(version));
   }
 
   private int handleUsageError(ParameterException e, String... arguments) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
     console.err().println(e.getMessage());
-    console
-        .err()
-        .println("Try: " + services.program() + command.substring("skew".length()) + " --help");
+    console.printfError(
+        "Try: %s%s --help%n", services.program(), command.substring("skew".length()));
     return ExitCode.BAD_INPUT;
   }
 

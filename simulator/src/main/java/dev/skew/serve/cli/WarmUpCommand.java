@@ -5,10 +5,10 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.OutputFormat;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.ScenarioFile;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.http.Server;
@@ -20,31 +20,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Loads the commonly used classes, for the launcher's class data sharing archive. */
 @Command(name = "warm-up", hidden = true, description = "Used by the launcher.")
-final class WarmUpCommand implements Callable<Integer> {
+final class WarmUpCommand extends CliCommand {
 
   private static final long UNTIL_NANOS = 5 * SimTime.SECOND;
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(paramLabel = "SCENARIO", description = "A scenario file.")
   private Path scenario = Path.of("");
 
-  WarmUpCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
-    ScenarioFile file = ScenarioFile.read(scenario, services.parser(), null);
+  public Integer call() {
+    ScenarioFile file = ScenarioFile.read(scenario, null);
     RunRequest request =
         new RunRequest(file.scenario(), 1, List.of(), OptionalLong.of(UNTIL_NANOS));
     FinishedRun run = new FinishedRun(services.runner().run(request, RunListener.NONE), 1);
@@ -62,7 +53,7 @@ final class WarmUpCommand implements Callable<Integer> {
   }
 
   /** Starts a server and sends it typical requests. */
-  private static void serve(String scenario) throws BadInputException {
+  private static void serve(String scenario) {
     try {
       Path directory = Files.createTempDirectory("skew");
       Map<String, Object> settings =

@@ -12,19 +12,10 @@ import java.util.TreeMap;
 /**
  * The heartbeats of the servers that share a journal. Access is serialized by a database lock, so a
  * journal never has two clusters.
+ *
+ * @param self this server's address
  */
-final class MemberRegistry {
-
-  private final JournalSettings journal;
-  private final String self;
-
-  /**
-   * @param self this server's address
-   */
-  MemberRegistry(JournalSettings journal, String self) {
-    this.journal = journal;
-    this.self = self;
-  }
+record MemberRegistry(JournalSettings journal, String self) {
 
   /** The last heartbeat of each other server, by the database's clock. */
   Map<String, OffsetDateTime> others() throws SQLException {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
+import dev.skew.observe.telemetry.TimeSeriesStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -112,5 +113,17 @@ final class ApiResponse {
 
   boolean hasHistograms() {
     return hasHistograms;
+  }
+
+  /** Adds the samples from a time on to a store. */
+  void addTo(TimeSeriesStore store, long fromMillis) {
+    series.forEach(
+        (labels, samples) -> {
+          for (int i = 0; i < samples.size(); i++) {
+            if (samples.millisAt(i) >= fromMillis) {
+              store.offer(labels, samples.millisAt(i), samples.valueAt(i));
+            }
+          }
+        });
   }
 }

@@ -2,6 +2,7 @@ package dev.skew.serve.history;
 
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Durations;
+import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.backtest.EvaluationSettings;
@@ -59,7 +60,9 @@ public final class HistoryLoader {
           read.selector(),
           read.range(),
           (part, response) -> {
-            add(part, response);
+            // Selectors may overlap. The earliest read comes first, so a later one only repeats
+            // samples.
+            response.addTo(store, part.fromMillis());
             report("loading " + position, read, part.toMillis());
           });
       List<Series> series = store.select(read.matchers(), Long.MIN_VALUE, Long.MAX_VALUE);
@@ -84,18 +87,6 @@ public final class HistoryLoader {
         TimeRanges.NONE,
         Stream.concat(queries.warnings().stream(), gaps.warnings(range).stream()).toList(),
         memory.using(usedBytes()));
-  }
-
-  /** Selectors may overlap. The earliest read comes first, so a later one only repeats samples. */
-  private void add(TimeRange part, ApiResponse response) {
-    response
-        .series()
-        .forEach(
-            (labels, samples) -> {
-              for (int i = samples.countUpTo(part.fromMillis() - 1); i < samples.size(); i++) {
-                store.offer(labels, samples.millisAt(i), samples.valueAt(i));
-              }
-            });
   }
 
   private long usedBytes() {
@@ -127,14 +118,11 @@ public final class HistoryLoader {
           "count(count_over_time(up[" + Durations.format(UP_STEP_MILLIS) + "]))",
           new TimeRange(each.fromMillis() - threshold, each.toMillis() + threshold),
           UP_STEP_MILLIS,
-          (part, response) ->
-              response
-                  .series()
-                  .values()
-                  .forEach(
-                      samples ->
-                          scrapes.addAll(
-                              Sampling.visibility(samples, 1).coalesce(threshold).list())));
+          (part, response) -> {
+            for (Samples samples : response.series().values()) {
+              scrapes.addAll(Sampling.visibility(samples, 1).coalesce(threshold).list());
+            }
+          });
     }
     return Gaps.of(
         presence.union(new TimeRanges(scrapes)).coalesce(threshold),

@@ -31,14 +31,7 @@ public final class MetricsDownload {
           matchers.isEmpty() ? name : name + "{" + String.join(",", matchers) + "}",
           range,
           (part, response) -> {
-            response
-                .series()
-                .forEach(
-                    (labels, samples) -> {
-                      for (int i = 0; i < samples.size(); i++) {
-                        store.offer(labels, samples.millisAt(i), samples.valueAt(i));
-                      }
-                    });
+            response.addTo(store, Long.MIN_VALUE);
             memory.require(store.estimatedBytes(), name);
           });
     }

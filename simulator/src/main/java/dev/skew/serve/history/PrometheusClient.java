@@ -79,15 +79,8 @@ public final class PrometheusClient {
 
   ApiResponse range(String query, TimeRange range, long stepMillis) {
     // A step in float seconds can be truncated to the millisecond below it.
-    return matrix(
-        "query_range",
-        query,
-        "&start="
-            + seconds(range.fromMillis())
-            + "&end="
-            + seconds(range.toMillis())
-            + "&step="
-            + Durations.format(stepMillis));
+    String times = "&start=" + seconds(range.fromMillis()) + "&end=" + seconds(range.toMillis());
+    return matrix("query_range", query, times + "&step=" + Durations.format(stepMillis));
   }
 
   private static String seconds(long millis) {
@@ -119,30 +112,18 @@ public final class PrometheusClient {
           return reply;
         }
         problem = describe(reply);
-        wait =
-            Math.max(
-                wait,
-                reply
-                    .headers()
-                    .firstValue("Retry-After")
-                    .map(PrometheusClient::retryAfterMillis)
-                    .orElse(0L));
+        Optional<String> retryAfter = reply.headers().firstValue("Retry-After");
+        wait = Math.max(wait, retryAfter.map(PrometheusClient::retryAfterMillis).orElse(0L));
       } catch (IOException e) {
         problem = describe(e);
       }
       if (wait > MAX_RETRY_AFTER_MILLIS) {
-        throw failure(
-            problem
-                + "; the server asks to wait "
-                + Durations.format(wait / 1000 * 1000)
-                + ", so try again later");
+        String delay = Durations.format(wait / 1000 * 1000);
+        throw failure(problem + "; the server asks to wait " + delay + ", so try again later");
       }
       if (attempt == retries) {
-        throw failure(
-            problem
-                + " ("
-                + DisplayText.count(attempt + 1L, "attempt")
-                + "); check the URL and the server");
+        String attempts = DisplayText.count(attempt + 1L, "attempt");
+        throw failure(problem + " (" + attempts + "); check the URL and the server");
       }
       try {
         backoff.await(wait, problem);

@@ -17,27 +17,13 @@ import java.util.function.LongConsumer;
  * probe therefore compares the server's {@code count(selector)} with the local count, and queries
  * the individual series where the server has fewer.
  */
-final class StalenessProbe {
+record StalenessProbe(
+    QuerySplitter queries,
+    StaleMarkers markers,
+    ReadPlan.Read read,
+    long lookbackMillis,
+    long stepMillis) {
   private static final int DETAIL_STEPS = 120;
-
-  private final QuerySplitter queries;
-  private final StaleMarkers markers;
-  private final ReadPlan.Read read;
-  private final long lookbackMillis;
-  private final long stepMillis;
-
-  StalenessProbe(
-      QuerySplitter queries,
-      StaleMarkers markers,
-      ReadPlan.Read read,
-      long lookbackMillis,
-      long stepMillis) {
-    this.queries = queries;
-    this.markers = markers;
-    this.read = read;
-    this.lookbackMillis = lookbackMillis;
-    this.stepMillis = stepMillis;
-  }
 
   void run(LongConsumer onReached) {
     // Earlier counts would include samples that were not loaded.

@@ -96,7 +96,7 @@ final class IncidentEndpoints {
                 post("rules", RulesRequest.class, StatusCodes.CREATED, this::checkRules),
                 Access.SERVER.get(INCIDENT + "/report", this::report)));
     for (AnalysisKind kind : AnalysisKind.values()) {
-      String path = INCIDENT + "/" + kind.key();
+      String path = INCIDENT + "/" + kind.label();
       all.add(Access.SERVER.get(path, call -> ok(() -> incidents.status(id(call), kind))));
       all.add(Access.SERVER.delete(path, call -> empty(() -> incidents.discard(id(call), kind))));
     }

@@ -1,20 +1,11 @@
 package dev.skew.serve.incident;
 
-/** A kind of incident analysis. The latest result of each kind is stored. */
-public enum AnalysisKind {
-  REPLAY("replay"),
-  WHAT_IF("what-if"),
-  RULES("rules"),
-  FIT("fit");
+import dev.skew.kernel.text.Keyword;
 
-  private final String key;
-
-  AnalysisKind(String key) {
-    this.key = key;
-  }
-
-  /** Its name in paths and in the database. */
-  public String key() {
-    return key;
-  }
+/** A kind of incident analysis. The latest result of each kind is stored under its label. */
+public enum AnalysisKind implements Keyword {
+  REPLAY,
+  WHAT_IF,
+  RULES,
+  FIT
 }

@@ -2,6 +2,7 @@ package dev.skew.serve.incident;
 
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.serve.incident.IncidentDocument.Event;
+import dev.skew.serve.report.TableRow;
 import dev.skew.serve.result.DisplayText;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -22,13 +23,6 @@ record IncidentReport(IncidentDocument incident) {
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  record Row(String style, List<String> cells) {
-
-    Row(String style, String... cells) {
-      this(style, List.of(cells));
-    }
-  }
-
   /** Leaves out the section of each result that is null. */
   String render(
       @Nullable IncidentReplay replay, @Nullable WhatIf whatIf, @Nullable RuleCheck rules) {
@@ -39,7 +33,7 @@ record IncidentReport(IncidentDocument incident) {
     values.put(
         "changes",
         incident.changes().stream()
-            .map(each -> new Row("", time(each.at()), each.description()))
+            .map(each -> TableRow.of(time(each.at()), each.description()))
             .toList());
     values.put("replay", replay == null ? false : section(replay));
     values.put("whatIf", whatIf == null ? false : section(whatIf));
@@ -47,10 +41,9 @@ record IncidentReport(IncidentDocument incident) {
     return HtmlPage.report(incident.name(), IncidentReport.class, "incident.mustache", values);
   }
 
-  private static Row eventRow(Event event) {
+  private static TableRow eventRow(Event event) {
     String datetime = event.datetime();
-    return new Row(
-        "",
+    return TableRow.of(
         String.valueOf(event.row() + 1),
         datetime == null ? offset(event.offset()) : DATE.format(Instant.parse(datetime)),
         event.actor().isEmpty() ? event.message() : event.actor() + ": " + event.message(),
@@ -66,7 +59,7 @@ record IncidentReport(IncidentDocument incident) {
         "charts",
         charts(replay.curves(), incident.duration()),
         "rows",
-        replay.alerts().stream().map(each -> new Row("", time(each.at()), each.name())).toList());
+        replay.alerts().stream().map(each -> TableRow.of(time(each.at()), each.name())).toList());
   }
 
   private Map<String, Object> section(WhatIf whatIf) {
@@ -78,7 +71,7 @@ record IncidentReport(IncidentDocument incident) {
             + (whatIf.sooner() > 0 ? " sooner" : " later"),
         "moves",
         whatIf.moves().stream()
-            .map(each -> new Row("", time(each.from()), time(each.to()), each.description()))
+            .map(each -> TableRow.of(time(each.from()), time(each.to()), each.description()))
             .toList(),
         "charts",
         charts(whatIf.curves(), whatIf.duration()),
@@ -87,7 +80,7 @@ record IncidentReport(IncidentDocument incident) {
             .filter(WhatIf.Difference::notable)
             .map(
                 each ->
-                    new Row(
+                    TableRow.styled(
                         each.change(),
                         each.name(),
                         ReportChart.format(each.base(), each.unit()),
@@ -104,8 +97,7 @@ record IncidentReport(IncidentDocument incident) {
         check.rules().stream()
             .map(
                 each ->
-                    new Row(
-                        "",
+                    TableRow.of(
                         each.name(),
                         each.state().equals("untested") ? "cannot be exercised" : each.state(),
                         ReportChart.format(each.delay(), "seconds"),

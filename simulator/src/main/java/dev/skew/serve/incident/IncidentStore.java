@@ -101,7 +101,7 @@ record IncidentStore(Database database, Clock clock) {
             + " revision = excluded.revision, state = excluded.state, percent = 0,"
             + " updated_millis = excluded.updated_millis, body = ''",
         id,
-        kind.key(),
+        kind.label(),
         job,
         revision,
         RUNNING,
@@ -124,7 +124,7 @@ record IncidentStore(Database database, Clock clock) {
 
   void discard(String id, AnalysisKind kind) {
     database.update(
-        "DELETE FROM incident_analysis WHERE incident = ? AND kind = ?", id, kind.key());
+        "DELETE FROM incident_analysis WHERE incident = ? AND kind = ?", id, kind.label());
   }
 
   Optional<Analysis> analysis(String id, AnalysisKind kind) {
@@ -135,6 +135,6 @@ record IncidentStore(Database database, Clock clock) {
             new Analysis(
                 row.getString(1), row.getInt(2), row.getString(3), row.getInt(4), row.getString(5)),
         id,
-        kind.key());
+        kind.label());
   }
 }

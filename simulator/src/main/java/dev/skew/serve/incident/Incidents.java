@@ -94,7 +94,7 @@ public final class Incidents {
   }
 
   public String get(String id) {
-    return builtIn(id)
+    return BuiltInIncidents.find(id)
         .map(given -> Documents.write(builder.builtIn(given).document()))
         .or(() -> store.document(id))
         .orElseThrow(() -> unknown(id));
@@ -214,20 +214,17 @@ public final class Incidents {
 
   public String status(String id, AnalysisKind kind) {
     int revision = revision(id);
+    IncidentStore.Analysis found = queue.find(id, kind).orElse(null);
+    if (found == null) {
+      return Documents.write(new Status("none", 0, false, "", null));
+    }
     return Documents.write(
-        queue
-            .find(id, kind)
-            .map(
-                found ->
-                    new Status(
-                        found.state(),
-                        found.percent(),
-                        kind != AnalysisKind.FIT && found.revision() != revision,
-                        found.state().equals(IncidentStore.FAILED) ? found.body() : "",
-                        found.state().equals(IncidentStore.DONE)
-                            ? new RawValue(found.body())
-                            : null))
-            .orElse(new Status("none", 0, false, "", null)));
+        new Status(
+            found.state(),
+            found.percent(),
+            kind != AnalysisKind.FIT && found.revision() != revision,
+            found.state().equals(IncidentStore.FAILED) ? found.body() : "",
+            found.state().equals(IncidentStore.DONE) ? new RawValue(found.body()) : null));
   }
 
   /** Stops an analysis, or deletes its result. */
@@ -256,7 +253,7 @@ public final class Incidents {
   }
 
   private Built build(String id) {
-    Optional<Built> builtIn = builtIn(id).map(builder::builtIn);
+    Optional<Built> builtIn = BuiltInIncidents.find(id).map(builder::builtIn);
     if (builtIn.isPresent()) {
       return builtIn.get();
     }
@@ -265,7 +262,7 @@ public final class Incidents {
   }
 
   private int revision(String id) {
-    return builtIn(id)
+    return BuiltInIncidents.find(id)
         .map(IncidentBuilder::revision)
         .or(() -> store.revision(id))
         .orElseThrow(() -> unknown(id));
@@ -284,12 +281,8 @@ public final class Incidents {
     return Documents.read(input.decisions(), Edits.class);
   }
 
-  private static Optional<BuiltInIncident> builtIn(String id) {
-    return BuiltInIncidents.find(id);
-  }
-
   private static void requireStored(String id) {
-    if (builtIn(id).isPresent()) {
+    if (BuiltInIncidents.find(id).isPresent()) {
       throw new IncidentException(Kind.CONFLICT, "a built-in incident cannot be changed");
     }
   }

@@ -1,9 +1,11 @@
 package dev.skew.serve.incident;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.SkippedRule;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
@@ -34,25 +36,19 @@ record RuleCheck(
     List<String> warnings) {
 
   /** The outcome of a rule, in the order in which results are listed. */
-  enum State {
-    PAGED("paged"),
-    FIRED("fired"),
-    PENDING("pending"),
-    UNRELATED("unrelated"),
-    UNTESTED("untested"),
-    SILENT("silent");
-
-    private final String key;
-
-    State(String key) {
-      this.key = key;
-    }
+  enum State implements Keyword {
+    PAGED,
+    FIRED,
+    PENDING,
+    UNRELATED,
+    UNTESTED,
+    SILENT
   }
 
   /**
    * One alerting rule.
    *
-   * @param state the key of a {@link State}
+   * @param state the label of a {@link State}
    * @param delay until it paged, fired or became pending
    */
   record Result(String name, String state, @Nullable Double delay, String detail) {}
@@ -103,11 +99,9 @@ record RuleCheck(
       Double builtIn = firstPage(results(MonitoredRun.of(request, runner)));
       MonitoredRun outcome = MonitoredRun.of(request, alerting, runner);
       List<Result> results = new ArrayList<>(results(outcome));
-      alerting
-          .skipped()
-          .forEach(
-              rule ->
-                  results.add(new Result(rule.name(), State.UNTESTED.key, null, rule.reason())));
+      for (SkippedRule rule : alerting.skipped()) {
+        results.add(new Result(rule.name(), State.UNTESTED.label(), null, rule.reason()));
+      }
       results.sort(
           Comparator.<Result, State>comparing(
                   each -> State.valueOf(each.state().toUpperCase(Locale.ROOT)))
@@ -164,14 +158,14 @@ record RuleCheck(
       }
       Optional<String> untested = outcome.audit().untested(rule);
       if (untested.isPresent()) {
-        return new Result(rule.name(), State.UNTESTED.key, null, untested.get());
+        return new Result(rule.name(), State.UNTESTED.label(), null, untested.get());
       }
       if (own.stream().anyMatch(each -> each.firedAtMillis().isPresent())) {
         String reason = "active before the first fault, or only because series are missing";
-        return new Result(rule.name(), State.UNRELATED.key, null, reason);
+        return new Result(rule.name(), State.UNRELATED.label(), null, reason);
       }
       return caused.isEmpty()
-          ? new Result(rule.name(), State.SILENT.key, null, "")
+          ? new Result(rule.name(), State.SILENT.label(), null, "")
           : timed(
               rule,
               State.PENDING,
@@ -199,12 +193,12 @@ record RuleCheck(
     }
 
     private static Result timed(Rule rule, State state, long delayMillis, String detail) {
-      return new Result(rule.name(), state.key, delayMillis / 1e3, detail);
+      return new Result(rule.name(), state.label(), delayMillis / 1e3, detail);
     }
 
     private static @Nullable Double firstPage(List<Result> results) {
       return results.stream()
-          .filter(each -> each.state().equals(State.PAGED.key))
+          .filter(each -> each.state().equals(State.PAGED.label()))
           .flatMap(each -> Optional.ofNullable(each.delay()).stream())
           .min(Comparator.naturalOrder())
           .orElse(null);
@@ -212,7 +206,7 @@ record RuleCheck(
 
     private String verdict(List<Result> results, @Nullable Double delay, @Nullable Double builtIn) {
       long untested =
-          results.stream().filter(each -> each.state().equals(State.UNTESTED.key)).count();
+          results.stream().filter(each -> each.state().equals(State.UNTESTED.label())).count();
       if (untested == results.size()) {
         return "Unknown: none of these rules can be exercised in this simulation.";
       }

@@ -4,7 +4,6 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.whatif.ComparisonJson;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.world.fault.Quantities;
@@ -75,17 +74,22 @@ record WhatIf(
             base.scenario()
                 .withTimeline(TimelineChange.move(base.scenario().timeline(), newNanos)));
     List<Move> moves = new ArrayList<>();
-    newNanos.forEach(
-        (change, to) ->
-            moves.add(
-                new Move(
-                    change.id(),
-                    change.description(),
-                    Documents.seconds(change.atNanos()),
-                    Documents.seconds(to))));
+    for (var each : newNanos.entrySet()) {
+      TimelineChange change = each.getKey();
+      double from = Documents.seconds(change.atNanos());
+      moves.add(
+          new Move(change.id(), change.description(), from, Documents.seconds(each.getValue())));
+    }
     List<String> warnings = reordered(incident, newNanos);
     return new AnalysisQueue.Work(
-        2, runner -> compare(base, shifted, runner).withShift(sooner, moves, warnings));
+        2,
+        runner ->
+            compare(
+                MonitoredRun.of(base, runner),
+                MonitoredRun.of(shifted, runner),
+                sooner,
+                moves,
+                warnings));
   }
 
   private static List<TimelineChange> select(Incident incident, @Nullable List<String> ids) {
@@ -142,27 +146,21 @@ record WhatIf(
 
   private static List<String> reordered(Incident incident, Map<TimelineChange, Long> newNanos) {
     List<String> warnings = new ArrayList<>();
-    newNanos.forEach(
-        (moved, to) ->
-            incident.changes().stream()
-                .filter(other -> !newNanos.containsKey(other))
-                .filter(other -> (other.atNanos() < moved.atNanos()) != (other.atNanos() < to))
-                .findFirst()
-                .ifPresent(
-                    other ->
-                        warnings.add(
-                            "'%s' now comes %s '%s', which keeps its time"
-                                .formatted(
-                                    moved.description(),
-                                    to < moved.atNanos() ? "before" : "after",
-                                    other.description()))));
+    for (var each : newNanos.entrySet()) { TimelineChange moved = each.getKey(); long to = each.getValue();
+for (TimelineChange other : incident.changes()) {
+if (!newNanos.containsKey(other) && (other.atNanos() < moved.atNanos()) != (other.atNanos() < to)) {
+String order = to < moved.atNanos() ? "before" : "after";
+warnings.add("'%s' now comes %s '%s', which keeps its time".formatted(moved.description(), order, other.description())); break; } } }
     return warnings;
   }
 
-  private static WhatIf compare(RunRequest base, RunRequest shifted, SimulationRunner runner) {
-    MonitoredRun first = MonitoredRun.of(base, runner);
-    MonitoredRun second = MonitoredRun.of(shifted, runner);
-    List<String> warnings = new ArrayList<>();
+  private static WhatIf compare(
+      MonitoredRun first,
+      MonitoredRun second,
+      Duration sooner,
+      List<Move> moves,
+      List<String> notes) {
+    List<String> warnings = new ArrayList<>(notes);
     first.warnings().forEach(each -> warnings.add("As it happened: " + each));
     second.warnings().forEach(each -> warnings.add("What if: " + each));
     boolean isComparable = first.report().virtualNanos() == second.report().virtualNanos();
@@ -170,10 +168,10 @@ record WhatIf(
       warnings.add("The runs ended at different times, so their measures are not compared");
     }
     return new WhatIf(
-        base.seed(),
-        0,
-        Documents.seconds(base.endNanos()),
-        List.of(),
+        first.report().seed(),
+        Documents.seconds(sooner.toNanos()),
+        Documents.seconds(first.overview().durationNanos()),
+        moves,
         MeasureDifference.between(first.report(), second.report()).stream()
             .filter(each -> isComparable)
             .sorted(Comparator.comparing(each -> each.change() == MeasureDifference.Change.OTHER))
@@ -184,13 +182,6 @@ record WhatIf(
                 SimulatedCurves.of(first, Curve.SIMULATED),
                 SimulatedCurves.of(second, Curve.WHAT_IF))),
         warnings);
-  }
-
-  private WhatIf withShift(Duration shift, List<Move> moved, List<String> extraWarnings) {
-    List<String> all = new ArrayList<>(extraWarnings);
-    all.addAll(warnings);
-    return new WhatIf(
-        seed, Documents.seconds(shift.toNanos()), duration, moved, measures, curves, all);
   }
 
   private static Difference difference(MeasureDifference each) {

@@ -1,5 +1,6 @@
 package dev.skew.serve.report;
 
+import java.util.stream.DoubleStream;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.serve.result.DisplayText;
 import java.math.BigDecimal;
@@ -35,23 +36,10 @@ record Chart(String title, List<Tick> ticks, List<Line> lines) {
       ClientTraffic traffic,
       Function<ClientTraffic.Series, IntToDoubleFunction> measure) {
     Map<String, double[]> series = new LinkedHashMap<>();
-    traffic
-        .byOperation()
-        .forEach(
-            (name, each) ->
-                series.put(
-                    name,
-                    IntStream.range(0, ClientTraffic.INTERVALS)
-                        .mapToDouble(measure.apply(each))
-                        .toArray()));
-    BigDecimal step =
-        roundStep(
-            series.values().stream()
-                    .flatMapToDouble(Arrays::stream)
-                    .filter(value -> value > 0)
-                    .max()
-                    .orElse(1)
-                / DIVISIONS);
+    for (var each : traffic.byOperation().entrySet()) { IntToDoubleFunction value = measure.apply(each.getValue());
+series.put(each.getKey(), IntStream.range(0, ClientTraffic.INTERVALS).mapToDouble(value).toArray()); }
+    DoubleStream all = series.values().stream().flatMapToDouble(Arrays::stream);
+BigDecimal step = roundStep(all.filter(value -> value > 0).max().orElse(1) / DIVISIONS);
     List<Tick> ticks = new ArrayList<>();
     for (int i = 0; i <= DIVISIONS; i++) {
       String value = step.multiply(BigDecimal.valueOf(i)).stripTrailingZeros().toPlainString();
@@ -71,14 +59,8 @@ record Chart(String title, List<Tick> ticks, List<Line> lines) {
     List<Point> points = new ArrayList<>();
     for (int i = 0; i < values.length; i++) {
       if (!Double.isNaN(values[i])) {
-        String label =
-            String.format(
-                Locale.ROOT,
-                "%s at %s: %.2f %s",
-                name,
-                DisplayText.shortClock(i * intervalNanos),
-                values[i],
-                unit);
+        String time = DisplayText.shortClock(i * intervalNanos);
+String label = String.format(Locale.ROOT, "%s at %s: %.2f %s", name, time, values[i], unit);
         Point point = new Point(x((i + 0.5) / values.length), y(values[i] / max), label);
         boolean continues = i > 0 && !Double.isNaN(values[i - 1]);
         path.append(continues ? "L" : "M").append(point.x()).append(' ').append(point.y());

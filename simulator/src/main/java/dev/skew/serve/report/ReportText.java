@@ -74,14 +74,7 @@ public final class ReportText {
   /** Measures with their units, without violation counts of zero. */
   public static Map<String, String> measures(Report report) {
     Map<String, String> shown = new LinkedHashMap<>();
-    report
-        .measures()
-        .forEach(
-            (name, value) -> {
-              if (!name.endsWith("-violations") || value.doubleValue() != 0) {
-                shown.put(name, Sentences.amount(name, value));
-              }
-            });
-    return shown;
+for (var each : report.measures().entrySet()) { if (!each.getKey().endsWith("-violations") || each.getValue().doubleValue() != 0) { shown.put(each.getKey(), Sentences.amount(each.getKey(), each.getValue())); } }
+return shown;
   }
 }

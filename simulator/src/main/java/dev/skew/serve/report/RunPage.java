@@ -17,13 +17,6 @@ public final class RunPage {
 
   private RunPage() {}
 
-  /** A table row, with a CSS class. */
-  record Row(String style, List<String> cells) {
-    Row(String style, String... cells) {
-      this(style, List.of(cells));
-    }
-  }
-
   /** A fault or alert on the time axis. */
   record Bar(String style, String label, String title, long x, long width, int y) {}
 
@@ -31,7 +24,18 @@ public final class RunPage {
   public static String render(
       Report report, String description, RunOverview overview, String reproduce) {
     List<Bar> bars = bars(overview, report.virtualNanos());
-    Map<String, Object> values = new HashMap<>(tables(report, overview));
+    Map<String, Object> values = new HashMap<>();
+    values.put("faults", overview.faults().stream().map(RunPage::row).toList());
+    values.put("alerts", overview.detections().stream().map(RunPage::row).toList());
+    values.put("expectations", report.expectations().stream().map(RunPage::row).toList());
+    values.put("violations", report.violations().stream().map(RunPage::row).toList());
+    values.put("criteria", report.criteria().stream().map(RunPage::row).toList());
+    values.put("timeline", report.timeline().stream().map(RunPage::row).toList());
+    values.put(
+        "measures",
+        ReportText.measures(report).entrySet().stream()
+            .map(each -> TableRow.of(each.getKey(), each.getValue()))
+            .toList());
     values.put("report", report);
     values.put("description", description);
     values.put("passed", report.verdict() == Report.Verdict.PASSED);
@@ -97,67 +101,12 @@ public final class RunPage {
             bars.size() * ROW_HEIGHT));
   }
 
-  private static Map<String, List<Row>> tables(Report report, RunOverview overview) {
-    Map<String, List<Row>> tables = new HashMap<>();
-    tables.put("faults", overview.faults().stream().map(RunPage::faultRow).toList());
-    tables.put("alerts", overview.detections().stream().map(RunPage::alertRow).toList());
-    tables.put(
-        "expectations",
-        report.expectations().stream()
-            .map(
-                each ->
-                    new Row(
-                        style(each.failsTheRun()),
-                        ReportText.status(each),
-                        each.what(),
-                        each.reason()))
-            .toList());
-    tables.put(
-        "violations",
-        report.violations().stream()
-            .map(
-                each ->
-                    new Row(
-                        "fail", DisplayText.clock(each.atNanos()), each.invariant(), each.detail()))
-            .toList());
-    tables.put(
-        "criteria",
-        report.criteria().stream()
-            .map(
-                each ->
-                    new Row(
-                        style(each.judgement() == Criterion.Judgement.NOT_MET),
-                        ReportText.status(each),
-                        each.title(),
-                        each.detail()))
-            .toList());
-    tables.put(
-        "measures",
-        ReportText.measures(report).entrySet().stream()
-            .map(each -> new Row("", each.getKey(), each.getValue()))
-            .toList());
-    tables.put(
-        "timeline",
-        report.timeline().stream()
-            .map(
-                each ->
-                    new Row(
-                        style(
-                            each.level() == Report.Level.FAULT
-                                || each.level() == Report.Level.VIOLATION),
-                        DisplayText.clock(each.atNanos()),
-                        each.text()))
-            .toList());
-    return tables;
+  private static TableRow row(InjectedFault fault) {
+    return TableRow.of(fault.span(), "#" + fault.number(), fault.description(), fault.nodes());
   }
 
-  private static Row faultRow(InjectedFault fault) {
-    return new Row("", fault.span(), "#" + fault.number(), fault.description(), fault.nodes());
-  }
-
-  private static Row alertRow(Detection alert) {
-    return new Row(
-        "",
+  private static TableRow row(Detection alert) {
+    return TableRow.of(
         alert.alert(),
         alert.severity(),
         DisplayText.shortClock(alert.firedNanos()),
@@ -165,7 +114,26 @@ public final class RunPage {
         alert.timeToDetect());
   }
 
-  private static String style(boolean isBad) {
-    return isBad ? "fail" : "";
+  private static TableRow row(Report.ExpectationResult result) {
+    return row(result.failsTheRun(), ReportText.status(result), result.what(), result.reason());
+  }
+
+  private static TableRow row(Report.ViolationReport violation) {
+    return row(
+        true, DisplayText.clock(violation.atNanos()), violation.invariant(), violation.detail());
+  }
+
+  private static TableRow row(Criterion criterion) {
+    boolean isBad = criterion.judgement() == Criterion.Judgement.NOT_MET;
+    return row(isBad, ReportText.status(criterion), criterion.title(), criterion.detail());
+  }
+
+  private static TableRow row(Report.TimelineEntry entry) {
+    boolean isBad = entry.level() == Report.Level.FAULT || entry.level() == Report.Level.VIOLATION;
+    return row(isBad, DisplayText.clock(entry.atNanos()), entry.text());
+  }
+
+  private static TableRow row(boolean isBad, String... cells) {
+    return TableRow.styled(isBad ? "fail" : "", cells);
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The stored activity of a sandbox's responders.
@@ -121,9 +122,7 @@ public record ResponderActivity(
   public record Acknowledgement(long atNanos, String by) {}
 
   ResponderActivity with(StoredSilence silence) {
-    List<StoredSilence> all = new ArrayList<>(silences);
-    all.add(silence);
-    return new ResponderActivity(all, acknowledged, sayings, ticks, lines);
+    return new ResponderActivity(append(silences, silence), acknowledged, sayings, ticks, lines);
   }
 
   ResponderActivity withSilenceEnded(String id, long atNanos) {
@@ -149,20 +148,18 @@ public record ResponderActivity(
   }
 
   ResponderActivity with(ClaimOrHint entry) {
-    List<ClaimOrHint> all = new ArrayList<>(sayings);
-    all.add(entry);
-    return new ResponderActivity(silences, acknowledged, all, ticks, lines);
+    return new ResponderActivity(silences, acknowledged, append(sayings, entry), ticks, lines);
   }
 
   ResponderActivity with(Tick tick) {
-    List<Tick> all = new ArrayList<>(ticks);
-    all.add(tick);
-    return new ResponderActivity(silences, acknowledged, sayings, all, lines);
+    return new ResponderActivity(silences, acknowledged, sayings, append(ticks, tick), lines);
   }
 
   ResponderActivity with(Line line) {
-    List<Line> all = new ArrayList<>(lines);
-    all.add(line);
-    return new ResponderActivity(silences, acknowledged, sayings, ticks, all);
+    return new ResponderActivity(silences, acknowledged, sayings, ticks, append(lines, line));
+  }
+
+  private static <T> List<T> append(List<T> list, T last) {
+    return Stream.concat(list.stream(), Stream.of(last)).toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
@@ -27,7 +28,7 @@ public final class Terminal {
 
   /** Uses the production simulation runner. */
   public static Terminal real() {
-    return new Terminal(Wiring.runner());
+    return new Terminal(new Simulation());
   }
 
   /** Simulates an interactive terminal, with colors and progress. */
@@ -47,13 +48,8 @@ public final class Terminal {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     AtomicLong clockNanos = new AtomicLong();
     Services services =
-        new Services(
-            runner,
-            Wiring::parse,
-            Wiring::study,
-            "1.2.3",
-            "./skew",
-            () -> clockNanos.addAndGet(1_000_000_000L));
+        new Services(runner, "1.2.3", "./skew", () -> clockNanos.addAndGet(1_000_000_000L));
+
     Console console =
         new Console(
             stdin,

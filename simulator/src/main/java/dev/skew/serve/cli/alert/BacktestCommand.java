@@ -9,7 +9,7 @@ import dev.skew.rehearse.backtest.EvaluationSettings;
 import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.HistoryTime;
@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,8 +37,7 @@ import picocli.CommandLine.Parameters;
           + " selectors have no data is reported as not tested. Exits with code 1 if no rule"
           + " could be tested."
     })
-public final class BacktestCommand implements Callable<Integer> {
-  private final Console console;
+public final class BacktestCommand extends CliCommand {
 
   @Parameters(
       paramLabel = "RULES",
@@ -77,12 +75,8 @@ public final class BacktestCommand implements Callable<Integer> {
   @Mixin private HistoryOptions source = new HistoryOptions();
   @Mixin private TextOrJson format = new TextOrJson();
 
-  public BacktestCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, IOException {
+  public Integer call() throws IOException {
     if (!source.isGiven()) {
       throw new BadInputException(
           "no history to test on; add --prometheus URL or --openmetrics FILE");
@@ -115,7 +109,7 @@ public final class BacktestCommand implements Callable<Integer> {
         : ExitCode.MET;
   }
 
-  private EvaluationSettings settings() throws BadInputException {
+  private EvaluationSettings settings() {
     Long intervalMillis = interval == null ? null : HistoryTime.duration("--interval", interval);
     if (profile == null) {
       return source.settings(null, intervalMillis, console);

@@ -14,6 +14,7 @@ import dev.skew.rehearse.backtest.Firing;
 import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.backtest.RuleResult;
 import dev.skew.rehearse.backtest.TimeRange;
+import dev.skew.rehearse.backtest.TimeRanges;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.result.DisplayText;
 import java.time.Instant;
@@ -66,14 +67,8 @@ final class BacktestText {
     results.stream()
         .filter(each -> !each.firings().isEmpty() || !each.reasons().isEmpty())
         .forEach(this::details);
-    section(
-        "Gaps in the history",
-        history.gaps().intersect(history.range()).list(),
-        BacktestText::span);
-    section(
-        "Possibly incomplete data",
-        history.incomplete().intersect(history.range()).list(),
-        BacktestText::span);
+    spans("Gaps in the history", history.gaps());
+    spans("Possibly incomplete data", history.incomplete());
     section(
         "Recording rules read from the history, which lacks their inputs",
         backtest.storedRecordings(),
@@ -108,7 +103,7 @@ final class BacktestText {
           Pattern.compile("█+")
               .matcher(row)
               .replaceAll(run -> console.paint(Console.Paint.BAD, run.group()));
-      console.out().println(column(name(each), names) + painted + "  " + status(each));
+      console.println(column(name(each), names) + painted + "  " + status(each));
     }
     if (!history.excluded().isEmpty()) {
       line(column("excluded", names) + plot.marks(history.excluded()));
@@ -206,6 +201,10 @@ final class BacktestText {
             .collect(Collectors.joining(", "));
   }
 
+  private void spans(String title, TimeRanges times) {
+    section(title, times.intersect(history.range()).list(), BacktestText::span);
+  }
+
   private <T> void section(String title, List<T> items, Function<T, String> text) {
     if (!items.isEmpty()) {
       heading(title);
@@ -221,11 +220,8 @@ final class BacktestText {
   }
 
   private static String span(TimeRange range) {
-    return time(range.fromMillis())
-        + " to "
-        + time(range.toMillis())
-        + "  "
-        + duration(range.millis());
+    return "%s to %s  %s"
+        .formatted(time(range.fromMillis()), time(range.toMillis()), duration(range.millis()));
   }
 
   private static String time(long millis) {
@@ -237,11 +233,10 @@ final class BacktestText {
   }
 
   private void heading(String text) {
-    line("");
-    console.out().println(console.paint(Console.Paint.STRONG, printable(text)));
+    console.paragraph(console.paint(Console.Paint.STRONG, printable(text)));
   }
 
   private void line(String text) {
-    console.out().println(printable(text).stripTrailing());
+    console.println(printable(text).stripTrailing());
   }
 }

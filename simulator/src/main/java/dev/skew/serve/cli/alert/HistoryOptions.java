@@ -87,8 +87,7 @@ final class HistoryOptions {
   }
 
   /** Validates the options, connects, and takes from the server the settings that are null. */
-  EvaluationSettings settings(@Nullable Mode mode, @Nullable Long intervalMillis, Console console)
-      throws BadInputException {
+  EvaluationSettings settings(@Nullable Mode mode, @Nullable Long intervalMillis, Console console) {
     validate();
     if (url != null && client == null) {
       serverRange(); // Reports invalid times before connecting.
@@ -112,7 +111,7 @@ final class HistoryOptions {
         !usesRecorded);
   }
 
-  private void validate() throws BadInputException {
+  private void validate() {
     if (url != null && file != null) {
       throw new BadInputException("--prometheus and --openmetrics cannot be combined; use one");
     }
@@ -135,15 +134,13 @@ final class HistoryOptions {
    *
    * @param mode null to detect it from the server's version
    */
-  Optional<History> load(List<RuleGroup> groups, @Nullable Mode mode, Console console)
-      throws BadInputException {
+  Optional<History> load(List<RuleGroup> groups, @Nullable Mode mode, Console console) {
     EvaluationSettings settings = settings(mode, null, console);
     return isGiven() ? Optional.of(read(groups, settings, console)) : Optional.empty();
   }
 
   /** Loads history with the result of {@link #settings}, and prints its warnings. */
-  History read(List<RuleGroup> groups, EvaluationSettings settings, Console console)
-      throws BadInputException {
+  History read(List<RuleGroup> groups, EvaluationSettings settings, Console console) {
     History history =
         file != null ? readFile(file, settings, console) : download(groups, settings, console);
     console.clearLive();
@@ -156,8 +153,7 @@ final class HistoryOptions {
     return history;
   }
 
-  private History download(List<RuleGroup> groups, EvaluationSettings settings, Console console)
-      throws BadInputException {
+  private History download(List<RuleGroup> groups, EvaluationSettings settings, Console console) {
     TimeRanges incidents = incidents(nowMillis);
     return new HistoryLoader(
             Objects.requireNonNull(client),
@@ -168,7 +164,7 @@ final class HistoryOptions {
         .excluding(incidents);
   }
 
-  private TimeRange serverRange() throws BadInputException {
+  private TimeRange serverRange() {
     long end =
         Math.min(nowMillis, to == null ? nowMillis : HistoryTime.parse("--to", to, nowMillis));
     long start =
@@ -176,9 +172,8 @@ final class HistoryOptions {
     TimeRange range = new TimeRange(start, end);
     if (start < HistoryTime.EARLIEST_PLAUSIBLE_MILLIS) {
       throw new BadInputException(
-          "--from: the range would be "
-              + range
-              + "; write a duration as 7d and a date as 2026-11-02");
+          "--from: the range would be %s; write a duration as 7d and a date as 2026-11-02"
+              .formatted(range));
     }
     if (start >= end) {
       throw new BadInputException("--from must be in the past and before --to, got " + range);
@@ -186,8 +181,7 @@ final class HistoryOptions {
     return range;
   }
 
-  private History readFile(Path dump, EvaluationSettings settings, Console console)
-      throws BadInputException {
+  private History readFile(Path dump, EvaluationSettings settings, Console console) {
     console.live("reading " + dump.getFileName());
     MemoryLimit memory = MemoryLimit.ofHeap();
     TimeSeriesStore store = new OpenMetricsFile(dump).read(memory);
@@ -213,7 +207,7 @@ final class HistoryOptions {
         .excluding(incidents(now));
   }
 
-  private TimeRanges incidents(long now) throws BadInputException {
+  private TimeRanges incidents(long now) {
     List<TimeRange> windows = new ArrayList<>();
     for (String each : exclude) {
       windows.add(HistoryTime.range("--exclude", each, now));

@@ -15,19 +15,10 @@ import java.util.List;
 import java.util.Objects;
 
 /** The target of {@code --write}: a file for one rule file, otherwise a directory. */
-final class RuleOutput {
-  private final RuleFiles rules;
-  private final Path target;
-  private final List<Path> files;
-
-  private RuleOutput(RuleFiles rules, Path target, List<Path> files) {
-    this.rules = rules;
-    this.target = target;
-    this.files = files;
-  }
+record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
 
   /** Checks the target without writing, so that an error is reported before a long run. */
-  static RuleOutput of(RuleFiles rules, Path target) throws BadInputException {
+  static RuleOutput of(RuleFiles rules, Path target) {
     boolean isFile =
         !Files.isDirectory(target)
             && (Files.exists(target) || target.toString().matches("(?i).*\\.(ya?ml|json)"));
@@ -54,13 +45,13 @@ final class RuleOutput {
   }
 
   /** Writes every rule file, changed or not, once all edits are verified. Returns their paths. */
-  List<Path> write(Tuning tuning) throws BadInputException {
+  List<Path> write(Tuning tuning) {
     List<RuleSource> edited;
     try {
       edited = RuleFileUpdater.of(rules.sources(), tuning);
     } catch (BadFileException e) {
-      List<String> problems = new ArrayList<>(List.of(target + ": not written"));
-      e.problems().forEach(problem -> problems.add(problem.toString()));
+      List<Object> problems = new ArrayList<>(List.of(target + ": not written"));
+      problems.addAll(e.problems());
       throw new BadInputException(problems);
     }
     for (int i = 0; i < files.size(); i++) {
@@ -77,7 +68,7 @@ final class RuleOutput {
     return files;
   }
 
-  private static void requireWritable(Path file) throws BadInputException {
+  private static void requireWritable(Path file) {
     Path existing = absolute(file);
     while (!Files.exists(existing)) {
       existing = parent(existing);

@@ -8,7 +8,7 @@ import dev.skew.observe.ruletest.RuleTestReport;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.InputFiles;
@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,9 +34,7 @@ import picocli.CommandLine.Parameters;
       "As in promtool, all groups are evaluated together at the evaluation_interval of the test"
           + " file. The exit code is 1 if a test fails."
     })
-public final class TestRulesCommand implements Callable<Integer> {
-
-  private final Console console;
+public final class TestRulesCommand extends CliCommand {
 
   @Parameters(
       paramLabel = "FILE",
@@ -52,28 +49,22 @@ public final class TestRulesCommand implements Callable<Integer> {
       description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;
 
-  public TestRulesCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, BadFileException, IOException {
+  public Integer call() throws BadFileException, IOException {
     int checks = 0;
     int failures = 0;
     for (Path file : testFiles()) {
       RuleTestReport report = run(file);
-      report.failures().forEach(console.out()::println);
+      report.failures().forEach(console::println);
       checks += report.checks();
       failures += report.failures().size();
     }
-    console
-        .out()
-        .println(
-            DisplayText.count(checks, "check") + ", " + DisplayText.count(failures, "failure"));
+    console.println(
+        DisplayText.count(checks, "check") + ", " + DisplayText.count(failures, "failure"));
     return failures == 0 ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private List<Path> testFiles() throws BadInputException {
+  private List<Path> testFiles() {
     List<Path> found = new ArrayList<>();
     for (Path argument : files) {
       Path path = InputFiles.locate(argument, EntryKind.RULE_TESTS);
@@ -82,23 +73,17 @@ public final class TestRulesCommand implements Callable<Integer> {
     return found;
   }
 
-  private static List<Path> testFilesIn(Path directory) throws BadInputException {
-    List<Path> found = new ArrayList<>();
-    for (Path file : RuleDirectory.files(directory)) {
-      if (FileKind.of(InputFiles.ruleText(file)) == FileKind.RULE_TESTS) {
-        found.add(file);
-      }
-    }
+  private static List<Path> testFilesIn(Path directory) {
+    List<Path> found = RuleDirectory.files(directory).stream().filter(file -> FileKind.of(InputFiles.ruleText(file)) == FileKind.RULE_TESTS).toList();
     if (found.isEmpty()) {
       throw new BadInputException(directory + ": no test files; expected files with rule_files");
     }
     return found;
   }
 
-  private RuleTestReport run(Path file) throws BadInputException, BadFileException, IOException {
+  private RuleTestReport run(Path file) throws BadFileException, IOException {
     RuleTestFile tests = RuleTestFile.read(file.toString(), InputFiles.ruleText(file), mode);
-    List<Path> paths = new ArrayList<>();
-    for (String pattern : tests.ruleFiles()) {
+    List<Path> paths = new ArrayList<>(); for (String pattern : tests.ruleFiles()) {
       paths.addAll(matching(file, pattern));
     }
     RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());
@@ -109,8 +94,7 @@ public final class TestRulesCommand implements Callable<Integer> {
   }
 
   /** The files that match a pattern relative to the test file, sorted by name. */
-  private static List<Path> matching(Path file, String pattern)
-      throws BadInputException, IOException {
+  private static List<Path> matching(Path file, String pattern) throws IOException {
     Path wanted = file.toAbsolutePath().resolveSibling(pattern).normalize();
     Path directory = wanted.getParent();
     List<Path> found = new ArrayList<>();

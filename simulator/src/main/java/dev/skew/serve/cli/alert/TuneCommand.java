@@ -13,10 +13,9 @@ import dev.skew.rehearse.tune.report.Requirement;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.RoutineRates;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.serve.result.DisplayText;
@@ -28,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -45,10 +43,7 @@ import picocli.CommandLine.TypeConversionException;
       "",
       "Shows which alerts page for each fault and how soon, which faults nothing detects, and which rules fire during routine events. Without --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half."
     })
-public final class TuneCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class TuneCommand extends CliCommand {
 
   @Parameters(
       paramLabel = "RULES",
@@ -152,11 +147,6 @@ public final class TuneCommand implements Callable<Integer> {
 
   @Mixin private HistoryOptions history = new HistoryOptions();
 
-  public TuneCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   /** Reads the list of {@code --require}. */
   static final class Requirements implements ITypeConverter<List<Requirement>> {
 
@@ -174,7 +164,7 @@ public final class TuneCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     validateOptions();
     Map<String, Double> rates = rates();
-    TuneScenarios.Selection selection = scenarios.read(services, console);
+    TuneScenarios.Selection selection = scenarios.read(console);
     RuleFiles files = read(rules, selection);
     Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
     routes.notes().forEach(console::note);
@@ -217,7 +207,7 @@ public final class TuneCommand implements Callable<Integer> {
     return seeds == null ? scenarios.defaultSeeds() : seeds;
   }
 
-  private Map<String, Double> rates() throws BadInputException {
+  private Map<String, Double> rates() {
     try {
       return routine == null ? Map.of() : RoutineRates.parse(routine);
     } catch (IllegalArgumentException e) {
@@ -226,7 +216,7 @@ public final class TuneCommand implements Callable<Integer> {
   }
 
   /** Adds the evidence for false positives: quiet seeds and history. */
-  private Tuner tuner(Tuner.Setup base, MonitoringProfile profile) throws BadInputException {
+  private Tuner tuner(Tuner.Setup base, MonitoringProfile profile) {
     Tuner.Setup setup =
         quietSeeds == null ? base : base.quietSeeds(quietSeeds.first(), quietSeeds.last());
     List<RuleGroup> groups = new ArrayList<>(setup.ruleSet().groups());
@@ -251,7 +241,7 @@ public final class TuneCommand implements Callable<Integer> {
     String target = String.valueOf(written.size() == 1 ? written.get(0) : outputPath);
     if (tuning.additions().isEmpty()
         && tuning.rules().stream().allMatch(rule -> rule.advice().isEmpty())) {
-      console.out().printf("%nRules written to %s, unchanged.%n", target);
+      console.printf("%nRules written to %s, unchanged.%n", target);
       return;
     }
     StringBuilder options = new StringBuilder();
@@ -262,31 +252,28 @@ public final class TuneCommand implements Callable<Integer> {
     options.append(scenarios.arguments());
     options.append(routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()));
     options.append(routine == null ? "" : " --routine " + DisplayText.quoted(routine));
-    console
-        .out()
-        .printf(
-            "%nRecommended rules written to %s. To validate them on new seeds:%n  %s tune %s%s --seeds %d..%d%n",
-            target,
-            services.program(),
-            DisplayText.quoted(target),
-            options,
-            seeds().last() + 1,
-            seeds().last() + seeds().count());
+    console.printf(
+        "%nRecommended rules written to %s. To validate them on new seeds:%n  %s tune %s%s --seeds %d..%d%n",
+        target,
+        services.program(),
+        DisplayText.quoted(target),
+        options,
+        seeds().last() + 1,
+        seeds().last() + seeds().count());
     if (history.isGiven()) {
-      console.out().println("Repeat the history options to include its false positives.");
+      console.println("Repeat the history options to include its false positives.");
     }
   }
 
   /** Called before the runs, so that a bad path fails fast. */
-  private static void requireParentDirectory(String option, @Nullable Path file)
-      throws BadInputException {
+  private static void requireParentDirectory(String option, @Nullable Path file) {
     Path directory = file == null ? null : file.toAbsolutePath().normalize().getParent();
     if (file != null && (directory == null || !Files.isDirectory(directory))) {
       throw new BadInputException(option + " " + file + ": directory does not exist");
     }
   }
 
-  private void validateOptions() throws BadInputException {
+  private void validateOptions() {
     requireParentDirectory("--write", outputPath);
     requireParentDirectory("--report", reportFile);
     Threads.count(jobs);
@@ -309,8 +296,7 @@ public final class TuneCommand implements Callable<Integer> {
     }
   }
 
-  private RuleFiles read(List<Path> paths, TuneScenarios.Selection selection)
-      throws BadInputException {
+  private RuleFiles read(List<Path> paths, TuneScenarios.Selection selection) {
     RuleFiles files = RuleFiles.read(paths, selection.model(), selection.profile().dialect());
     files.printNotes(console);
     return files;

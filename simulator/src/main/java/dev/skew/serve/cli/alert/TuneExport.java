@@ -25,7 +25,7 @@ import java.util.Set;
 record TuneExport(Path directory) {
 
   /** Called before the runs, so that a bad path fails fast. */
-  static TuneExport into(Path directory) throws BadInputException {
+  static TuneExport into(Path directory) {
     try {
       Files.createDirectories(directory);
       return new TuneExport(directory);
@@ -36,7 +36,7 @@ record TuneExport(Path directory) {
   }
 
   /** Each scenario of a plan, and under {@code faults} one for each fault on its own. */
-  void write(TuningPlan plan, Console console) throws BadInputException {
+  void write(TuningPlan plan, Console console) {
     Path single = into(directory.resolve("faults")).directory();
     for (PlannedScenario each : plan.scenarios()) {
       Path file = directory.resolve(each.name() + ".yaml");
@@ -44,15 +44,12 @@ record TuneExport(Path directory) {
       for (PlannedFault fault : each.faults()) {
         write(single.resolve(fault.name() + ".yaml"), each.only(List.of(fault.name())).text());
       }
-      console
-          .err()
-          .println(
-              "plan written; use it with --per-entry --scenario "
-                  + DisplayText.quoted(file.toString()));
+      String argument = DisplayText.quoted(file.toString());
+      console.err().println("plan written; use it with --per-entry --scenario " + argument);
     }
   }
 
-  static void write(Path file, String text) throws BadInputException {
+  static void write(Path file, String text) {
     try {
       Files.writeString(file, text);
     } catch (IOException e) {
@@ -61,8 +58,7 @@ record TuneExport(Path directory) {
   }
 
   /** Writes a promtool test and the telemetry for each kind of detection error. */
-  void write(Tuning tuning, SimulationRunner runner, RuleFiles rules, Console console)
-      throws BadInputException {
+  void write(Tuning tuning, SimulationRunner runner, RuleFiles rules, Console console) {
     if (tuning.detectionErrors().isEmpty()) {
       console.err().println("no missed faults or false positives to export to " + directory);
     }

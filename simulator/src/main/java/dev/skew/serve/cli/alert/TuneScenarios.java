@@ -9,7 +9,6 @@ import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
 import dev.skew.serve.cli.input.ScenarioFile;
@@ -70,7 +69,7 @@ final class TuneScenarios {
     return new SeedRange(1, files.isEmpty() || isPerEntry ? TuningPlan.DEFAULT_SEEDS : 100);
   }
 
-  Selection read(Services services, Console console) throws BadInputException {
+  Selection read(Console console) {
     if (files.isEmpty()) {
       return new Selection(
           List.of(), profile.value(), Objects.requireNonNullElse(model.value(), Model.DEFAULT));
@@ -81,9 +80,7 @@ final class TuneScenarios {
     }
     List<Experiment> experiments = new ArrayList<>();
     for (Path file : files) {
-      Scenario scenario =
-          profile.apply(
-              ScenarioFile.read(file, services.parser(), model.value()).scenario(), console);
+      Scenario scenario = profile.apply(ScenarioFile.read(file, model.value()).scenario(), console);
       Experiment experiment =
           isPerEntry ? Experiment.byEntry(scenario) : Experiment.byClass(scenario);
       if (experiment.faults().isEmpty()) {
@@ -98,8 +95,7 @@ final class TuneScenarios {
     return new Selection(experiments, first.monitoring(), first.model());
   }
 
-  private static void requireCompatible(Path file, Scenario scenario, Scenario earlier)
-      throws BadInputException {
+  private static void requireCompatible(Path file, Scenario scenario, Scenario earlier) {
     if (scenario.name().equals(earlier.name())) {
       throw new BadInputException(
           file + ": another scenario is also named " + scenario.name() + "; rename one");
@@ -107,17 +103,14 @@ final class TuneScenarios {
     if (!scenario.model().equals(earlier.model())
         || !scenario.monitoring().equals(earlier.monitoring())) {
       throw new BadInputException(
-          file
-              + ": its model or monitoring profile differs from that of "
-              + earlier.name()
-              + "; set one for all with --model or --profile");
+          "%s: its model or monitoring profile differs from that of %s; set one for all with --model or --profile"
+              .formatted(file, earlier.name()));
     }
   }
 
   /** The automatic plan, saved if requested; empty if the user gave scenarios. */
   Optional<TuningPlan> plan(
-      Selection selection, RuleSet ruleSet, Optional<RuleSet> against, Console console)
-      throws BadInputException {
+      Selection selection, RuleSet ruleSet, Optional<RuleSet> against, Console console) {
     if (!files.isEmpty()) {
       return Optional.empty();
     }

@@ -13,29 +13,22 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Lays out a tuning report. Prose wraps on a terminal only, so that logs can be searched. */
-final class TuneText {
+record TuneText(Console console) {
 
   private static final int DEFAULT_MATRIX_WIDTH = 100;
   private static final int MIN_WRAPPED_WIDTH = 20;
 
-  private final Console console;
-  private final int width;
-
-  TuneText(Console console) {
-    this.console = console;
-    this.width = console.isTerminal() ? console.columns() : Integer.MAX_VALUE;
-  }
 
   void write(TuneReport report, boolean isDetailed) {
     TuneSections content = new TuneSections(report, isDetailed);
-    console.out().println(console.paint(Paint.STRONG, printable(report.title())));
+    console.println(console.paint(Paint.STRONG, printable(report.title())));
     content.introduction().forEach(line -> wrap("", line, 0));
     matrix(report);
     content.sections().forEach(this::write);
   }
 
   private void matrix(TuneReport report) {
-    int matrixWidth = console.isTerminal() ? width : DEFAULT_MATRIX_WIDTH;
+    int matrixWidth = console.isTerminal() ? console.columns() : DEFAULT_MATRIX_WIDTH;
     report
         .matrixByScenario()
         .forEach(
@@ -43,10 +36,10 @@ final class TuneText {
               title("Faults and alerts: " + name);
               new TuneMatrix(rows, report.tuning())
                   .lines(matrixWidth - 2)
-                  .forEach(line -> console.out().println(printable("  " + line).stripTrailing()));
+                  .forEach(line -> console.println(printable("  " + line).stripTrailing()));
             });
     if (!FaultResponse.alertsOf(report.matrix()).isEmpty()) {
-      console.out().println();
+      console.println();
       TuneMatrix.LEGEND.forEach(line -> wrap("  ", line, 2));
     }
   }
@@ -57,12 +50,11 @@ final class TuneText {
       table(section);
     }
     section.paragraphs().forEach(line -> wrap("  ", line, line.startsWith(" ") ? 6 : 4));
-    section.code().forEach(line -> console.out().println("  " + printable(line)));
+    section.code().forEach(line -> console.println("  " + printable(line)));
   }
 
   private void title(String title) {
-    console.out().println();
-    console.out().println(console.paint(Paint.STRONG, title));
+    console.paragraph(console.paint(Paint.STRONG, title));
   }
 
   private void table(TuneSection section) {
@@ -79,12 +71,13 @@ final class TuneText {
         line.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 2));
       }
       int start = line.length();
-      wrap("", line + row.get(last), width - start < MIN_WRAPPED_WIDTH ? 6 : start);
+      wrap("", line + row.get(last), width() - start < MIN_WRAPPED_WIDTH ? 6 : start);
     }
   }
 
   /** Breaks at spaces; a word that is longer than a line stays whole. */
   private void wrap(String prefix, String text, int indent) {
+    int width = width();
     String rest = printable(prefix + text).stripTrailing();
     while (rest.length() > width) {
       int space = rest.lastIndexOf(' ', width);
@@ -92,14 +85,16 @@ final class TuneText {
       if (end < 0) {
         break;
       }
-      console.out().println(painted(rest.substring(0, end).stripTrailing()));
+      console.println(painted(rest.substring(0, end).stripTrailing()));
       rest = " ".repeat(indent) + rest.substring(end).strip();
     }
-    console.out().println(painted(rest));
+    console.println(painted(rest));
   }
 
   private String painted(String line) {
     return line.replace(": met,", ": " + console.paint(Paint.GOOD, "met") + ",")
         .replace(": not met,", ": " + console.paint(Paint.BAD, "not met") + ",");
   }
+
+private int width() { return console.isTerminal() ? console.columns() : Integer.MAX_VALUE; }
 }

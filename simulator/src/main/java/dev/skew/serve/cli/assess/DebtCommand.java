@@ -11,20 +11,19 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.cli.input.ScenarioFile;
 import dev.skew.serve.result.DisplayText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,10 +39,7 @@ import picocli.CommandLine.Parameters;
           + "conflicts, manual fixes, lost updates and their cost per day, with 95 %% "
           + "confidence intervals."
     })
-public final class DebtCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class DebtCommand extends CliCommand {
 
   @Parameters(paramLabel = "FILE", description = "Decision file or built-in name.")
   private Path file = Path.of("");
@@ -59,13 +55,8 @@ public final class DebtCommand implements Callable<Integer> {
 
   @Mixin private TextOrJson format = new TextOrJson();
 
-  public DebtCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, BadFileException {
+  public Integer call() throws BadFileException {
     if (seeds.count() < 2) {
       throw new BadInputException(
           "--seeds: a confidence interval requires at least two seeds, such as 1..10");
@@ -79,20 +70,18 @@ public final class DebtCommand implements Callable<Integer> {
     return ExitCode.MET;
   }
 
-  private Ledger ledger() throws BadInputException, BadFileException {
+  private Ledger ledger() throws BadFileException {
     try {
       Decision decision =
           Decision.read(file.toString(), InputFiles.text(file, EntryKind.DECISION, "a decision"));
       Path workload = workload(decision);
       String text = InputFiles.scenarioText(workload);
-      Scenario without = services.parser().parse(workload.toString(), text, model.value());
+      Scenario without = ScenarioFile.parse(workload.toString(), text, model.value());
       Scenario with =
-          services
-              .parser()
-              .parse(
-                  workload + " with the decision",
-                  decision.applyTo(workload.toString(), text),
-                  without.model());
+          ScenarioFile.parse(
+              workload + " with the decision",
+              decision.applyTo(workload.toString(), text),
+              without.model());
       return Ledger.of(
           decision,
           without.duration(),
@@ -104,7 +93,7 @@ public final class DebtCommand implements Callable<Integer> {
   }
 
   /** A copy of a built-in decision still finds its scenario, as it does on a server. */
-  private Path workload(Decision decision) throws BadInputException {
+  private Path workload(Decision decision) {
     String name = decision.scenario();
     Path sibling = InputFiles.locate(file, EntryKind.DECISION).resolveSibling(name);
     if (Files.exists(sibling)) {
@@ -114,8 +103,7 @@ public final class DebtCommand implements Callable<Integer> {
     return BuiltIns.find(builtIn, List.of(EntryKind.SCENARIO)).orElse(sibling);
   }
 
-  private List<ConflictCounts> measureCosts(String side, Scenario scenario)
-      throws BadInputException {
+  private List<ConflictCounts> measureCosts(String side, Scenario scenario) {
     List<ConflictCounts> costs = new ArrayList<>();
     for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
       console.live("%s the decision, seed %d of %s".formatted(side, seed, seeds.last()));

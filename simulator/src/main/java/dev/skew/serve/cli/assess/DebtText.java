@@ -8,56 +8,42 @@ import dev.skew.rehearse.ledger.Ledger;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.world.fault.Quantities;
-import java.io.PrintStream;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /** Prints a cost estimate as a table, with and without the decision. */
-final class DebtText {
-
-  private final Console console;
-  private final PrintStream out;
-
-  DebtText(Console console) {
-    this.console = console;
-    this.out = console.out();
-  }
+record DebtText(Console console) {
 
   void write(Ledger ledger) {
     Decision decision = ledger.decision();
-    out.println(console.paint(Paint.STRONG, decision.name()));
+    console.println(console.paint(Paint.STRONG, decision.name()));
     if (!decision.principal().isEmpty()) {
-      out.println("Benefit: " + decision.principal());
+      console.println("Benefit: " + decision.principal());
     }
-    out.println();
+    console.println();
     row("", "baseline", "with the decision");
-    compare(
-        ledger, "conflicts per day", account -> amount(account.daily(ConflictCounts::conflicts)));
-    compare(
-        ledger,
-        "manual fixes per day",
-        account -> amount(account.daily(ConflictCounts::manualFixes)));
-    compare(
-        ledger,
-        "lost updates per day",
-        account -> amount(account.daily(ConflictCounts::lostUpdates)));
-    compare(
-        ledger,
-        "lost writes per day",
-        account -> amount(account.daily(ConflictCounts::lostWrites)));
+    daily(ledger, "conflicts", ConflictCounts::conflicts);
+    daily(ledger, "manual fixes", ConflictCounts::manualFixes);
+    daily(ledger, "lost updates", ConflictCounts::lostUpdates);
+    daily(ledger, "lost writes", ConflictCounts::lostWrites);
     compare(ledger, "cost per day", account -> amount(account.dailyCost()));
     compare(
         ledger,
         "debt after " + Quantities.duration(decision.after()),
         each -> amount(each.totalDebt()));
     compare(ledger, "budget exhausted on", DebtText::exhaustionDate);
-    out.println();
-    out.printf(
+    console.println();
+    console.printf(
         "The decision costs %s per day. Brackets show 95 %% confidence intervals over"
             + " %d seeds.%n",
         console.paint(Paint.STRONG, amount(ledger.interest())), ledger.with().days().size());
+  }
+
+  private void daily(Ledger ledger, String label, ToDoubleFunction<ConflictCounts> count) {
+    compare(ledger, label + " per day", account -> amount(account.daily(count)));
   }
 
   private void compare(Ledger ledger, String label, Function<Account, String> figure) {
@@ -65,7 +51,7 @@ final class DebtText {
   }
 
   private void row(String label, String without, String with) {
-    out.println(String.format("%-20s  %-32s  %s", label, without, with).stripTrailing());
+    console.println(String.format("%-20s  %-32s  %s", label, without, with).stripTrailing());
   }
 
   private static String amount(Estimate estimate) {

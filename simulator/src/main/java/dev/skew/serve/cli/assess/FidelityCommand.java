@@ -3,17 +3,16 @@ package dev.skew.serve.cli.assess;
 import dev.skew.rehearse.scenario.NodeSettings.Profile;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.BatchProgress;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.system.etcd.fidelity.FidelityReport;
 import dev.skew.system.etcd.fidelity.RecordingException;
 import dev.skew.system.etcd.fidelity.RecordingSet;
+import dev.skew.system.etcd.fidelity.SimulatedExperiments;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,12 +32,9 @@ import picocli.CommandLine.Parameters;
           + "0 if the differences are consistent with sampling error and every checked "
           + "behavior is reproduced."
     })
-public final class FidelityCommand implements Callable<Integer> {
+public final class FidelityCommand extends CliCommand {
 
   private static final int MAX_SEEDS = 10_000;
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(
       paramLabel = "DIR",
@@ -74,13 +70,8 @@ public final class FidelityCommand implements Callable<Integer> {
       description = "Run only experiments whose name contains TEXT.")
   private @Nullable String only;
 
-  public FidelityCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     if (seeds < 1 || seeds > MAX_SEEDS) {
       throw new BadInputException("--seeds must be between 1 and " + MAX_SEEDS + ", got " + seeds);
     }
@@ -93,15 +84,15 @@ public final class FidelityCommand implements Callable<Integer> {
             console, recordings.experiments().size(), "experiment", services.wallNanos());
     progress.show();
     FidelityReport report =
-        services.study().run(recordings, profile, seeds, threads, progress::onDone);
+        SimulatedExperiments.study(profile, seeds, threads, progress::onDone).run(recordings);
     console.clearLive();
 
     String output = format.isJson() ? report.toJson() : report.toText();
-    console.out().println(output.strip());
+    console.println(output.strip());
     return report.passes() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private Profile profile() throws BadInputException {
+  private Profile profile() {
     for (Profile profile : Profile.values()) {
       if (profile.label().equals(machines)) {
         return profile;
@@ -112,7 +103,7 @@ public final class FidelityCommand implements Callable<Integer> {
         "--machines must be one of " + String.join(", ", names) + ", got '" + machines + "'");
   }
 
-  private RecordingSet read() throws BadInputException {
+  private RecordingSet read() {
     RecordingSet recordings;
     try {
       recordings = directory == null ? RecordingSet.builtIn() : RecordingSet.read(directory);
@@ -126,10 +117,8 @@ public final class FidelityCommand implements Callable<Integer> {
     if (selected.experiments().isEmpty()) {
       List<String> names = recordings.experiments().stream().map(each -> each.name()).toList();
       throw new BadInputException(
-          "--only: no experiment name contains '"
-              + only
-              + "'; available experiments:\n  "
-              + String.join("\n  ", names));
+          "--only: no experiment name contains '%s'; available experiments:\n  %s"
+              .formatted(only, String.join("\n  ", names)));
     }
     return selected;
   }

@@ -6,8 +6,7 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.maturity.Answers;
 import dev.skew.rehearse.maturity.Maturity;
 import dev.skew.rehearse.maturity.MaturityJson;
-import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.InputFiles;
@@ -15,7 +14,6 @@ import dev.skew.serve.cli.server.RemoteOptions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,9 +29,7 @@ import picocli.CommandLine.Option;
           + "evidence and falls back to the team's self-assessment. Without a server, "
           + "only --answers is scored."
     })
-public final class MaturityCommand implements Callable<Integer> {
-
-  private final Console console;
+public final class MaturityCommand extends CliCommand {
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
@@ -47,22 +43,18 @@ public final class MaturityCommand implements Callable<Integer> {
 
   @Mixin private TextOrJson format = new TextOrJson();
 
-  public MaturityCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, BadFileException {
+  public Integer call() throws BadFileException {
     JsonNode score = score();
     if (format.isJson()) {
-      console.out().println(score);
+      console.println(score);
     } else {
       new MaturityText(console).write(score);
     }
     return ExitCode.MET;
   }
 
-  private JsonNode score() throws BadInputException, BadFileException {
+  private JsonNode score() throws BadFileException {
     Path file = answers;
     if (file == null) {
       return remote.openServer(console).get("/api/maturity");

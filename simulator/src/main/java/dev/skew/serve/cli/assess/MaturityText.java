@@ -12,21 +12,13 @@ record MaturityText(Console console) {
    * @param score in the server's JSON format
    */
   void write(JsonNode score) {
-    console
-        .out()
-        .println(
-            console.paint(
-                    Paint.STRONG,
-                    "%d of %d points"
-                        .formatted(score.path("points").asInt(), score.path("most").asInt()))
-                + ": "
-                + score.path("words").asText());
+    String points = score.path("points").asInt() + " of " + score.path("most").asInt() + " points";
+    console.println(console.paint(Paint.STRONG, points) + ": " + score.path("words").asText());
     String area = "";
     for (JsonNode item : score.path("items")) {
       if (!item.path("area").asText().equals(area)) {
         area = item.path("area").asText();
-        console.out().println();
-        console.out().println(console.paint(Paint.STRONG, capitalized(area)));
+        console.paragraph(console.paint(Paint.STRONG, capitalized(area)));
       }
       item(item);
     }
@@ -34,14 +26,9 @@ record MaturityText(Console console) {
   }
 
   private void item(JsonNode item) {
-    console
-        .out()
-        .printf(
-            Locale.ROOT,
-            "  %d  %-20s %s%n",
-            item.path("points").asInt(),
-            item.path("item").asText(),
-            item.path("title").asText());
+    console.printf(
+        "  %d  %-20s %s%n",
+        item.path("points").asInt(), item.path("item").asText(), item.path("title").asText());
     String evidence = item.path("evidence").asText();
     switch (item.path("source").asText()) {
       case "measured" -> remark(evidence);
@@ -55,14 +42,14 @@ record MaturityText(Console console) {
   }
 
   private void remark(String text) {
-    console.out().println("     " + console.paint(Paint.FAINT, text));
+    console.println("     " + console.paint(Paint.FAINT, text));
   }
 
   private void history(JsonNode points) {
     if (points.size() > 1) {
-      console.out().println();
+      console.println();
       for (JsonNode each : points) {
-        console.out().println(each.path("day").asText() + "  " + each.path("points").asInt());
+        console.println(each.path("day").asText() + "  " + each.path("points").asInt());
       }
     }
   }

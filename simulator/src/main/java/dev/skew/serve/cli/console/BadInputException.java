@@ -1,10 +1,9 @@
 package dev.skew.serve.cli.console;
 
-import dev.skew.kernel.text.BadFileException;
 import java.util.List;
 
 /** Thrown for invalid user input; each problem gives its location, the error and a fix. */
-public final class BadInputException extends Exception {
+public final class BadInputException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
@@ -14,13 +13,13 @@ public final class BadInputException extends Exception {
     this(List.of(problem));
   }
 
-  public BadInputException(BadFileException cause) {
-    this(cause.problems().stream().map(Object::toString).toList());
+  public BadInputException(List<?> problems) {
+    this.problems = problems.stream().map(Object::toString).toList();
   }
 
-  public BadInputException(List<String> problems) {
-    super(String.join("\n", problems));
-    this.problems = List.copyOf(problems);
+  @Override
+  public String getMessage() {
+    return String.join("\n", problems);
   }
 
   public List<String> problems() {

@@ -1,8 +1,12 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.kernel.text.JsonObject;
+import com.google.errorprone.annotations.FormatMethod;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.shell.ShellAnswer;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.util.Locale;
 
 /**
  * The standard streams and terminal capabilities. Both output streams are unbuffered.
@@ -36,6 +40,35 @@ public record Console(
   /** Clears the progress line before other output. */
   public void clearLive() {
     live("");
+  }
+
+  public void println() {
+    out.println();
+  }
+
+  public void println(Object line) {
+    out.println(line);
+  }
+
+  @FormatMethod
+  public void printf(String format, Object... arguments) {
+    out.printf(Locale.ROOT, format, arguments);
+  }
+
+  @FormatMethod
+  public void printfError(String format, Object... arguments) {
+    err.printf(Locale.ROOT, format, arguments);
+  }
+
+  /** Prints a line after an empty one. */
+  public void paragraph(String line) {
+    out.println();
+    out.println(line);
+  }
+
+  /** Prints the output of a shell command to the streams that it wrote to. */
+  public void print(ShellAnswer answer) {
+    answer.chunks().forEach(each -> (each.isError() ? err : out).print(each.text()));
   }
 
   /** Prints a JSON object on one line. */

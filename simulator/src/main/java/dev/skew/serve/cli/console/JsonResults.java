@@ -9,19 +9,13 @@ import dev.skew.serve.result.RunJson;
 import dev.skew.serve.result.SweepSummary;
 import java.io.PrintStream;
 
-/** Writes results as JSON, one object per line. */
-public final class JsonResults implements ResultWriter {
+/**
+ * Writes results as JSON, one object per line.
+ *
+ * @param replayCommand reproduces a run of a sweep when the seed is appended
+ */
+public record JsonResults(PrintStream out, String replayCommand) implements ResultWriter {
 
-  private final PrintStream out;
-  private final String replayCommand;
-
-  /**
-   * @param replayCommand reproduces a run of a sweep when the seed is appended
-   */
-  public JsonResults(PrintStream out, String replayCommand) {
-    this.out = out;
-    this.replayCommand = replayCommand;
-  }
 
   @Override
   public void writeSingle(FinishedRun run) {

@@ -12,18 +12,10 @@ import java.util.function.Predicate;
  * Runs seeds in parallel and delivers the results in seed order. Each run stays on one thread, and
  * its result does not depend on the parallelism.
  */
-public final class Sweep {
+public record Sweep(SeedRange seeds, int jobs) {
 
   /** Runs submitted ahead of the oldest unfinished one, enough to keep every thread busy. */
   private static final int AHEAD_PER_JOB = 8;
-
-  private final SeedRange seeds;
-  private final int jobs;
-
-  public Sweep(SeedRange seeds, int jobs) {
-    this.seeds = seeds;
-    this.jobs = jobs;
-  }
 
   /**
    * Runs all seeds unless stopped early.

@@ -19,36 +19,25 @@ import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.ResultWriter;
 import dev.skew.serve.result.SweepSummary;
-import java.io.PrintStream;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Prints results as text: the timeline, then the expectations, then the verdict. */
-public final class TextResults implements ResultWriter {
+/**
+ * Prints results as text: the timeline, then the expectations, then the verdict.
+ *
+ * @param replayCommand reproduces a run of a sweep when the seed is appended
+ */
+public record TextResults(Console console, String replayCommand) implements ResultWriter {
 
   private static final String SEVERITY = "severity";
-
-  private final Console console;
-  private final PrintStream out;
-  private final String replayCommand;
-
-  /**
-   * @param replayCommand reproduces a run of a sweep when the seed is appended
-   */
-  public TextResults(Console console, String replayCommand) {
-    this.console = console;
-    this.out = console.out();
-    this.replayCommand = replayCommand;
-  }
 
   @Override
   public void writeSingle(FinishedRun run) {
     Report report = run.report();
-    out.println(console.paint(Paint.STRONG, report.scenario()) + ", seed " + report.seed());
+    console.println(console.paint(Paint.STRONG, report.scenario()) + ", seed " + report.seed());
     timeline(report.timeline());
     alerts(run.alerts());
     violations(report);
@@ -62,7 +51,7 @@ public final class TextResults implements ResultWriter {
   public void writeSweepRun(FinishedRun run) {
     Report report = run.report();
     console.clearLive();
-    out.printf(
+    console.printf(
         "seed %-6d %s  trace hash %s%s%n",
         report.seed(), verdictWord(report), report.traceHash(), ReportText.reasons(report));
   }
@@ -70,61 +59,45 @@ public final class TextResults implements ResultWriter {
   @Override
   public void writeSummary(SweepSummary summary) {
     console.clearLive();
-    summary
-        .firstFailingSeed()
-        .ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
-    out.println();
+    OptionalLong failing = summary.firstFailingSeed();
+    failing.ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
+    console.println();
     if (!summary.isComplete()) {
-      out.printf(
-          Locale.ROOT,
-          "Stopped early: %,d of %,d runs completed.%n",
-          summary.runs(),
-          summary.plannedRuns());
+      console.printf(
+          "Stopped early: %,d of %,d runs completed.%n", summary.runs(), summary.plannedRuns());
     }
-    out.printf(
-        Locale.ROOT,
+    console.printf(
         "%s: %,d passed, %,d failed.%n",
-        DisplayText.count(summary.runs(), "run"),
-        summary.passed(),
-        summary.failed());
-    summary
-        .someSeedHits()
-        .forEach(
-            (what, met) ->
-                out.printf(
-                    "  %s in %s: %s%n",
-                    met > 0
-                        ? console.paint(Paint.GOOD, "met    ")
-                        : console.paint(Paint.BAD, "not met"),
-                    DisplayText.count(met, "run"),
-                    what));
+        DisplayText.count(summary.runs(), "run"), summary.passed(), summary.failed());
+    for (Map.Entry<String, Integer> hits : summary.someSeedHits().entrySet()) {
+      boolean isMet = hits.getValue() > 0;
+      String status = status(isMet ? "met" : "not met", isMet, !isMet);
+      console.printf(
+          "  %s in %s: %s%n", status, DisplayText.count(hits.getValue(), "run"), hits.getKey());
+    }
     for (SweepSummary.CriterionCounts criterion : summary.criteria()) {
-      out.printf(
-          Locale.ROOT,
+      console.printf(
           "  %s: met in %,d, not met in %,d, not applicable in %,d%n",
           criterion.title(),
           criterion.count(Judgement.MET),
           criterion.count(Judgement.NOT_MET),
           criterion.count(Judgement.NOT_APPLICABLE));
     }
-    summary
-        .firstFailingSeed()
-        .ifPresent(
-            seed ->
-                out.printf(
-                    "The smallest failing seed is %d. To reproduce it:%n  %s %d%n",
-                    seed, replayCommand, seed));
+    if (failing.isPresent()) {
+      console.printf("The smallest failing seed is %d. To reproduce it:%n", failing.getAsLong());
+      console.println("  " + replayCommand + " " + failing.getAsLong());
+    }
   }
 
   private void timeline(List<TimelineEntry> timeline) {
     if (timeline.isEmpty()) {
       return;
     }
-    out.println();
-    out.println("Timeline");
+    console.paragraph("Timeline");
     timeline.forEach(
         each ->
-            out.printf("  %11s  %s%n", DisplayText.clock(each.atNanos()), marked(console, each)));
+            console.printf(
+                "  %11s  %s%n", DisplayText.clock(each.atNanos()), marked(console, each)));
   }
 
   /** The text of an entry, after the mark of its level. */
@@ -141,11 +114,11 @@ public final class TextResults implements ResultWriter {
     if (alerts.episodes().isEmpty()) {
       return;
     }
-    out.println();
-    out.printf("Alerts%n  %11s %11s %11s%n", "pending", "firing", "ended");
+    console.println();
+    console.printf("Alerts%n  %11s %11s %11s%n", "pending", "firing", "ended");
     for (AlertEpisode each : alerts.episodes()) {
       OptionalLong fired = each.firedAtMillis();
-      out.printf(
+      console.printf(
           "  %11s %11s %11s  %-5s %s%s%n",
           DisplayText.clock(alerts.nanosAt(each.activeAtMillis())),
           clock(alerts, fired),
@@ -160,8 +133,7 @@ public final class TextResults implements ResultWriter {
   private void pages(AlertHistory alerts) {
     List<Page> pages = alerts.pages().stream().filter(Page::isFiring).toList();
     if (!pages.isEmpty()) {
-      out.println();
-      out.println("Notifications");
+      console.paragraph("Notifications");
       pages.forEach(page -> page(alerts, page));
     }
   }
@@ -169,7 +141,7 @@ public final class TextResults implements ResultWriter {
   private void page(AlertHistory alerts, Page page) {
     Set<String> names = new TreeSet<>();
     page.alerts().forEach(each -> names.add(each.labels().get(AlertTransition.ALERT_NAME)));
-    out.printf(
+    console.printf(
         "  %11s  %s notified of %s%n",
         DisplayText.clock(alerts.nanosAt(page.atMillis())),
         console.paint(Paint.STRONG, page.receiver()),
@@ -192,18 +164,18 @@ public final class TextResults implements ResultWriter {
     if (violations.isEmpty()) {
       return;
     }
-    out.println();
+    console.println();
     boolean isCut = violations.size() < report.violationCount();
     String part = ", the first " + violations.size() + " of " + report.violationCount();
-    out.println("Violations" + (isCut ? part : ""));
+    console.println("Violations" + (isCut ? part : ""));
     for (ViolationReport violation : violations) {
-      out.printf(
+      console.printf(
           "  %11s  %s: %s%n",
           DisplayText.clock(violation.atNanos()),
           console.paint(Paint.WORST, violation.invariant()),
           violation.detail().replace("\n", "\n               "));
       for (String event : violation.lastEvents()) {
-        out.println("               " + console.paint(Paint.FAINT, event));
+        console.println("               " + console.paint(Paint.FAINT, event));
       }
     }
   }
@@ -212,12 +184,11 @@ public final class TextResults implements ResultWriter {
     if (expectations.isEmpty()) {
       return;
     }
-    out.println();
-    out.println(heading);
+    console.paragraph(heading);
     for (ExpectationResult expectation : expectations) {
-      out.println("  " + metWord(expectation) + "  " + expectation.what());
+      console.println("  " + metWord(expectation) + "  " + expectation.what());
       if (!expectation.detail().isEmpty()) {
-        out.println("           " + console.paint(Paint.FAINT, expectation.reason()));
+        console.println("           " + console.paint(Paint.FAINT, expectation.reason()));
       }
     }
   }
@@ -226,18 +197,19 @@ public final class TextResults implements ResultWriter {
     if (criteria.isEmpty()) {
       return;
     }
-    out.println();
-    out.println("Success criteria");
+    console.paragraph("Success criteria");
     int width = criteria.stream().mapToInt(each -> each.title().length()).max().orElse(0);
     for (Criterion criterion : criteria) {
-      out.printf(
-          "  %s  %-" + width + "s  %s%n",
-          status(
-              ReportText.status(criterion),
-              criterion.judgement() == Judgement.MET,
-              criterion.judgement() == Judgement.NOT_MET),
-          criterion.title(),
-          criterion.detail());
+      console
+          .out()
+          .printf(
+              "  %s  %-" + width + "s  %s%n",
+              status(
+                  ReportText.status(criterion),
+                  criterion.judgement() == Judgement.MET,
+                  criterion.judgement() == Judgement.NOT_MET),
+              criterion.title(),
+              criterion.detail());
     }
   }
 
@@ -245,12 +217,13 @@ public final class TextResults implements ResultWriter {
     if (measures.isEmpty()) {
       return;
     }
-    out.println();
-    out.println("Measurements (whole run, all workloads)");
+    console.paragraph("Measurements (whole run, all workloads)");
     int width = measures.keySet().stream().mapToInt(String::length).max().orElse(0);
-    measures.forEach((name, value) -> out.printf("  %-" + width + "s  %s%n", name, value));
+    measures.forEach(
+        (name, value) -> console.out().printf("  %-" + width + "s  %s%n", name, value));
     if (measures.keySet().stream().anyMatch(name -> name.endsWith("-violations"))) {
-      out.println("  Violation counts include systems and guarantees that no expectation covers.");
+      console.println(
+          "  Violation counts include systems and guarantees that no expectation covers.");
     }
   }
 
@@ -258,11 +231,9 @@ public final class TextResults implements ResultWriter {
     Report report = run.report();
     double virtualSeconds = report.virtualNanos() / 1e9;
     double wallSeconds = Math.max(run.wallNanos() / 1e9, 1e-9);
-    out.println();
-    out.println(verdictWord(report) + ReportText.reasons(report));
-    out.printf("seed %d, trace hash %s%n", report.seed(), report.traceHash());
-    out.printf(
-        Locale.ROOT,
+    console.paragraph(verdictWord(report) + ReportText.reasons(report));
+    console.printf("seed %d, trace hash %s%n", report.seed(), report.traceHash());
+    console.printf(
         "%s s of virtual time in %.2f s, %,.0fx real time; %s%n",
         JsonNumbers.roundedSeconds(report.virtualNanos()).toPlainString(),
         wallSeconds,

@@ -23,7 +23,7 @@ public final class Threads implements BatchExecutor, AutoCloseable {
   }
 
   /** The number of threads for the value of {@code --jobs}. */
-  public static int count(@Nullable Integer jobs) throws BadInputException {
+  public static int count(@Nullable Integer jobs) {
     if (jobs != null && (jobs < 1 || jobs > MAX_JOBS)) {
       throw new BadInputException("--jobs must be between 1 and " + MAX_JOBS + ", got " + jobs);
     }
@@ -50,13 +50,8 @@ public final class Threads implements BatchExecutor, AutoCloseable {
 
   @Override
   public <T> List<T> runAll(List<Supplier<T>> tasks) {
-    List<Future<T>> pending = new ArrayList<>();
-    tasks.forEach(each -> pending.add(threads.submit(each::get)));
-    List<T> results = new ArrayList<>();
-    for (Future<T> each : pending) {
-      results.add(result(each));
-    }
-    return results;
+    List<Future<T>> pending = tasks.stream().map(each -> threads.submit(each::get)).toList();
+return pending.stream().map(Threads::result).toList();
   }
 
   private static <T> T result(Future<T> pending) {

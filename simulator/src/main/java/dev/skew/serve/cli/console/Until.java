@@ -12,14 +12,11 @@ public record Until(Duration sinceStart) {
   }
 
   /** Rejects a time outside the scenario, naming the option in the error. */
-  public void requireWithin(Duration duration, String option) throws BadInputException {
+  public void requireWithin(Duration duration, String option) {
     if (sinceStart.isZero() || sinceStart.compareTo(duration) > 0) {
       throw new BadInputException(
-          option
-              + " must be greater than 0s and at most "
-              + Quantities.duration(duration)
-              + " (the scenario duration), got "
-              + this);
+          "%s must be greater than 0s and at most %s (the scenario duration), got %s"
+              .formatted(option, Quantities.duration(duration), this));
     }
   }
 

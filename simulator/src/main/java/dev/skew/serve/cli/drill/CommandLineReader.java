@@ -25,7 +25,7 @@ final class CommandLineReader {
    *
    * @param beforeContinuation runs before each continuation line is read
    */
-  @Nullable String nextCommand(Runnable beforeContinuation) throws IOException, BadInputException {
+  @Nullable String nextCommand(Runnable beforeContinuation) throws IOException {
     String command = next();
     while (command != null && Shell.isUnfinished(command)) {
       beforeContinuation.run();
@@ -43,7 +43,7 @@ final class CommandLineReader {
    *
    * @throws BadInputException if the line exceeds the size limit of a text file
    */
-  @Nullable String next() throws IOException, BadInputException {
+  @Nullable String next() throws IOException {
     int c = in.read();
     if (c < 0) {
       return null;

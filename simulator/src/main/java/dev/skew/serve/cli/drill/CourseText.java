@@ -6,6 +6,7 @@ import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.course.Level;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
+import dev.skew.serve.cli.drill.Training.Debrief;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.training.Attempt;
 import dev.skew.serve.training.DrillTool;
@@ -17,47 +18,30 @@ import java.util.List;
 import java.util.Set;
 
 /** The output of {@code skew train} before and after a drill. */
-final class CourseText {
-
-  private final Console console;
-  private final PrintStream out;
-  private final Course course;
-  private final String program;
-
-  CourseText(Console console, Course course, String program) {
-    this.console = console;
-    this.out = console.out();
-    this.course = course;
-    this.program = program;
-  }
+record CourseText(Console console, Course course, String program) {
 
   void introduce(String briefing) {
-    out.println(briefing);
+    console.println(briefing);
     for (DrillTool tool : DrillTool.values()) {
-      out.printf("  %-9s %s%n", tool.label(), tool.description());
+      console.printf("  %-9s %s%n", tool.label(), tool.description());
     }
-    out.printf("  %-9s %s%n%n", "help", "list the tools; Tab completes commands and names");
-    out.println("The clock is running. You will be paged here.");
+    console.printf("  %-9s %s%n%n", "help", "list the tools; Tab completes commands and names");
+    console.println("The clock is running. You will be paged here.");
   }
 
   void debrief(Debrief debrief) {
-    heading("Score: " + debrief.drill().title());
+    console.paragraph(console.paint(Paint.STRONG, "Score: " + debrief.drill().title()));
     new DrillText(console).write(debrief.score());
 
     new DrillText(console)
         .debrief(debrief.drill().debrief(debrief.seed()), debrief.path(), debrief.reference());
-    out.printf(
+    console.printf(
         "%nRepeat this incident: %s train %s --seed %d%n",
         program, debrief.drill().name(), debrief.seed());
   }
 
-  private void heading(String title) {
-    out.println();
-    out.println(console.paint(Paint.STRONG, title));
-  }
-
   void next(Progress progress) {
-    out.printf(
+    console.printf(
         "%s has passed %d of %d drills. Next: %s%n",
         progress.trainee(),
         passed(progress, course.drills()),
@@ -75,13 +59,13 @@ final class CourseText {
     int titles = course.drills().stream().mapToInt(each -> each.title().length()).max().orElse(1);
     String row = "  %-" + names + "s  %-" + titles + "s  %s";
     for (Level level : Level.values()) {
-      out.println(
+      console.println(
           console.paint(Paint.STRONG, "Level %d: %s".formatted(level.number(), level.title())));
       for (CourseDrill drill : course.drills(level)) {
         String result = progress.of(drill.name()).map(this::result).orElse("");
-        out.println(String.format(row, drill.name(), drill.title(), result).stripTrailing());
+        console.println(String.format(row, drill.name(), drill.title(), result).stripTrailing());
       }
-      out.println();
+      console.println();
     }
     next(progress);
   }
@@ -99,16 +83,17 @@ final class CourseText {
 
   void overview(List<Progress> trainees) {
     if (trainees.isEmpty()) {
-      out.println("No trainee has finished a drill yet.");
+      console.println("No trainee has finished a drill yet.");
       return;
     }
     int width = trainees.stream().mapToInt(each -> each.trainee().length()).reduce(7, Math::max);
     String row = "%-" + width + "s  %-7s  %-7s  %-7s  %-4s  %-8s  %s%n";
-    out.printf(row, "TRAINEE", "LEVEL 1", "LEVEL 2", "LEVEL 3", "GOLD", "ATTEMPTS", "LAST DRILL");
+    PrintStream table = console.out();
+    table.printf(row, "TRAINEE", "LEVEL 1", "LEVEL 2", "LEVEL 3", "GOLD", "ATTEMPTS", "LAST DRILL");
     for (Progress each : trainees) {
       List<Progress.Result> results = each.results();
       Attempt last = results.get(results.size() - 1).last();
-      out.printf(
+      table.printf(
           row,
           Console.printable(each.trainee()),
           fraction(each, Level.BASIC),

@@ -18,10 +18,9 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
@@ -32,7 +31,6 @@ import dev.skew.serve.cli.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,10 +53,7 @@ import picocli.CommandLine.Parameters;
           + " With none of the three, the command prints the current score (requires the"
           + " trainer token)."
     })
-public final class DrillCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class DrillCommand extends CliCommand {
 
   @Parameters(
       paramLabel = "SCENARIO",
@@ -106,13 +101,8 @@ public final class DrillCommand implements Callable<Integer> {
 
   @Mixin private RemoteDrill remote = new RemoteDrill();
 
-  public DrillCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     Path reviewFile = review;
     if (reviewFile != null && !reviewFile.toString().matches(".*\\.(html|md|jsonl?)")) {
       throw new BadInputException(
@@ -135,7 +125,7 @@ public final class DrillCommand implements Callable<Integer> {
     return playLocally(reviewFile);
   }
 
-  private int playLocally(@Nullable Path reviewFile) throws BadInputException {
+  private int playLocally(@Nullable Path reviewFile) {
     InputRun input = options.apply(input(), console);
     AlertingConfig alerting = options.alerting(input, console);
     PlayedDrill drill = play(input, alerting);
@@ -164,7 +154,7 @@ public final class DrillCommand implements Callable<Integer> {
     return diverged || score.medal() == Medal.FAIL ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  private PlayedDrill play(InputRun input, AlertingConfig alerting) throws BadInputException {
+  private PlayedDrill play(InputRun input, AlertingConfig alerting) {
     RunRequest base = input.request();
     RunRequest request = Drills.request(base);
     RunProgress progress =
@@ -184,7 +174,7 @@ public final class DrillCommand implements Callable<Integer> {
         base, playbook, alerting, isReplay ? input.withComparison(base, progress) : progress);
   }
 
-  private Responder readResponder(Path file) throws BadInputException {
+  private Responder readResponder(Path file) {
     if (script != null) {
       throw new BadInputException("specify either --script or --responder, not both");
     }
@@ -196,15 +186,17 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private void write(
-      PlayedDrill drill, AlertingConfig alerting, List<DrillScript.ShellLine> reference, Path file)
-      throws BadInputException {
+      PlayedDrill drill,
+      AlertingConfig alerting,
+      List<DrillScript.ShellLine> reference,
+      Path file) {
     boolean includesImpact = !file.toString().endsWith(".jsonl");
     Review written =
         Review.of(services.runner(), drill.request(), drill.log(), alerting, includesImpact)
             .withReference(reference);
     InputFiles.write(file, text(file, written));
     if (!format.isJson()) {
-      console.out().println("report written to " + file);
+      console.println("report written to " + file);
     }
   }
 
@@ -219,15 +211,14 @@ public final class DrillCommand implements Callable<Integer> {
     return name.endsWith(".html") ? ReviewPage.of(written) : ReviewMarkdown.of(written);
   }
 
-  private InputRun input() throws BadInputException {
+  private InputRun input() {
     if ((scenario == null) == (recording == null)) {
       throw new BadInputException("specify either SCENARIO or --recording FILE");
     }
     if (scenario != null) {
       return new InputRun(
           RunRequest.of(
-              ScenarioFile.read(scenario, services.parser(), model.value()).scenario(),
-              seed == null ? 1 : seed));
+              ScenarioFile.read(scenario, model.value()).scenario(), seed == null ? 1 : seed));
     }
     if (seed != null) {
       throw new BadInputException(
@@ -237,7 +228,7 @@ public final class DrillCommand implements Callable<Integer> {
     return RecordingFile.read(Objects.requireNonNull(recording)).open(services, console);
   }
 
-  private DrillScript playbook(Scenario target) throws BadInputException {
+  private DrillScript playbook(Scenario target) {
     Path file = script;
     if (file == null) {
       return DrillScript.IDLE;

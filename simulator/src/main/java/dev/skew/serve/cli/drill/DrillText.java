@@ -12,60 +12,49 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.result.DisplayText;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Prints a drill's score as text. */
-public final class DrillText {
+public record DrillText(Console console) {
 
   private static final int COLUMN_WIDTH = 48;
-
-  private final Console console;
-  private final PrintStream out;
-
-  public DrillText(Console console) {
-    this.console = console;
-    this.out = console.out();
-  }
 
   void write(PlayedDrill drill, Score score, List<ShellLine> reference) {
     Report report = drill.report();
     scorecard(score);
     failures(drill);
     debrief(drill.request().scenario().debrief(report.seed()), drill.path(), reference);
-    out.println();
-    out.println(painted(score.medal().label()));
-    out.printf(
+    console.paragraph(painted(score.medal().label()));
+    console.printf(
         "%s, seed %d, trace hash %s%n", report.scenario(), report.seed(), report.traceHash());
   }
 
   /** Prints a score and its overall medal. */
   public void write(Score score) {
     scorecard(score);
-    out.println();
-    out.println(painted(score.medal().label()));
+    console.paragraph(painted(score.medal().label()));
   }
 
   /** Prints a drill's own explanation, and the trainee's commands beside the reference ones. */
   public void debrief(List<String> explanation, List<ShellLine> path, List<ShellLine> reference) {
     if (!explanation.isEmpty()) {
-      out.printf("%nWhat happened");
+      console.printf("%nWhat happened");
     }
     for (String paragraph : explanation) {
-      out.println();
-      wrapped(paragraph, 2 * COLUMN_WIDTH).forEach(line -> out.println("  " + line));
+      console.println();
+      wrapped(paragraph, 2 * COLUMN_WIDTH).forEach(line -> console.println("  " + line));
     }
     if (reference.isEmpty()) {
       return;
     }
     List<String> left = column("Your commands", path);
     List<String> right = column("Reference responder", reference);
-    out.println();
+    console.println();
     for (int i = 0; i < Math.max(left.size(), right.size()); i++) {
       String first = i < left.size() ? left.get(i) : "";
       String gap = " ".repeat(Math.max(0, COLUMN_WIDTH - first.length()) + 2);
-      out.println((first + gap + (i < right.size() ? right.get(i) : "")).stripTrailing());
+      console.println((first + gap + (i < right.size() ? right.get(i) : "")).stripTrailing());
     }
   }
 
@@ -85,7 +74,7 @@ public final class DrillText {
   /** Breaks at spaces where it can. Control characters become spaces. */
   private static List<String> wrapped(String text, int width) {
     List<String> lines = new ArrayList<>();
-    String rest = text.replaceAll("\\p{Cc}", " ").strip();
+    String rest = Console.printable(text).strip();
     while (rest.length() > width) {
       int space = rest.lastIndexOf(' ', width);
       int end = space > 0 ? space : width;
@@ -98,24 +87,23 @@ public final class DrillText {
 
   private void scorecard(Score score) {
     for (Score.FaultScore each : score.faults()) {
-      out.printf(
+      console.printf(
           "%10s  %s%n", DisplayText.clock(each.fault().startNanos()), each.fault().what().label());
       String nodes = String.join(", ", each.fault().nodes());
-      out.println(
+      console.println(
           "            " + each.fault().command() + (nodes.isEmpty() ? "" : "  [" + nodes + "]"));
       mark("detection", each.detection());
       mark("resolution", each.resolution());
-      out.println();
+      console.println();
     }
     score.noFaultDiagnosis().ifPresent(mark -> mark("diagnosis", mark));
     score.dataLoss().ifPresent(mark -> mark("data loss", mark));
     score.outcome().ifPresent(this::outcome);
     if (!score.claims().isEmpty() || !score.hints().isEmpty()) {
-      out.println();
-      out.println("Claims and hints");
+      console.paragraph("Claims and hints");
     }
     for (Score.CheckedClaim each : score.claims()) {
-      out.printf(
+      console.printf(
           "%10s  %-9s  %s: %s%n",
           DisplayText.clock(each.claim().atNanos()),
           each.isCorrect() ? "correct" : "incorrect",
@@ -123,7 +111,7 @@ public final class DrillText {
           each.claim().line());
     }
     for (Hint hint : score.hints()) {
-      out.printf(
+      console.printf(
           "%10s  hint       %s: %s%n",
           DisplayText.clock(hint.request().atNanos()), hint.request().who(), hint.text());
     }
@@ -132,13 +120,12 @@ public final class DrillText {
   private void outcome(DrillOutcome outcome) {
     mark("harm", outcome.harm().mark());
     if (!outcome.figures().isEmpty()) {
-      out.println();
+      console.println();
     }
-    outcome.figures().forEach(each -> out.printf("  %-18s  %s%n", each.label(), each.value()));
+    outcome.figures().forEach(each -> console.printf("  %-18s  %s%n", each.label(), each.value()));
     if (!outcome.remaining().isEmpty()) {
-      out.println();
-      out.println("Still wrong at the end");
-      outcome.remaining().forEach(each -> out.println("  - " + each));
+      console.paragraph("Still wrong at the end");
+      outcome.remaining().forEach(each -> console.println("  - " + each));
     }
   }
 
@@ -147,21 +134,17 @@ public final class DrillText {
     List<PlayedDrill.LineResult> failed =
         drill.answers().stream().filter(each -> each.answer().exitCode() != 0).toList();
     if (!failed.isEmpty()) {
-      out.println();
-      out.println("Failed commands");
+      console.paragraph("Failed commands");
     }
     for (PlayedDrill.LineResult each : failed) {
-      out.printf("%10s  %s%n", DisplayText.clock(each.typed().atNanos()), each.typed().line());
-      each.answer().text().lines().limit(3).forEach(line -> out.println("            " + line));
+      console.printf("%10s  %s%n", DisplayText.clock(each.typed().atNanos()), each.typed().line());
+      each.answer().text().lines().limit(3).forEach(line -> console.println("            " + line));
     }
   }
 
   private void mark(String what, Grade mark) {
-    mark(what, mark.medal().label(), mark.evidence());
-  }
-
-  void mark(String what, String medal, String evidence) {
-    out.printf("  %s  %-10s  %s%n", painted("%-6s".formatted(medal)), what, evidence);
+    String medal = painted("%-6s".formatted(mark.medal().label()));
+    console.printf("  %s  %-10s  %s%n", medal, what, mark.evidence());
   }
 
   String painted(String medal) {

@@ -40,16 +40,16 @@ final class LocalTraining implements Training {
   }
 
   @Override
-  public Progress progress(String trainee) throws BadInputException {
+  public Progress progress(String trainee) {
     return read().getOrDefault(trainee, Progress.none(trainee));
   }
 
   @Override
-  public List<Progress> trainees() throws BadInputException {
+  public List<Progress> trainees() {
     return List.copyOf(read().values());
   }
 
-  private Map<String, Progress> read() throws BadInputException {
+  private Map<String, Progress> read() {
     try {
       return file.read(
           warning -> {
@@ -72,7 +72,7 @@ final class LocalTraining implements Training {
   }
 
   @Override
-  public Drill start(DrillRequest order) throws BadInputException {
+  public Drill start(DrillRequest order) {
     try {
       if (order.seed() == null) {
         file.requireWritable();
@@ -85,7 +85,7 @@ final class LocalTraining implements Training {
     return new Started(order, drill, seed);
   }
 
-  private CourseDrill choose(DrillRequest order) throws BadInputException {
+  private CourseDrill choose(DrillRequest order) {
     Course course = Course.standard();
     if (order.drill() != null) {
       return course.find(order.drill()).orElseThrow();

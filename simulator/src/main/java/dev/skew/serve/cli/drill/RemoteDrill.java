@@ -11,7 +11,6 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.result.DisplayText;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -50,8 +49,7 @@ final class RemoteDrill {
    * @param scenario a local file, or a name that the server knows
    */
   int start(
-      Console console, Path scenario, long seed, @Nullable Model model, MonitoringOptions options)
-      throws BadInputException {
+      Console console, Path scenario, long seed, @Nullable Model model, MonitoringOptions options) {
     if (claim != null || hint) {
       throw new BadInputException("--claim and --hint apply to a running drill; omit SCENARIO");
     }
@@ -65,25 +63,21 @@ final class RemoteDrill {
     JsonNode created = server.post("/api/sandboxes", body);
     String id = created.path("id").asText();
     String target =
-        "--server "
-            + DisplayText.quoted(String.valueOf(server.server()))
-            + " --sandbox "
-            + id
-            + " --token ";
+        "--server %s --sandbox %s --token "
+            .formatted(DisplayText.quoted(server.server().toString()), id);
     String onCall = target + created.path("tokens").path("onCall").asText();
     String trainer = target + created.path("tokens").path("trainer").asText();
-    PrintStream out = console.out();
-    out.printf("Drill %s started.%n%n", id);
-    out.println("Trainee commands (investigate, submit a diagnosis, request a hint):");
-    out.println("  skew shell " + onCall);
-    out.println("  skew query 'up == 0' " + onCall);
-    out.println("  skew drill --claim 'CLASS NODES' " + onCall);
-    out.println("  skew drill --hint " + onCall);
-    out.println();
-    out.println("Trainer commands (inject a fault, show the score, write the debrief):");
-    out.println("  skew chaos " + trainer + " node pause --nodes 1");
-    out.println("  skew drill " + trainer);
-    out.println("  skew drill --report drill.html " + trainer);
+
+    console.printf("Drill %s started.%n%n", id);
+    console.println("Trainee commands (investigate, submit a diagnosis, request a hint):");
+    console.println("  skew shell " + onCall);
+    console.println("  skew query 'up == 0' " + onCall);
+    console.println("  skew drill --claim 'CLASS NODES' " + onCall);
+    console.println("  skew drill --hint " + onCall);
+    console.paragraph("Trainer commands (inject a fault, show the score, write the debrief):");
+    console.println("  skew chaos " + trainer + " node pause --nodes 1");
+    console.println("  skew drill " + trainer);
+    console.println("  skew drill --report drill.html " + trainer);
     return ExitCode.MET;
   }
 
@@ -92,7 +86,7 @@ final class RemoteDrill {
    *
    * @param report where to write the debrief
    */
-  int participate(Console console, boolean isJson, @Nullable Path report) throws BadInputException {
+  int participate(Console console, boolean isJson, @Nullable Path report) {
     RemoteSandbox sandbox = remote.open(console);
     String user = System.getenv().getOrDefault("USER", "");
     JsonNode response;
@@ -106,16 +100,15 @@ final class RemoteDrill {
     } else {
       return score(console, isJson, sandbox, report);
     }
-    console.out().println(isJson ? response : text);
+    console.println(isJson ? response : text);
     return ExitCode.MET;
   }
 
   private static int score(
-      Console console, boolean isJson, RemoteSandbox sandbox, @Nullable Path report)
-      throws BadInputException {
+      Console console, boolean isJson, RemoteSandbox sandbox, @Nullable Path report) {
     JsonNode score = sandbox.get("/drill/score");
     if (isJson) {
-      console.out().println(score);
+      console.println(score);
     } else {
       new DrillText(console).write(ScoreReader.read(score.toString()));
     }
@@ -129,7 +122,7 @@ final class RemoteDrill {
     return DisplayText.clock(Math.round(seconds.asDouble() * 1e9));
   }
 
-  private static void write(RemoteSandbox sandbox, Path file) throws BadInputException {
+  private static void write(RemoteSandbox sandbox, Path file) {
     String name = file.toString();
     if (!name.matches(".*\\.(html|md)")) {
       throw new BadInputException(

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.drill;
 
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
@@ -27,12 +28,12 @@ final class RemoteShell implements Session {
   /**
    * @throws BadInputException if the server is unreachable
    */
-  RemoteShell(RemoteSandbox sandbox) throws BadInputException {
+  RemoteShell(RemoteSandbox sandbox) {
     this.sandbox = sandbox;
     post("/shell", Map.of("line", "", "session", session));
   }
 
-  private JsonNode post(String path, Map<String, ?> body) throws BadInputException {
+  private JsonNode post(String path, Map<String, ?> body) {
     JsonNode reply = sandbox.post(path, body);
     prompt = reply.path("prompt").asText();
     hasExited = reply.path("left").asBoolean();
@@ -95,16 +96,10 @@ final class RemoteShell implements Session {
   }
 
   private static ShellAnswer chunks(JsonNode reply) {
-    return new ShellAnswer(
-        reply
-            .path("chunks")
-            .valueStream()
-            .map(
-                each ->
-                    new ShellAnswer.Chunk(
-                        each.path("stream").asText().equals("err"), each.path("text").asText()))
-            .toList(),
-        0);
+    List<ShellAnswer.Chunk> chunks = new ArrayList<>();
+for (JsonNode each : reply.path("chunks")) { boolean isError = each.path("stream").asText().equals("err");
+chunks.add(new ShellAnswer.Chunk(isError, each.path("text").asText())); }
+return new ShellAnswer(chunks, 0);
   }
 
   @Override

@@ -20,19 +20,19 @@ import java.util.Map;
 record RemoteTraining(RemoteSandbox server) implements Training {
 
   @Override
-  public Progress progress(String trainee) throws BadInputException {
+  public Progress progress(String trainee) {
     String segment = URLEncoder.encode(trainee, StandardCharsets.UTF_8).replace("+", "%20");
     return Progress.read(server.get("/api/course/trainees/" + segment));
   }
 
   @Override
-  public List<Progress> trainees() throws BadInputException {
+  public List<Progress> trainees() {
     JsonNode all = server.get("/api/course/trainees").path("trainees");
     return all.valueStream().map(Progress::read).toList();
   }
 
   @Override
-  public Drill start(DrillRequest request) throws BadInputException {
+  public Drill start(DrillRequest request) {
     Map<String, Object> body = new HashMap<>();
     body.put("trainee", request.trainee());
     body.put("surprise", request.isSurprise());
@@ -52,13 +52,9 @@ record RemoteTraining(RemoteSandbox server) implements Training {
     return new RemoteDrill(sandbox, shell, briefing.plainText());
   }
 
-  private static CourseDrill find(String name) throws BadInputException {
-    return Course.standard()
-        .find(name)
-        .orElseThrow(
-            () ->
-                new BadInputException(
-                    "the server's course has a drill that this version of Skew lacks: " + name));
+  private static CourseDrill find(String name) {
+    String problem = "the server's course has a drill that this version of Skew lacks: " + name;
+return Course.standard().find(name).orElseThrow(() -> new BadInputException(problem));
   }
 
   private record RemoteDrill(RemoteSandbox sandbox, RemoteShell session, String briefing)
@@ -70,23 +66,20 @@ record RemoteTraining(RemoteSandbox server) implements Training {
     }
 
     @Override
-    public Debrief debrief() throws BadInputException {
+    public Debrief debrief() {
       Score score = ScoreReader.read(sandbox.text("/drill/score"));
       JsonNode drill = sandbox.get("/drill");
       return new Debrief(
           find(drill.at("/course/name").asText()),
           drill.at("/course/seed").asLong(),
           score,
-          drill.at("/course/path").valueStream().map(RemoteDrill::readCommand).toList(),
-          sandbox
-              .get("/drill/reference")
-              .path("path")
-              .valueStream()
-              .map(RemoteDrill::readCommand)
-              .toList());
+          commands(drill.at("/course/path")),
+          commands(sandbox.get("/drill/reference").path("path")));
     }
 
-    private static DrillScript.ShellLine readCommand(JsonNode json) {
+    private static List<DrillScript.ShellLine> commands(JsonNode path) { return path.valueStream().map(RemoteDrill::readCommand).toList(); }
+
+private static DrillScript.ShellLine readCommand(JsonNode json) {
       return new DrillScript.ShellLine(
           Math.round(json.path("at").asDouble() * 1e9),
           json.path("who").asText(),

@@ -1,6 +1,11 @@
 package dev.skew.serve.cli.drill;
 
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.runbook.Runbook;
+import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
@@ -8,15 +13,14 @@ import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSource;
-import dev.skew.serve.cli.input.RunbookFiles;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.terminal.LineEditor;
 import dev.skew.serve.cli.terminal.Session;
@@ -25,9 +29,9 @@ import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,10 +51,7 @@ import picocli.CommandLine.Option;
       "With --server, the shell connects to a sandbox, whose trainer controls virtual"
           + " time. In a drill, it also accepts 'claim CLASS NODES' and 'hint'."
     })
-public final class ShellCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class ShellCommand extends CliCommand {
 
   @Mixin private RunSource source = new RunSource();
   @Mixin private MonitoringOptions options = new MonitoringOptions();
@@ -86,13 +87,8 @@ public final class ShellCommand implements Callable<Integer> {
     }
   }
 
-  public ShellCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, IOException {
+  public Integer call() throws IOException {
     if (remote.isSpecified()) {
       source.requireNoModel();
       options.requireAbsentForSandbox();
@@ -111,7 +107,7 @@ public final class ShellCommand implements Callable<Integer> {
         untilStart.withComparison(
             untilStart.request(), new Listeners(List.of(progress, last, notices)));
     try (SingleUserShell desk =
-        new SingleUserShell(request, at.nanos(), RunbookFiles.read(runbooks), alerting, listener)) {
+        new SingleUserShell(request, at.nanos(), readRunbooks(runbooks), alerting, listener)) {
       console.clearLive();
       boolean diverged = untilStart.reportDivergence(services, console);
       String when = Quantities.duration(at.sinceStart());
@@ -132,7 +128,7 @@ public final class ShellCommand implements Callable<Integer> {
    * @param batch runs a line to completion, for non-terminal input
    */
   private int runSession(Session session, Function<String, ShellAnswer> batch, String greeting)
-      throws IOException, BadInputException {
+      throws IOException {
     int exitCode;
     if (line != null) {
       exitCode = execute(batch, line);
@@ -147,7 +143,7 @@ public final class ShellCommand implements Callable<Integer> {
   }
 
   private int runFromInput(Session session, Function<String, ShellAnswer> batch)
-      throws IOException, BadInputException {
+      throws IOException {
     CommandLineReader lines = new CommandLineReader(console.in());
     String command = read(lines, session.prompt());
     if (command == null) {
@@ -162,8 +158,7 @@ public final class ShellCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  private @Nullable String read(CommandLineReader lines, String prompt)
-      throws IOException, BadInputException {
+  private @Nullable String read(CommandLineReader lines, String prompt) throws IOException {
     prompt(prompt);
     return lines.nextCommand(() -> prompt("> "));
   }
@@ -177,9 +172,25 @@ public final class ShellCommand implements Callable<Integer> {
 
   private int execute(Function<String, ShellAnswer> batch, String command) {
     ShellAnswer result = batch.apply(command);
-    result
-        .chunks()
-        .forEach(each -> (each.isError() ? console.err() : console.out()).print(each.text()));
+    console.print(result);
     return result.exitCode();
+  }
+
+  /** The user's runbooks together with the built-in ones. */
+  private static List<Runbook> readRunbooks(List<Path> userFiles) {
+    List<Runbook> runbooks = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
+    for (Path file : userFiles) {
+      try {
+        String text = InputFiles.text(file, EntryKind.RUNBOOK, "a runbook");
+        runbooks.add(Runbook.read(file.toString(), text, Shell::validate));
+      } catch (BadFileException e) {
+        e.problems().forEach(each -> problems.add(each.toString()));
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new BadInputException(problems);
+    }
+    return RunbookPack.standardWith(runbooks);
   }
 }

@@ -3,20 +3,22 @@ package dev.skew.serve.cli.drill;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.drill.Training.Debrief;
+import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.terminal.LineEditor;
 import dev.skew.serve.training.Attempt;
+import dev.skew.serve.training.ProgressFile;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,10 +32,8 @@ import picocli.CommandLine.Parameters;
           + " fresh seed and needs no server. Exits with 0 if you earn a medal. See"
           + " docs/guides/train-on-call.md."
     })
-public final class TrainCommand implements Callable<Integer> {
+public final class TrainCommand extends CliCommand {
 
-  private final Services services;
-  private final Console console;
   private final Course course = Course.standard();
 
   @Parameters(
@@ -63,17 +63,30 @@ public final class TrainCommand implements Callable<Integer> {
       description = "Repeat an earlier incident. The result is not recorded.")
   private @Nullable Long seed;
 
-  @Mixin private TrainingOptions options = new TrainingOptions();
+  @Option(
+      names = "--progress",
+      paramLabel = "FILE",
+      description =
+          "Progress file, which trainees can share (default: SKEW_PROGRESS, or"
+              + " ~/.local/share/skew/progress.jsonl).")
+  private @Nullable Path file;
 
-  public TrainCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
+  @Option(
+      names = "--server",
+      paramLabel = "URL",
+      description = "Run the drill and keep progress on a Skew server instead.")
+  private @Nullable URI server;
+
+  @Option(
+      names = "--token",
+      paramLabel = "TOKEN",
+      description = "Server token (default: SKEW_TOKEN).")
+  private @Nullable String token;
 
   @Override
-  public Integer call() throws BadInputException, IOException {
+  public Integer call() throws IOException {
     validate();
-    Training training = options.open(services, console);
+    Training training = openTraining();
     CourseText text = new CourseText(console, course, services.program());
     if (showsOverview) {
       text.overview(training.trainees());
@@ -102,7 +115,7 @@ public final class TrainCommand implements Callable<Integer> {
     }
   }
 
-  private void validate() throws BadInputException {
+  private void validate() {
     if (Stream.of(name != null, isSurprise, showsList, showsOverview).filter(each -> each).count()
         > 1) {
       throw new BadInputException("specify only one of DRILL, --surprise, --list and --overview");
@@ -118,7 +131,7 @@ public final class TrainCommand implements Callable<Integer> {
     }
   }
 
-  private String trainee() throws BadInputException {
+  private String trainee() {
     if (trainee == null) {
       String login = System.getProperty("user.name", "").replaceAll("[^\\p{L}\\p{N} ._-]", "");
       return Attempt.isName(login) ? login.strip() : "trainee";
@@ -129,7 +142,7 @@ public final class TrainCommand implements Callable<Integer> {
     return trainee.strip();
   }
 
-  private void play(SoloSession session) throws IOException, BadInputException {
+  private void play(SoloSession session) throws IOException {
     if (LineEditor.isAvailable(console)) {
       LineEditor.run(session, console);
       return;
@@ -138,17 +151,38 @@ public final class TrainCommand implements Callable<Integer> {
     while (!session.hasExited()) {
       String command = lines.nextCommand(() -> {});
       if (command == null) {
-        session.finish(this::print, () -> false);
+        session.finish(console::print, () -> false);
       } else {
-        session.run(command, this::print, () -> false);
+        session.run(command, console::print, () -> false);
       }
-      session.poll().forEach(each -> console.out().println(Console.printable(each.line())));
+      session.poll().forEach(each -> console.println(Console.printable(each.line())));
     }
   }
 
-  private void print(ShellAnswer output) {
-    output
-        .chunks()
-        .forEach(each -> (each.isError() ? console.err() : console.out()).print(each.text()));
+  private Training openTraining() {
+    if (server == null) {
+      if (token != null) {
+        throw new BadInputException("--token requires --server");
+      }
+      return new LocalTraining(
+          new ProgressFile(file == null ? defaultFile() : file), console, services.wallNanos());
+    }
+    if (file != null) {
+      throw new BadInputException("--progress cannot be used with --server");
+    }
+    return new RemoteTraining(RemoteOptions.of(server, token).openServer(console));
+  }
+
+  private static Path defaultFile() {
+    String configured = variable("SKEW_PROGRESS", "");
+    String home = variable("HOME", System.getProperty("user.home"));
+    return configured.isEmpty()
+        ? Path.of(variable("XDG_DATA_HOME", home + "/.local/share"), "skew", "progress.jsonl")
+        : Path.of(configured);
+  }
+
+  private static String variable(String name, String fallback) {
+    String value = System.getenv(name);
+    return value == null || value.isEmpty() ? fallback : value;
   }
 }

@@ -1,6 +1,9 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.rehearse.course.CourseDrill;
+import dev.skew.rehearse.drill.DrillScript;
+import dev.skew.rehearse.drill.Medal;
+import dev.skew.rehearse.drill.Score;
 import dev.skew.serve.cli.terminal.Session;
 import dev.skew.serve.training.Progress;
 import java.util.List;
@@ -29,15 +32,33 @@ interface Training {
     String earlyExitMessage();
 
     /** Scores the drill and records the attempt. Call it once, after the end. */
-    Debrief debrief() throws BadInputException;
+    Debrief debrief();
 
     @Override
     void close();
   }
 
-  Progress progress(String trainee) throws BadInputException;
+  Progress progress(String trainee);
 
-  List<Progress> trainees() throws BadInputException;
+  List<Progress> trainees();
 
-  Drill start(DrillRequest request) throws BadInputException;
+  Drill start(DrillRequest request);
+
+  /**
+   * The result of a course drill.
+   *
+   * @param path the trainee's commands
+   * @param reference the reference responder's commands in the same incident
+   */
+  record Debrief(
+      CourseDrill drill,
+      long seed,
+      Score score,
+      List<DrillScript.ShellLine> path,
+      List<DrillScript.ShellLine> reference) {
+
+    boolean passes() {
+      return score.medal() != Medal.FAIL;
+    }
+  }
 }

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.input;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
@@ -42,7 +43,6 @@ public final class AlertAndExportOptions {
   @Option(
       names = "--export",
       paramLabel = "FORMAT[=FILE]",
-      converter = Export.Converter.class,
       description =
           "Export the telemetry of a single run as openmetrics (for promtool tsdb), promtool (a rule"
               + " unit test; requires --alerts) or parquet. Repeatable.")
@@ -52,7 +52,7 @@ public final class AlertAndExportOptions {
   private AlertingConfig config = AlertingConfig.of(List.of());
 
   /** Creates the run's monitoring system, if an option requires one. Call {@link #read} first. */
-  public Optional<Monitoring> createMonitoring(RunRequest request) throws BadInputException {
+  public Optional<Monitoring> createMonitoring(RunRequest request) {
     for (Export each : exports) {
       if (!alerts && each.format() == Export.Format.PROMTOOL) {
         throw new BadInputException("--export promtool requires --alerts");
@@ -66,7 +66,7 @@ public final class AlertAndExportOptions {
   }
 
   /** Reads the rules and routing by which the scenario's expectations are evaluated. */
-  public AlertingConfig read(Scenario scenario, Console console) throws BadInputException {
+  public AlertingConfig read(Scenario scenario, Console console) {
     List<Probe> probes = scenario.expect().stream().map(Expectation::probe).toList();
     boolean usesAlerts = alerts || probes.stream().anyMatch(AlertAndExportOptions::usesAlerts);
     boolean usesRules = usesAlerts || probes.stream().anyMatch(Probe.OfMetric.class::isInstance);
@@ -103,7 +103,7 @@ public final class AlertAndExportOptions {
   /** Warnings about the user's own files, for a run with {@code --alerts}. */
   public Optional<AlertWarnings> warnings(Monitoring monitoring) {
     return alerts && (hasRules() || hasRouting())
-        ? Optional.of(new AlertWarnings(monitoring, config, hasRules()))
+        ? Optional.of(new AlertWarnings(monitoring, config, new RuleErrors(monitoring), hasRules()))
         : Optional.empty();
   }
 
@@ -154,8 +154,7 @@ public final class AlertAndExportOptions {
   }
 
   /** Writes the requested exports and prints their paths. */
-  public void writeExports(Monitoring monitoring, String scenario, long seed, Console console)
-      throws BadInputException {
+  public void writeExports(Monitoring monitoring, String scenario, long seed, Console console) {
     for (Export each : exports) {
       Path file = each.write(monitoring, ruleFiles, scenario + "-" + seed);
       console.err().println("telemetry written to " + file);

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -16,21 +17,11 @@ import java.util.List;
 import java.util.Set;
 
 /** Warns of untested rules and undelivered pages, whether or not an expectation names them. */
-public final class AlertWarnings implements RunListener {
+public record AlertWarnings(
+    Monitoring monitoring, AlertingConfig config, RuleErrors errors, boolean hasUserRules)
+    implements RunListener {
 
   private static final int MAX_RULES_SHOWN = 10;
-
-  private final Monitoring monitoring;
-  private final AlertingConfig config;
-  private final RuleErrors errors;
-  private final boolean hasUserRules;
-
-  AlertWarnings(Monitoring monitoring, AlertingConfig config, boolean hasUserRules) {
-    this.monitoring = monitoring;
-    this.config = config;
-    this.errors = new RuleErrors(monitoring);
-    this.hasUserRules = hasUserRules;
-  }
 
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
@@ -51,17 +42,9 @@ public final class AlertWarnings implements RunListener {
     if (config.alerts().isEmpty()) {
       return List.of("--rules has no alerting rules");
     }
-    List<String> all =
-        config.alerts().stream()
-            .flatMap(
-                rule ->
-                    audit
-                        .untested(rule)
-                        .map(reason -> rule.name() + " was not tested: " + reason)
-                        .stream())
-            .distinct()
-            .toList();
-    List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_RULES_SHOWN)));
+    Set<String> all = new LinkedHashSet<>();
+for (Rule.Alerting rule : config.alerts()) { audit.untested(rule).ifPresent(reason -> all.add(rule.name() + " was not tested: " + reason)); }
+List<String> shown = new ArrayList<>(all.stream().limit(MAX_RULES_SHOWN).toList());
     if (all.size() > shown.size()) {
       shown.add(
           DisplayText.count(all.size() - shown.size(), "more alert")

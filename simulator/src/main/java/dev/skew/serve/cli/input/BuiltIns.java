@@ -26,11 +26,10 @@ public final class BuiltIns {
     return KINDS.stream().map(BuiltIns::label).toList();
   }
 
-  /** Accepts the singular and the plural. */
-  public static Optional<EntryKind> parseKind(String word) {
-    return KINDS.stream()
-        .filter(kind -> List.of(word, word + "s").contains(label(kind)))
-        .findFirst();
+  /** Accepts the singular and the plural. An error has the prefix, and suggests a known word. */
+public static EntryKind parseKind(String word, String prefix, List<String> known) {
+String problem = prefix + "unknown kind " + word + Suggestions.hint(word, known);
+return KINDS.stream().filter(kind -> List.of(word, word + "s").contains(label(kind))).findFirst().orElseThrow(() -> new BadInputException(problem));
   }
 
   private static String label(EntryKind kind) {
@@ -39,7 +38,7 @@ public final class BuiltIns {
   }
 
   /** Finds a file by its name or by the last part of it. The first kind with a match wins. */
-  public static Optional<Path> find(String name, List<EntryKind> kinds) throws BadInputException {
+  public static Optional<Path> find(String name, List<EntryKind> kinds) {
     for (EntryKind kind : kinds) {
       List<Catalog.Entry> matches = Catalog.installed().matching(kind, name);
       if (matches.size() == 1) {

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
@@ -15,10 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -39,7 +37,7 @@ public record Export(Format format, Optional<Path> file) {
       FROM samples\
       """;
 
-  public enum Format {
+  public enum Format implements Keyword {
     OPENMETRICS(".om"),
     PROMTOOL(".tests.yml"),
     PARQUET(".parquet");
@@ -53,10 +51,6 @@ public record Export(Format format, Optional<Path> file) {
     public String fileName(String name) {
       return name + extension;
     }
-
-    private String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   /**
@@ -64,7 +58,7 @@ public record Export(Format format, Optional<Path> file) {
    *
    * @param name the run's name, used in descriptions and in the default file name
    */
-  public Path write(Monitoring monitoring, RuleFiles rules, String name) throws BadInputException {
+  public Path write(Monitoring monitoring, RuleFiles rules, String name) {
     Path target = target(name);
     try {
       switch (format) {
@@ -85,7 +79,7 @@ public record Export(Format format, Optional<Path> file) {
   }
 
   /** Called before the run, so that a bad path fails early. */
-  void requireDirectory() throws BadInputException {
+  void requireDirectory() {
     Path directory = target("run").toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
       throw new BadInputException(
@@ -99,7 +93,7 @@ public record Export(Format format, Optional<Path> file) {
     }
   }
 
-  private static void writeParquet(TimeSeriesStore series, Path target) throws BadInputException {
+  private static void writeParquet(TimeSeriesStore series, Path target) {
     List<Table> tables = List.of(new SampleTable(series));
     SqlDatabase database = new SqlDatabase(tables, 0, LIMITS, Optional.of(target));
     try {
@@ -110,31 +104,16 @@ public record Export(Format format, Optional<Path> file) {
   }
 
   /** Reads {@code openmetrics} or {@code openmetrics=telemetry.om}. */
-  static final class Converter implements ITypeConverter<Export> {
-
-    @Override
-    public Export convert(String text) {
-      int equals = text.indexOf('=');
-      String label = equals < 0 ? text : text.substring(0, equals);
-      Format format =
-          Arrays.stream(Format.values())
-              .filter(each -> each.label().equals(label))
-              .findFirst()
-              .orElseThrow(() -> invalidFormat(text));
-      if (equals < 0) {
-        return new Export(format, Optional.empty());
-      }
-      if (equals == text.length() - 1) {
-        throw invalidFormat(text);
-      }
-      return new Export(format, Optional.of(Path.of(text.substring(equals + 1))));
+  public static Export parse(String text) {
+    String[] parts = text.split("=", 2);
+    List<String> labels = Arrays.stream(Format.values()).map(Format::label).toList();
+    if (!labels.contains(parts[0]) || (parts.length == 2 && parts[1].isEmpty())) {
+      throw new TypeConversionException(
+          "unknown format '%s'; expected one of %s, optionally with =FILE"
+              .formatted(text, String.join(", ", labels)));
     }
-
-    private static TypeConversionException invalidFormat(String text) {
-      String labels =
-          Arrays.stream(Format.values()).map(Format::label).collect(Collectors.joining(", "));
-      return new TypeConversionException(
-          "unknown format '" + text + "'; expected one of " + labels + ", optionally with =FILE");
-    }
+    return new Export(
+        Format.values()[labels.indexOf(parts[0])],
+        parts.length == 1 ? Optional.empty() : Optional.of(Path.of(parts[1])));
   }
 }

@@ -75,8 +75,7 @@ public final class HistoryConnection {
         || retries != DEFAULT_RETRIES;
   }
 
-  public PrometheusClient client(String url, Map<String, String> environment, Console console)
-      throws BadInputException {
+  public PrometheusClient client(String url, Map<String, String> environment, Console console) {
     if (retries < 0 || retries > MAX_RETRIES) {
       throw new BadInputException(
           "--retries must be between 0 and " + MAX_RETRIES + ", got " + retries);
@@ -101,16 +100,14 @@ public final class HistoryConnection {
         retries,
         (millis, reason) -> {
           console.clearLive();
-          console
-              .err()
-              .println(endpoint + ": " + reason + "; retrying in " + Durations.format(millis));
+          console.printfError(
+              "%s: %s; retrying in %s%n", endpoint, reason, Durations.format(millis));
           TimeUnit.MILLISECONDS.sleep(millis);
         });
   }
 
   /** Options and the URL take precedence over the environment. */
-  private void authenticate(RemoteEndpoint endpoint, Map<String, String> environment)
-      throws BadInputException {
+  private void authenticate(RemoteEndpoint endpoint, Map<String, String> environment) {
     if (tokenFile != null) {
       endpoint.bearerToken(secret("--bearer-token-file", tokenFile));
     }
@@ -139,7 +136,7 @@ public final class HistoryConnection {
   }
 
   /** The error omits the path, which may be the secret itself, typed by mistake. */
-  private static String secret(String option, Path file) throws BadInputException {
+  private static String secret(String option, Path file) {
     String secret;
     try {
       secret = InputFiles.text(file, "a secret").replace("\uFEFF", "").strip();

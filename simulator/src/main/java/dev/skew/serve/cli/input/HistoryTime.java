@@ -17,7 +17,7 @@ public final class HistoryTime {
   private HistoryTime() {}
 
   /** Reads a time; one without a zone is UTC. */
-  public static long parse(String location, String text, long nowMillis) throws BadInputException {
+  public static long parse(String location, String text, long nowMillis) {
     try {
       long millis = millis(text.strip(), nowMillis);
       if (Math.abs(millis) < YEAR_10000_MILLIS) {
@@ -55,15 +55,12 @@ public final class HistoryTime {
   }
 
   /** Reads {@code FROM..TO}. */
-  public static TimeRange range(String location, String text, long nowMillis)
-      throws BadInputException {
+  public static TimeRange range(String location, String text, long nowMillis) {
     String[] ends = text.split("\\.\\.", -1);
     if (ends.length != 2) {
       throw new BadInputException(
-          location
-              + ": expected FROM..TO, such as 2026-11-02T08:00..2026-11-02T09:30, got '"
-              + text
-              + "'");
+          "%s: expected FROM..TO, such as 2026-11-02T08:00..2026-11-02T09:30, got '%s'"
+              .formatted(location, text));
     }
     TimeRange range =
         new TimeRange(parse(location, ends[0], nowMillis), parse(location, ends[1], nowMillis));
@@ -74,7 +71,7 @@ public final class HistoryTime {
   }
 
   /** Reads a duration between 1 ms and one day. */
-  public static long duration(String option, String text) throws BadInputException {
+  public static long duration(String option, String text) {
     String problem =
         option + ": expected a duration from 1ms to 1d, such as 30s, got '" + text + "'";
     try {

@@ -29,7 +29,7 @@ public final class InputFiles {
    * Resolves an argument to the user's file, or else to the built-in file of that name. Names have
    * no extension, so a built-in never replaces a missing file such as {@code rules.yml}.
    */
-  public static Path locate(Path argument, EntryKind... accepted) throws BadInputException {
+  public static Path locate(Path argument, EntryKind... accepted) {
     if (!Files.notExists(argument) && !Files.isDirectory(argument)) {
       return argument;
     }
@@ -51,41 +51,40 @@ public final class InputFiles {
     throw new BadInputException(name + ": no such file" + (isName ? " or built-in" : "") + hint);
   }
 
-  public static String scenarioText(Path file) throws BadInputException {
+  public static String scenarioText(Path file) {
     return text(file, EntryKind.SCENARIO, "a scenario");
   }
 
-  public static String scriptText(Path file) throws BadInputException {
+  public static String scriptText(Path file) {
     return text(file, EntryKind.SCRIPT, "a script");
   }
 
-  public static String ruleText(Path file) throws BadInputException {
+  public static String ruleText(Path file) {
     return text(locate(file, EntryKind.RULES), "a rule file", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
-  static String routingText(Path file) throws BadInputException {
+  static String routingText(Path file) {
     return text(file, "a configuration", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
   /** Reads a file, or the built-in of that name. */
-  public static String text(Path file, EntryKind kind, String description)
-      throws BadInputException {
+  public static String text(Path file, EntryKind kind, String description) {
     return text(locate(file, kind), description);
   }
 
-  public static String text(Path file, String description) throws BadInputException {
+  public static String text(Path file, String description) {
     return text(file, description, MAX_TEXT_BYTES);
   }
 
   /** A file of any kind. Its reader may have a lower limit. */
-  public static String anyText(Path file) throws BadInputException {
+  public static String anyText(Path file) {
     return text(
         locate(file, BuiltIns.KINDS.toArray(EntryKind[]::new)),
         "an input file",
         YamlTree.MAX_STREAM_CHARACTERS);
   }
 
-  private static String text(Path file, String description, int maxBytes) throws BadInputException {
+  private static String text(Path file, String description, int maxBytes) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(maxBytes + 1);
       if (bytes.length > maxBytes) {
@@ -117,7 +116,7 @@ public final class InputFiles {
         : message;
   }
 
-  public static void write(Path file, String text) throws BadInputException {
+  public static void write(Path file, String text) {
     try {
       Files.writeString(file, text);
     } catch (IOException e) {

@@ -3,7 +3,6 @@ package dev.skew.serve.cli.input;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.console.BadInputException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -13,7 +12,6 @@ public final class ModelOption {
   @Option(
       names = "--model",
       paramLabel = "N",
-      converter = Converter.class,
       description = "Simulation model version (default: the scenario's model key, or the latest).")
   private @Nullable Model model;
 
@@ -28,7 +26,7 @@ public final class ModelOption {
   }
 
   /** Rejects the option where the command reads no scenario file. */
-  public void requireAbsent() throws BadInputException {
+  public void requireAbsent() {
     if (model != null) {
       throw new BadInputException(
           "--model applies only to a scenario; a recording or an existing sandbox has its own"
@@ -37,19 +35,14 @@ public final class ModelOption {
   }
 
   /** Parses a model number. */
-  static final class Converter implements ITypeConverter<Model> {
-
-    @Override
-    public Model convert(String text) {
-      try {
-        return Model.of(Long.parseLong(text));
-      } catch (NumberFormatException e) {
-        throw new TypeConversionException(
-            "expected a model number from 1 to %d, got '%s'"
-                .formatted(Model.DEFAULT.number(), text));
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
+  public static Model parse(String text) {
+    try {
+      return Model.of(Long.parseLong(text));
+    } catch (NumberFormatException e) {
+      throw new TypeConversionException(
+          "expected a model number from 1 to %d, got '%s'".formatted(Model.DEFAULT.number(), text));
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
     }
   }
 }

@@ -62,7 +62,7 @@ public final class MonitoringOptions {
   }
 
   /** Reads the rules for a scenario to which the profile has been applied, and prints notes. */
-  public RuleFiles rules(Scenario scenario, Console console) throws BadInputException {
+  public RuleFiles rules(Scenario scenario, Console console) {
     RuleFiles files = readRules(rules, scenario);
     files.printNotes(console);
     if (!rules.isEmpty() && !scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
@@ -74,7 +74,7 @@ public final class MonitoringOptions {
   }
 
   /** Applies {@code --profile} to a run. */
-  public InputRun apply(InputRun input, Console console) throws BadInputException {
+  public InputRun apply(InputRun input, Console console) {
     return input.withProfile(profile.apply(input.request().scenario(), console).monitoring());
   }
 
@@ -87,17 +87,22 @@ public final class MonitoringOptions {
         || !input.ignoredAlerts().isEmpty();
   }
 
+  /**
+   * The {@link #alerting} of a command that reports alerts only if they are requested or custom.
+   */
+  public Optional<AlertingConfig> alertingIf(boolean isRequested, InputRun input, Console console) {
+    return isRequested || customizesAlerting(input)
+        ? Optional.of(alerting(input, console))
+        : Optional.empty();
+  }
+
   /** The rules and routing of the options, else of the recording, else the built-in ones. */
-  public AlertingConfig alerting(InputRun input, Console console) throws BadInputException {
+  public AlertingConfig alerting(InputRun input, Console console) {
     Scenario scenario = input.request().scenario();
-    List<RuleFile> files = new ArrayList<>();
-    if (rules.isEmpty() && !input.rules().isEmpty()) {
-      for (SourceText file : input.rules()) {
-        files.add(parse(file, scenario));
-      }
-    } else {
-      files.add(rules(scenario, console).merged());
-    }
+    List<RuleFile> files =
+        rules.isEmpty() && !input.rules().isEmpty()
+            ? input.rules().stream().map(file -> parse(file, scenario)).toList()
+            : List.of(rules(scenario, console).merged());
     RuleFile all = RuleFile.merge("rules", files);
     if (!rules.isEmpty() && all.groups().stream().allMatch(group -> group.rules().isEmpty())) {
       throw new BadInputException("--rules: the files contain no usable rules; see skew check");
@@ -108,19 +113,19 @@ public final class MonitoringOptions {
   }
 
   /** Rejects the options where the command monitors no run of its own. */
-  public void requireAbsent(String reason) throws BadInputException {
+  public void requireAbsent(String reason) {
     if (!arguments().isEmpty()) {
       throw new BadInputException(reason + "; remove" + arguments());
     }
   }
 
-  public void requireAbsentForSandbox() throws BadInputException {
+  public void requireAbsentForSandbox() {
     requireAbsent(
         "an existing sandbox keeps the rules, routing and profile that it was created with");
   }
 
   /** The given files as fields of a request that creates a sandbox. */
-  public Map<String, Object> requestFields(Console console) throws BadInputException {
+  public Map<String, Object> requestFields(Console console) {
     Map<String, Object> fields = new TreeMap<>();
     profile.value().source().ifPresent(source -> fields.put("profile", source.text()));
     if (!rules.isEmpty()) {
@@ -133,7 +138,7 @@ public final class MonitoringOptions {
   }
 
   /** Reads rules in the dialect of the scenario's profile, and adapts built-in rules to it. */
-  static RuleFiles readRules(List<Path> paths, Scenario scenario) throws BadInputException {
+  static RuleFiles readRules(List<Path> paths, Scenario scenario) {
     if (paths.isEmpty()) {
       return new RuleFiles(paths, scenario.builtInRules(), scenario.model());
     }
@@ -173,31 +178,27 @@ public final class MonitoringOptions {
     return Map.of("name", name, "text", SourceText.ofRules(name, file.text()).text());
   }
 
-  private static RuleFile parse(SourceText file, Scenario scenario) throws BadInputException {
+  private static RuleFile parse(SourceText file, Scenario scenario) {
     try {
       return RuleFile.read(file.name(), file.text(), scenario.monitoring().dialect());
     } catch (BadFileException e) {
-      throw new BadInputException(e);
+      throw new BadInputException(e.problems());
     }
   }
 
   /** Reads the file of {@code --routing}, if there is one, and prints its notes. */
-  public Optional<Routing> routing(Console console) throws BadInputException {
+  public Optional<Routing> routing(Console console) {
     return parseRouting(routingFile(), console);
   }
 
-  private static Optional<Routing> parseRouting(Optional<SourceText> file, Console console)
-      throws BadInputException {
-    if (file.isEmpty()) {
-      return Optional.empty();
-    }
-    Routing routes = RuleFiles.routing(file.get());
-    routes.notes().forEach(console::note);
-    return Optional.of(routes);
+  private static Optional<Routing> parseRouting(Optional<SourceText> file, Console console) {
+    Optional<Routing> routes = file.map(RuleFiles::routing);
+    routes.ifPresent(each -> each.notes().forEach(console::note));
+    return routes;
   }
 
   /** The file of {@code --routing} without its credentials, for recordings and servers. */
-  public Optional<SourceText> routingSource() throws BadInputException {
+  public Optional<SourceText> routingSource() {
     SourceText file = routingFile().orElse(null);
     try {
       return file == null
@@ -205,11 +206,11 @@ public final class MonitoringOptions {
           : Optional.of(
               new SourceText(file.name(), Routing.withoutCredentials(file.name(), file.text())));
     } catch (BadFileException e) {
-      throw new BadInputException(e);
+      throw new BadInputException(e.problems());
     }
   }
 
-  private Optional<SourceText> routingFile() throws BadInputException {
+  private Optional<SourceText> routingFile() {
     if (routing != null && routingFile == null) {
       routingFile = new SourceText(routing.toString(), InputFiles.routingText(routing));
     }

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** An OpenMetrics dump from Prometheus or from a run. */
 public record OpenMetricsFile(Path file) {
 
-  public Telemetry open() throws BadInputException {
+  public Telemetry open() {
     TimeSeriesStore store = read(new MemoryLimit(Long.MAX_VALUE, 0));
     return new Telemetry(store, store.oldestMillis().orElse(0), store.newestMillis().orElse(0));
   }
 
   /** Reads the file, which may be gzipped, and stops as soon as it exceeds the limit. */
-  public TimeSeriesStore read(MemoryLimit memory) throws BadInputException {
+  public TimeSeriesStore read(MemoryLimit memory) {
     TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
     String name = file.toString();
     try (InputStream bytes = Files.newInputStream(file);

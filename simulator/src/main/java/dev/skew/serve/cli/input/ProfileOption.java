@@ -29,24 +29,24 @@ public final class ProfileOption {
   }
 
   /** The selected profile, or the default one. */
-  public MonitoringProfile value() throws BadInputException {
+  public MonitoringProfile value() {
     if (profile == null) {
       profile = file == null ? MonitoringProfile.DEFAULT : read(file);
     }
     return profile;
   }
 
-  public static MonitoringProfile read(Path file) throws BadInputException {
+  public static MonitoringProfile read(Path file) {
     try {
       return MonitoringProfile.read(
           file.toString(), InputFiles.text(file, EntryKind.PROFILE, "a monitoring profile"));
     } catch (BadFileException e) {
-      throw new BadInputException(e);
+      throw new BadInputException(e.problems());
     }
   }
 
   /** Replaces the profile of the scenario if one was selected, and warns about lost telemetry. */
-  public Scenario apply(Scenario scenario, Console console) throws BadInputException {
+  public Scenario apply(Scenario scenario, Console console) {
     Scenario result = isGiven() ? scenario.withMonitoring(value()) : scenario;
     if (!result.monitoring().equals(MonitoringProfile.DEFAULT)) {
       ProfileWarnings.of(result).forEach(console::warn);
@@ -54,7 +54,7 @@ public final class ProfileOption {
     return result;
   }
 
-  public ScenarioFile apply(ScenarioFile input, Console console) throws BadInputException {
+  public ScenarioFile apply(ScenarioFile input, Console console) {
     return new ScenarioFile(input.file(), input.text(), apply(input.scenario(), console));
   }
 

@@ -4,7 +4,6 @@ import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.RecordingReader;
 import dev.skew.rehearse.recording.UnreadableRecordingException;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
@@ -25,7 +24,7 @@ import java.util.Optional;
  */
 public record RecordingFile(Path file, Recording recording) {
 
-  public static RecordingFile read(Path file) throws BadInputException {
+  public static RecordingFile read(Path file) {
     try (Reader in = new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8)) {
       return read(file, in);
     } catch (IOException e) {
@@ -34,11 +33,11 @@ public record RecordingFile(Path file, Recording recording) {
   }
 
   /** Reads a recording from a string. */
-  public static RecordingFile read(Path name, String text) throws BadInputException {
+  public static RecordingFile read(Path name, String text) {
     return read(name, new StringReader(text));
   }
 
-  private static RecordingFile read(Path file, Reader in) throws BadInputException {
+  private static RecordingFile read(Path file, Reader in) {
     try {
       return new RecordingFile(file, RecordingReader.read(in));
     } catch (UnreadableRecordingException e) {
@@ -48,38 +47,23 @@ public record RecordingFile(Path file, Recording recording) {
     }
   }
 
-  void printWarnings(Console console, String version) {
-    recording
-        .damage()
-        .ifPresent(
-            flaw ->
-                console
-                    .err()
-                    .printf(
-                        "%s: incomplete recording (%s); replayed up to its last checkpoint at %s%n",
-                        file, flaw, DisplayText.clock(recording.lastCheckpointNanos())));
-    if (!recording.version().equals(version)) {
-      console
-          .err()
-          .printf(
-              "%s: recorded by version %s, replayed by version %s; the histories may differ%n",
-              file, recording.version(), version);
-    }
-  }
-
-  /** The request that replays the intact part of the recording. */
-  RunRequest request(Services.ScenarioParser parser) throws BadInputException {
-    String name = file + " (" + recording.scenarioFile() + ")";
-    Scenario scenario = parser.parse(name, recording.scenarioText(), recording.model());
-    return recording.request(scenario);
-  }
-
   /** The recorded run with its checkpoints. Warns about a truncated file or a different version. */
-  public InputRun open(Services services, Console console) throws BadInputException {
-    printWarnings(console, services.version());
+  public InputRun open(Services services, Console console) {
+    if (recording.damage().isPresent()) {
+      console.printfError(
+          "%s: incomplete recording (%s); replayed up to its last checkpoint at %s%n",
+          file, recording.damage().get(), DisplayText.clock(recording.lastCheckpointNanos()));
+    }
+    if (!recording.version().equals(services.version())) {
+      console.printfError(
+          "%s: recorded by version %s, replayed by version %s; the histories may differ%n",
+          file, recording.version(), services.version());
+    }
+    String name = file + " (" + recording.scenarioFile() + ")";
+    Scenario scenario = ScenarioFile.parse(name, recording.scenarioText(), recording.model());
     return new InputRun(
         file.toString(),
-        request(services.parser()),
+        recording.request(scenario),
         recording.checkpoints(),
         Optional.of(recording));
   }

@@ -31,13 +31,13 @@ public final class RuleDirectory {
    * Sorted by path, with symbolic links followed once. Hidden entries are left out: a mounted
    * ConfigMap holds each file again in {@code ..data} and in a directory named by a timestamp.
    */
-  public static List<Path> files(Path root) throws BadInputException {
+  public static List<Path> files(Path root) {
     RuleDirectory directory = new RuleDirectory(root);
     directory.visit(root, 0);
     return directory.files;
   }
 
-  private void visit(Path path, int depth) throws BadInputException {
+  private void visit(Path path, int depth) {
     try {
       if (Files.isDirectory(path)) {
         requireAtMost(depth, MAX_DEPTH, "levels of directories");
@@ -61,7 +61,7 @@ public final class RuleDirectory {
     }
   }
 
-  private List<Path> children(Path directory) throws IOException, BadInputException {
+  private List<Path> children(Path directory) throws IOException {
     List<Path> children = new ArrayList<>();
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
       for (Path child : stream) {
@@ -75,7 +75,7 @@ public final class RuleDirectory {
     return children;
   }
 
-  private void requireAtMost(int count, int limit, String description) throws BadInputException {
+  private void requireAtMost(int count, int limit, String description) {
     if (count > limit) {
       throw new BadInputException(
           "%s: contains more than %d %s; name the directory that holds the rules"

@@ -40,8 +40,7 @@ public record RuleFiles(
   }
 
   /** Reads files, directories and built-in names. */
-  public static RuleFiles read(List<Path> paths, Model model, RuleFile.Dialect dialect)
-      throws BadInputException {
+  public static RuleFiles read(List<Path> paths, Model model, RuleFile.Dialect dialect) {
     if (paths.isEmpty()) {
       return new RuleFiles(paths, model.rules(), model);
     }
@@ -73,15 +72,15 @@ public record RuleFiles(
   }
 
   /** Reads an Alertmanager configuration. */
-  public static Routing routing(Path file) throws BadInputException {
+  public static Routing routing(Path file) {
     return routing(new SourceText(file.toString(), InputFiles.routingText(file)));
   }
 
-  static Routing routing(SourceText file) throws BadInputException {
+  static Routing routing(SourceText file) {
     try {
       return Routing.read(file.name(), file.text());
     } catch (BadFileException e) {
-      throw new BadInputException(e);
+      throw new BadInputException(e.problems());
     }
   }
 

@@ -30,7 +30,7 @@ final class RuleLoader {
   }
 
   /** Reports the problems of all files at once. */
-  List<RuleFiles.Entry> load(List<Path> arguments) throws BadInputException {
+  List<RuleFiles.Entry> load(List<Path> arguments) {
     for (Path argument : arguments) {
       try {
         Path path =
@@ -55,7 +55,7 @@ final class RuleLoader {
   }
 
   /** A shell pattern such as {@code *.yml} also matches the files that are kept with rules. */
-  private void addFile(String name, Path path, boolean isOneOfMany) throws BadInputException {
+  private void addFile(String name, Path path, boolean isOneOfMany) {
     String text = InputFiles.ruleText(path);
     if (isOneOfMany && COMPANIONS.contains(FileKind.of(text))) {
       notes.add(name + ": skipped; not a rule file");
@@ -64,7 +64,7 @@ final class RuleLoader {
     }
   }
 
-  private void addDirectory(Path directory) throws BadInputException {
+  private void addDirectory(Path directory) {
     List<Path> files = RuleDirectory.files(directory);
     List<String> others = new ArrayList<>();
     for (Path file : files) {
@@ -89,7 +89,7 @@ final class RuleLoader {
     }
   }
 
-  private void add(String name, Path path, String text) throws BadInputException {
+  private void add(String name, Path path, String text) {
     try {
       // A pipe has no real path.
       if (!visited.add(Files.isRegularFile(path) ? path.toRealPath() : path)) {

@@ -4,7 +4,6 @@ import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.Services;
@@ -13,13 +12,10 @@ import dev.skew.serve.result.DisplayText;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that select a run and the virtual time up to which it is simulated. */
-public final class RunSelection {
-
-  @Mixin private RunSource source = new RunSource();
+public final class RunSelection extends RunSource {
 
   @Option(
       names = "--at",
@@ -27,26 +23,17 @@ public final class RunSelection {
       description = "Virtual time to inspect, such as 90s or 5m (default: the end of the run).")
   private @Nullable Until at;
 
-  /** Whether a scenario or a recording was specified. */
-  public boolean isSpecified() {
-    return source.isSpecified();
-  }
-
   public boolean hasTime() {
     return at != null;
   }
 
-  /** Rejects {@code --model} when the command reads another source. */
-  public void requireNoModel() throws BadInputException {
-    source.requireNoModel();
-  }
-
-  public InputRun open(Services services, Console console) throws BadInputException {
-    return untilSelectedTime(source.open(services, console));
+  @Override
+  public InputRun open(Services services, Console console) {
+    return untilSelectedTime(super.open(services, console));
   }
 
   /** Limits a run to the time given by {@code --at}. */
-  public InputRun untilSelectedTime(InputRun fullRun) throws BadInputException {
+  public InputRun untilSelectedTime(InputRun fullRun) {
     if (at == null) {
       return fullRun;
     }

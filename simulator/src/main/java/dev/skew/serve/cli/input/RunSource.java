@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that select a complete run, by scenario and seed or by recording. */
-public final class RunSource {
+public sealed class RunSource permits RunSelection {
 
   @ArgGroup private Source source = new Source();
 
@@ -41,11 +41,11 @@ public final class RunSource {
   }
 
   /** Rejects {@code --model} when the command reads another source. */
-  public void requireNoModel() throws BadInputException {
+  public void requireNoModel() {
     model.requireAbsent();
   }
 
-  public InputRun open(Services services, Console console) throws BadInputException {
+  public InputRun open(Services services, Console console) {
     Path recording = source.recording;
     if (recording != null) {
       if (seed != null) {
@@ -60,8 +60,6 @@ public final class RunSource {
           "no run specified; use --scenario FILE [--seed N] or --recording FILE");
     }
     return new InputRun(
-        RunRequest.of(
-            ScenarioFile.read(file, services.parser(), model.value()).scenario(),
-            seed == null ? 1 : seed));
+        RunRequest.of(ScenarioFile.read(file, model.value()).scenario(), seed == null ? 1 : seed));
   }
 }

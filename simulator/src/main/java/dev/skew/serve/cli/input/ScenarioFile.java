@@ -3,8 +3,9 @@ package dev.skew.serve.cli.input;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Services;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,18 @@ import org.jspecify.annotations.Nullable;
 public record ScenarioFile(Path file, String text, Scenario scenario) {
 
   /** Reads a file, or a built-in scenario by name, such as {@code truth-crisis}. */
-  public static ScenarioFile read(
-      Path argument, Services.ScenarioParser parser, @Nullable Model model)
-      throws BadInputException {
+  public static ScenarioFile read(Path argument, @Nullable Model model) {
     Path file = InputFiles.locate(argument, EntryKind.SCENARIO);
     String text = InputFiles.scenarioText(file);
-    return new ScenarioFile(file, text, parser.parse(file.toString(), text, model));
+    return new ScenarioFile(file, text, parse(file.toString(), text, model));
+  }
+
+  /** Parses a scenario. A model that is not null overrides the file's own. */
+  public static Scenario parse(String file, String text, @Nullable Model model) {
+    try {
+      return ScenarioReader.read(file, text, model);
+    } catch (ScenarioException e) {
+      throw new BadInputException(e.problems());
+    }
   }
 }

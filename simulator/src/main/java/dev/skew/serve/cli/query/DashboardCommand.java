@@ -10,10 +10,9 @@ import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ConsoleInk;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -39,12 +37,9 @@ import picocli.CommandLine.Parameters;
       "Every value comes from a query over scraped metrics; --format json includes the queries."
           + " With --rules or --routing, the alerts and notifications are shown too."
     })
-public final class DashboardCommand implements Callable<Integer> {
+public final class DashboardCommand extends CliCommand {
 
   private static final String ALL = "all";
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(
       paramLabel = "NAME",
@@ -60,11 +55,6 @@ public final class DashboardCommand implements Callable<Integer> {
 
   @Mixin private TextOrJson format = new TextOrJson();
 
-  public DashboardCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   /** The names, for help and completion. */
   static final class Names implements Iterable<String> {
 
@@ -75,7 +65,7 @@ public final class DashboardCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     List<String> names = names();
     if (earlier.isSpecified() && !Trend.DASHBOARDS.containsAll(names)) {
       throw new BadInputException(
@@ -83,10 +73,7 @@ public final class DashboardCommand implements Callable<Integer> {
               .formatted(String.join(" and ", Trend.DASHBOARDS), name));
     }
     InputRun input = options.apply(run.open(services, console), console);
-    Optional<AlertingConfig> alerting =
-        options.customizesAlerting(input)
-            ? Optional.of(options.alerting(input, console))
-            : Optional.empty();
+    Optional<AlertingConfig> alerting = options.alertingIf(false, input, console);
     RunRequest request = input.request();
     List<Trend.Run> runs = new ArrayList<>(earlier.simulate(request, run, services, console));
     Monitoring monitoring =
@@ -118,7 +105,7 @@ public final class DashboardCommand implements Callable<Integer> {
             });
       } else {
         String when = "at " + DisplayText.clock(atNanos);
-        console.out().println(DashboardText.of(view, when, new ConsoleInk(console)));
+        console.println(DashboardText.of(view, when, new ConsoleInk(console)));
       }
     }
     if (!format.isJson()) {
@@ -127,7 +114,7 @@ public final class DashboardCommand implements Callable<Integer> {
     return diverged || earlier.hasDiverged() ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  private List<String> names() throws BadInputException {
+  private List<String> names() {
     if (name.equals(ALL)) {
       return List.copyOf(Dashboards.titles().keySet());
     }

@@ -45,8 +45,7 @@ final class EarlierRuns {
 
   /** Simulates each earlier run up to the selected time. */
   List<Trend.Run> simulate(
-      RunRequest run, RunSelection selection, Services services, Console console)
-      throws BadInputException {
+      RunRequest run, RunSelection selection, Services services, Console console) {
     List<Trend.Run> results = new ArrayList<>();
     for (Map.Entry<String, InputRun> each :
         requests(run, selection, services, console).entrySet()) {
@@ -64,8 +63,7 @@ final class EarlierRuns {
   }
 
   private Map<String, InputRun> requests(
-      RunRequest run, RunSelection selection, Services services, Console console)
-      throws BadInputException {
+      RunRequest run, RunSelection selection, Services services, Console console) {
     Map<String, InputRun> requests = new LinkedHashMap<>();
     for (String each : runs) {
       if (each.matches("-?\\d+(\\.\\.-?\\d+)?")) {
@@ -85,7 +83,7 @@ final class EarlierRuns {
     return requests;
   }
 
-  private static SeedRange seeds(String text) throws BadInputException {
+  private static SeedRange seeds(String text) {
     SeedRange seeds;
     try {
       seeds = SeedRange.parse(text.contains("..") ? text : text + ".." + text);

@@ -4,7 +4,7 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlScript;
 import dev.skew.observe.promql.PromqlScriptReport;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.InputFiles;
 import java.nio.file.Path;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,9 +27,7 @@ import picocli.CommandLine.Parameters;
           + " Native histograms and experimental functions are skipped and counted; annotations"
           + " (expect warn, expect info) are not compared."
     })
-public final class PromqlTestCommand implements Callable<Integer> {
-
-  private final Console console;
+public final class PromqlTestCommand extends CliCommand {
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "Test scripts.")
   private List<Path> files = List.of();
@@ -42,29 +39,25 @@ public final class PromqlTestCommand implements Callable<Integer> {
       description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;
 
-  public PromqlTestCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     List<PromqlScript> scripts = read();
     int evaluations = 0;
     int conforming = 0;
     Map<String, Integer> skipped = new TreeMap<>();
     for (PromqlScript script : scripts) {
       PromqlScriptReport report = script.run();
-      report.failures().forEach(console.out()::println);
+      report.failures().forEach(console::println);
       evaluations += report.evaluations();
       conforming += report.conforming();
       report.skipped().forEach((feature, count) -> skipped.merge(feature, count, Integer::sum));
     }
-    skipped.forEach((feature, count) -> console.out().println("skipped " + count + ": " + feature));
-    console.out().println(conforming + " of " + evaluations + " evaluations conform");
+    skipped.forEach((feature, count) -> console.println("skipped " + count + ": " + feature));
+    console.println(conforming + " of " + evaluations + " evaluations conform");
     return conforming == evaluations ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private List<PromqlScript> read() throws BadInputException {
+  private List<PromqlScript> read() {
     List<PromqlScript> scripts = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (Path file : files) {

@@ -12,11 +12,11 @@ import dev.skew.observe.promql.PromqlResult;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
@@ -28,18 +28,22 @@ import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.Telemetry;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
+import dev.skew.world.fault.Quantities;
+import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** Evaluates PromQL against the telemetry of a run, a sandbox or a file. */
 @Command(
@@ -51,13 +55,10 @@ import picocli.CommandLine.Parameters;
           + " Times are RFC 3339 or Unix timestamps. JSON output has one line per expression, in"
           + " the format of the data field of the Prometheus HTTP API."
     })
-public final class QueryCommand implements Callable<Integer> {
+public final class QueryCommand extends CliCommand {
 
   private static final long MAX_EVALUATIONS = 100_000;
   private static final Pattern RECORDED_NAME = Pattern.compile("[a-z]:[a-z]");
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(paramLabel = "EXPR", arity = "0..1", description = "PromQL expression.")
   private @Nullable String expression;
@@ -95,9 +96,9 @@ public final class QueryCommand implements Callable<Integer> {
   @Option(
       names = "--step",
       paramLabel = "DURATION",
-      converter = QueryStep.Converter.class,
+      converter = StepConverter.class,
       description = "Resolution of a range query, such as 15s, 1m or a number of seconds.")
-  private @Nullable QueryStep step;
+  private @Nullable Long stepMillis;
 
   @Option(
       names = "--mode",
@@ -116,27 +117,23 @@ public final class QueryCommand implements Callable<Integer> {
   private boolean diverged;
   private MonitoringProfile profile = MonitoringProfile.DEFAULT;
 
-  public QueryCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     validateTimeOptions();
     List<String> queries = readQueries();
+    QueryPrinter printer = new QueryPrinter(console, format.isJson(), expressions != null);
     if (remote.isSpecified() || openMetrics != null) {
       run.requireNoModel();
     }
     if (remote.isSpecified()) {
       options.requireAbsentForSandbox();
-      return queryServer(queries);
+      return queryServer(queries, printer);
     }
     if (options.routingPath() != null) {
       console.note("routing affects notifications, not query results");
     }
     Telemetry telemetry = telemetry(queries);
-    QueryPrinter printer = createPrinter();
+
     int failures = 0;
     PromqlEngine engine =
         new PromqlEngine((mode == null ? profile : profile.withMode(mode)).promqlOptions());
@@ -144,7 +141,7 @@ public final class QueryCommand implements Callable<Integer> {
       try {
         printer.printResult(each, evaluate(engine, each, telemetry));
       } catch (PromqlException e) {
-        console.err().println(each + ": " + e.getMessage());
+
         printer.printError(each, e);
         failures++;
       }
@@ -156,24 +153,24 @@ public final class QueryCommand implements Callable<Integer> {
   }
 
   /** Queries in the sandbox's virtual time, for consistency with the other sources. */
-  private Integer queryServer(List<String> queries) throws BadInputException {
+  private Integer queryServer(List<String> queries, QueryPrinter printer) {
     if (run.isSpecified() || openMetrics != null) {
       throw new BadInputException(
           "--server cannot be combined with --scenario, --recording or --openmetrics");
     }
     RemoteSandbox sandbox = remote.open(console);
-    QueryPrinter printer = createPrinter();
+
     for (String each : queries) {
       StringBuilder path = new StringBuilder("/prometheus-virtual/api/v1/");
-      path.append(step == null ? "query?query=" : "query_range?query=");
+      path.append(stepMillis == null ? "query?query=" : "query_range?query=");
       path.append(URLEncoder.encode(each, StandardCharsets.UTF_8));
-      if (step == null) {
-        appendParameter(path, "time", time);
+      if (stepMillis == null) {
+        path.append(time == null ? "" : "&time=" + time.millis() / 1e3);
       } else {
         JsonNode status = sandbox.get("");
         double nowSeconds = Instant.parse(status.path("date").asText()).toEpochMilli() / 1e3;
         double startSeconds = nowSeconds - status.path("virtualSeconds").asDouble();
-        path.append("&step=").append(step.millis() / 1e3);
+        path.append("&step=").append(stepMillis / 1e3);
         path.append("&start=").append(start == null ? startSeconds : start.millis() / 1e3);
         path.append("&end=").append(end == null ? nowSeconds : end.millis() / 1e3);
       }
@@ -182,40 +179,27 @@ public final class QueryCommand implements Callable<Integer> {
     return ExitCode.MET;
   }
 
-  private static void appendParameter(StringBuilder path, String name, @Nullable QueryTime value) {
-    if (value != null) {
-      path.append('&').append(name).append('=').append(value.millis() / 1e3);
-    }
-  }
-
-  private QueryPrinter createPrinter() {
-    return format.isJson()
-        ? new JsonQueryPrinter(console.out())
-        : new TextQueryPrinter(console, expressions != null);
-  }
-
   private PromqlResult evaluate(PromqlEngine engine, String text, Telemetry telemetry) {
-    if (step == null) {
+    if (stepMillis == null) {
       long atMillis = time == null ? telemetry.lastMillis() : time.millis();
       return engine.instant(engine.parse(text), telemetry.series(), atMillis);
     }
     long startMillis = start == null ? telemetry.firstMillis() : start.millis();
     long endMillis = end == null ? telemetry.lastMillis() : end.millis();
-    return engine.range(
-        engine.parse(text), telemetry.series(), startMillis, endMillis, step.millis());
+    return engine.range(engine.parse(text), telemetry.series(), startMillis, endMillis, stepMillis);
   }
 
-  private void validateTimeOptions() throws BadInputException {
-    if (step == null && (start != null || end != null)) {
+  private void validateTimeOptions() {
+    if (stepMillis == null && (start != null || end != null)) {
       throw new BadInputException("--start and --end require --step");
     }
-    if (step != null && time != null) {
+    if (stepMillis != null && time != null) {
       throw new BadInputException(
           "--time (instant query) cannot be combined with --step (range query)");
     }
   }
 
-  private List<String> readQueries() throws BadInputException {
+  private List<String> readQueries() {
     if (expression != null && expressions == null) {
       return List.of(expression);
     }
@@ -228,7 +212,7 @@ public final class QueryCommand implements Callable<Integer> {
     throw new BadInputException("specify either an expression or --expressions FILE");
   }
 
-  private Telemetry telemetry(List<String> queries) throws BadInputException {
+  private Telemetry telemetry(List<String> queries) {
     if (openMetrics == null && !run.isSpecified()) {
       throw new BadInputException(
           "no data source; specify --scenario, --recording, --openmetrics or --server");
@@ -244,7 +228,7 @@ public final class QueryCommand implements Callable<Integer> {
   }
 
   /** The samples of a file, and the series that {@code --rules} derive from them. */
-  private Telemetry loadFile(Path file) throws BadInputException {
+  private Telemetry loadFile(Path file) {
     profile = options.profile().value();
     if (options.profile().isGiven()) {
       console.note(
@@ -285,18 +269,33 @@ public final class QueryCommand implements Callable<Integer> {
   }
 
   /** Simulates the run and scrapes it. */
-  private Telemetry scrapeRun(List<String> queries) throws BadInputException {
+  private Telemetry scrapeRun(List<String> queries) {
     InputRun input = options.apply(run.open(services, console), console);
     RunRequest request = input.request();
     profile = request.scenario().monitoring();
-    boolean needsRules =
-        options.customizesAlerting(input)
-            || queries.stream().anyMatch(QueryCommand::readsRuleOutput);
+    boolean needsRules = queries.stream().anyMatch(QueryCommand::readsRuleOutput);
+    Optional<AlertingConfig> alerting = options.alertingIf(needsRules, input, console);
     Monitoring monitoring =
-        new Monitoring(request, needsRules ? options.alerting(input, console).rules() : List.of());
+        new Monitoring(request, alerting.map(AlertingConfig::rules).orElse(List.of()));
     long endNanos = RunSelection.observe(input, monitoring, services, console);
     diverged = input.reportDivergence(services, console);
     return new Telemetry(
         monitoring.series(), monitoring.millisAt(0), monitoring.millisAt(endNanos));
+  }
+
+  /** Reads {@code 1m} or {@code 60} as milliseconds. */
+  static final class StepConverter implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      try {
+        return text.matches("[0-9.]+")
+            ? QueryTime.millis(new BigDecimal(text))
+            : Quantities.duration(text).toMillis();
+      } catch (ArithmeticException | IllegalArgumentException e) {
+        throw new TypeConversionException(
+            "'%s' is not a valid step; expected a duration such as 15s or a number of seconds"
+                .formatted(text));
+      }
+    }
   }
 }

@@ -6,9 +6,8 @@ import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
 import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.RunSelection;
@@ -22,7 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,12 +37,9 @@ import picocli.CommandLine.Parameters;
           + " TABLES lists the tables, DESCRIBE lists a table's columns, and SHOW REPLICA STATUS"
           + " lists the replicas."
     })
-public final class SqlCommand implements Callable<Integer> {
+public final class SqlCommand extends CliCommand {
 
   private static final String STANDARD_INPUT = "-";
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(
       paramLabel = "QUERY",
@@ -65,8 +60,9 @@ public final class SqlCommand implements Callable<Integer> {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
+      defaultValue = "text",
       description = "Output format: text, json or csv (default: ${DEFAULT-VALUE}).")
-  private SqlOutputFormat format = SqlOutputFormat.TEXT;
+  private SqlResultPrinter.Format format = SqlResultPrinter.Format.TEXT;
 
   @Option(
       names = "--export",
@@ -74,13 +70,8 @@ public final class SqlCommand implements Callable<Integer> {
       description = "Write the full result to a .parquet or .csv file instead of printing it.")
   private @Nullable Path export;
 
-  public SqlCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, IOException {
+  public Integer call() throws IOException {
     checkExport();
     String sql = readQuery();
     if (remote.isSpecified()) {
@@ -106,7 +97,7 @@ public final class SqlCommand implements Callable<Integer> {
     return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  private Integer queryServer(String sql) throws BadInputException {
+  private Integer queryServer(String sql) {
     if (run.isSpecified() || export != null) {
       throw new BadInputException(
           (run.isSpecified() ? "--scenario or --recording" : "--export")
@@ -119,7 +110,7 @@ public final class SqlCommand implements Callable<Integer> {
   }
 
   /** Called before the run, so that a bad path fails early. */
-  private void checkExport() throws BadInputException {
+  private void checkExport() {
     if (export == null) {
       return;
     }
@@ -137,11 +128,11 @@ public final class SqlCommand implements Callable<Integer> {
       new SqlResultPrinter(console).write(database.execute(sql, values), format);
     } else {
       String rows = DisplayText.count(database.export(sql, values), "row");
-      console.out().println(rows + " written to " + export);
+      console.println(rows + " written to " + export);
     }
   }
 
-  private String readQuery() throws BadInputException, IOException {
+  private String readQuery() throws IOException {
     String text =
         query.equals(STANDARD_INPUT)
             ? new String(console.in().readNBytes(InputFiles.MAX_TEXT_BYTES), StandardCharsets.UTF_8)

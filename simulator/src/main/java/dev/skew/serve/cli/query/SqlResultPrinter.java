@@ -7,40 +7,38 @@ import dev.skew.rehearse.shell.Queries;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.SqlJson;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints SQL results as a text table, JSON or CSV (RFC 4180). */
-final class SqlResultPrinter {
+record SqlResultPrinter(Console console) {
 
-  private final Console console;
-  private final PrintStream out;
-
-  SqlResultPrinter(Console console) {
-    this.console = console;
-    this.out = console.out();
+  enum Format {
+    TEXT,
+    JSON,
+    CSV
   }
 
-  void write(SqlAnswer result, SqlOutputFormat format) {
+  void write(SqlAnswer result, Format format) {
     switch (format) {
       case TEXT -> printText(result);
-      case JSON -> printJson(result);
+      case JSON -> console.printJson(json -> SqlJson.write(json, result));
       case CSV -> printCsv(result);
     }
   }
 
   private void printText(SqlAnswer result) {
     if (result.isVertical()) {
-      Queries.vertical(result).forEach(line -> out.println(line.stripTrailing()));
+      Queries.vertical(result).forEach(line -> console.println(line.stripTrailing()));
     } else {
       printTable(result);
     }
     String rows = DisplayText.count(result.rows().size(), "row");
-    out.println(console.paint(Console.Paint.FAINT, result.isCut() ? "truncated to " + rows : rows));
-    result.hints().forEach(hint -> out.println("hint: " + hint));
+    console.println(
+        console.paint(Console.Paint.FAINT, result.isCut() ? "truncated to " + rows : rows));
+    result.hints().forEach(hint -> console.println("hint: " + hint));
   }
 
   /** Aligns numbers right and other values left. */
@@ -55,7 +53,7 @@ final class SqlResultPrinter {
     }
     for (int i = 0; i < lines.size(); i++) {
       String line = line(lines.get(i), widths, result);
-      out.println(i == 0 ? console.paint(Console.Paint.STRONG, line) : line);
+      console.println(i == 0 ? console.paint(Console.Paint.STRONG, line) : line);
     }
   }
 
@@ -71,10 +69,6 @@ final class SqlResultPrinter {
     return line.toString().stripTrailing();
   }
 
-  private void printJson(SqlAnswer result) {
-    console.printJson(json -> SqlJson.write(json, result));
-  }
-
   private void printCsv(SqlAnswer result) {
     printCsvLine(result.columns().stream().map(Column::name).toList());
     result.rows().forEach(this::printCsvLine);
@@ -86,8 +80,11 @@ final class SqlResultPrinter {
   }
 
   private void printCsvLine(List<? extends @Nullable Object> values) {
-    out.print(
-        values.stream().map(SqlResultPrinter::csvValue).collect(Collectors.joining(",")) + "\r\n");
+    console
+        .out()
+        .print(
+            values.stream().map(SqlResultPrinter::csvValue).collect(Collectors.joining(","))
+                + "\r\n");
   }
 
   private static String csvValue(@Nullable Object value) {

@@ -38,7 +38,7 @@ final class DraftOptions {
   /**
    * Validates the options before any work is done, and returns whether there is a file to write.
    */
-  boolean isGiven() throws BadInputException {
+  boolean isGiven() {
     if (file == null && (force || drill || sooner != null)) {
       throw new BadInputException("--force, --sooner and --drill require --write FILE");
     }
@@ -61,7 +61,7 @@ final class DraftOptions {
   }
 
   /** Writes the chosen variant of a draft, and returns that variant. */
-  Draft write(Draft draft) throws BadInputException {
+  Draft write(Draft draft) {
     Until shift = sooner;
     if (shift != null && !draft.hasActions()) {
       throw new BadInputException("--sooner: no row was recognized as an operator action");

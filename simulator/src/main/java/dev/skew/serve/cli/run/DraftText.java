@@ -12,15 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /** Reports what a draft suggests and assumes. */
-final class DraftText {
+record DraftText(Console console) {
 
   private static final int MAX_STEPS = 50;
-
-  private final Console console;
-
-  DraftText(Console console) {
-    this.console = console;
-  }
 
   /** Names no fault, because the reader may be the trainee. */
   void drill(Path file) {
@@ -35,13 +29,8 @@ final class DraftText {
     List<Draft.Step> commands = withCommand(draft);
     for (Draft.Step step : commands.subList(0, Math.min(commands.size(), MAX_STEPS))) {
       Row row = timeline.rows().get(step.row());
-      line(
-          "%-7s %s:%d  %s"
-              .formatted(
-                  Draft.entryId(step.row()),
-                  row.file(),
-                  row.line(),
-                  row.message().lines().findFirst().orElse("")));
+      String message = row.message().lines().findFirst().orElse("");
+      line("%-7s %s:%d  %s".formatted(Draft.entryId(step.row()), row.file(), row.line(), message));
       line("        %-9s %s".formatted(origin(step), step.command()));
       if (!step.reason().isEmpty()) {
         line("        %-9s %s".formatted("", step.reason()));
@@ -51,9 +40,8 @@ final class DraftText {
       line((commands.size() - MAX_STEPS) + " more rows have commands; see the file.");
     }
     if (!draft.warnings().isEmpty()) {
-      console
-          .out()
-          .println((commands.isEmpty() ? "" : "\n") + console.paint(Paint.STRONG, "Assumptions"));
+      console.println(
+          (commands.isEmpty() ? "" : "\n") + console.paint(Paint.STRONG, "Assumptions"));
       draft.warnings().forEach(warning -> line("  - " + warning));
     }
     line("");
@@ -95,6 +83,6 @@ final class DraftText {
   }
 
   private void line(String text) {
-    console.out().println(Console.printable(text));
+    console.println(Console.printable(text));
   }
 }

@@ -11,10 +11,9 @@ import dev.skew.rehearse.whatif.ForkException;
 import dev.skew.rehearse.whatif.ForkRunner;
 import dev.skew.rehearse.whatif.RunComparison;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.InputRun;
@@ -29,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,10 +43,7 @@ import picocli.CommandLine.Option;
       "Verifies that both runs are identical up to the fork. Exits 0 if the branch "
           + "meets the scenario's expectations."
     })
-public final class ForkCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class ForkCommand extends CliCommand {
 
   @Mixin private RunSource source = new RunSource();
 
@@ -86,18 +81,11 @@ public final class ForkCommand implements Callable<Integer> {
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
-  public ForkCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     InputRun input = options.apply(input(), console);
     AlertingConfig alerting =
-        alerts || options.customizesAlerting(input)
-            ? options.alerting(input, console)
-            : AlertingConfig.of(List.of());
+        options.alertingIf(alerts, input, console).orElse(AlertingConfig.of(List.of()));
     RunComparison comparison = compare(input, alerting);
     boolean diverged = input.reportDivergence(services, console) || remote.hasDiverged();
     if (format.isJson()) {
@@ -117,7 +105,7 @@ public final class ForkCommand implements Callable<Integer> {
     return met && !diverged ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private InputRun input() throws BadInputException {
+  private InputRun input() {
     if (!remote.isSpecified()) {
       return source.open(services, console);
     }
@@ -131,28 +119,22 @@ public final class ForkCommand implements Callable<Integer> {
   }
 
   /** Creates a sandbox for the branch on the server, for further experiments. */
-  private void createBranchSandbox() throws BadInputException {
+  private void createBranchSandbox() {
     List<Map<String, String>> commands = new ArrayList<>();
     for (String each : with) {
       TimedCommand command = command(each);
       String time = Quantities.duration(Duration.ofNanos(command.atNanos()));
       commands.add(Map.of("at", time, "command", command.line()));
     }
-    JsonNode created =
-        remote
-            .open(console)
-            .post(
-                "/forks",
-                Map.of(
-                    "at", at.toString(), "with", commands, "without", without, "compare", false));
-    console
-        .err()
-        .printf(
-            "the branch is paused at %s in sandbox %s; trainer token: %s%n",
-            at, created.path("id").asText(), created.path("tokens").path("trainer").asText());
+    Map<String, Object> body =
+        Map.of("at", at.toString(), "with", commands, "without", without, "compare", false);
+    JsonNode created = remote.open(console).post("/forks", body);
+    console.printfError(
+        "the branch is paused at %s in sandbox %s; trainer token: %s%n",
+        at, created.path("id").asText(), created.path("tokens").path("trainer").asText());
   }
 
-  private RunComparison compare(InputRun input, AlertingConfig alerting) throws BadInputException {
+  private RunComparison compare(InputRun input, AlertingConfig alerting) {
     RunRequest base = input.request();
     SimulationRunner runner =
         (request, listener) ->

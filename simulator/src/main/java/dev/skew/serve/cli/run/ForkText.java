@@ -14,36 +14,27 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.report.ReportText;
 import dev.skew.serve.result.DisplayText;
-import java.io.PrintStream;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Prints a comparison of baseline and branch: the changes first, the verdicts last. */
-final class ForkText {
+record ForkText(Console console) {
 
   private static final Comparator<MeasureDifference> LARGEST_FIRST =
       Comparator.comparingDouble(MeasureDifference::relativeSize).reversed();
-
-  private final Console console;
-  private final PrintStream out;
-
-  ForkText(Console console) {
-    this.console = console;
-    this.out = console.out();
-  }
 
   void write(RunComparison comparison) {
     Report base = comparison.base().report();
     Report forked = comparison.forked().report();
     changes(comparison);
     if (comparison.isSame()) {
-      out.println();
-      out.println("No difference: the branch is identical to the baseline.");
+      console.paragraph("No difference: the branch is identical to the baseline.");
     } else {
-      out.println();
+      console.println();
       row("baseline", "branch", "");
       events("Timeline", comparison.timeline());
       if (base.virtualNanos() != forked.virtualNanos()) {
@@ -58,30 +49,29 @@ final class ForkText {
       expectations(base.expectations(), forked.expectations());
       criteria(base.criteria(), forked.criteria());
     }
-    out.println();
-    out.println("baseline   " + verdict(base));
-    out.println("branch     " + verdict(forked));
+    console.paragraph("baseline   " + verdict(base));
+    console.println("branch     " + verdict(forked));
     printTally(comparison.measures());
   }
 
   private void changes(RunComparison comparison) {
     Report base = comparison.base().report();
-    out.printf(
+    console.printf(
         "%s, seed %d, forked at %s%n",
         console.paint(Paint.STRONG, base.scenario()),
         base.seed(),
         DisplayText.clock(comparison.fork().atNanos()));
     for (ScheduledAction action : comparison.fork().without()) {
-      out.printf("  %11s  without  %s%n", DisplayText.clock(action.atNanos()), action.line());
+      console.printf("  %11s  without  %s%n", DisplayText.clock(action.atNanos()), action.line());
     }
     for (TimedCommand command : comparison.fork().with()) {
-      out.printf("  %11s  with     %s%n", DisplayText.clock(command.atNanos()), command.line());
+      console.printf("  %11s  with     %s%n", DisplayText.clock(command.atNanos()), command.line());
     }
   }
 
   private void events(String title, List<EventDifference> differences) {
     if (!differences.isEmpty()) {
-      title(title);
+      console.paragraph(title);
       differences.forEach(
           each -> row(clock(each.baseNanos()), clock(each.forkedNanos()), each.description()));
     }
@@ -94,7 +84,7 @@ final class ForkText {
             .sorted(Comparator.comparing(MeasureDifference::change).thenComparing(LARGEST_FIRST))
             .toList();
     if (!notable.isEmpty()) {
-      title("Measurements");
+      console.paragraph("Measurements");
       notable.forEach(
           each ->
               row(
@@ -106,20 +96,20 @@ final class ForkText {
 
   /** Both lists hold the same expectations, because the runs share a scenario. */
   private void expectations(List<ExpectationResult> base, List<ExpectationResult> forked) {
-    boolean isFirst = true;
-    for (int i = 0; i < base.size(); i++) {
-      if (base.get(i).met() != forked.get(i).met()) {
-        if (isFirst) {
-          title("Expectations");
-        }
-        isFirst = false;
-        row(label(base.get(i).met()), label(forked.get(i).met()), base.get(i).what());
-      }
+    int[] changed =
+        IntStream.range(0, base.size())
+            .filter(i -> base.get(i).met() != forked.get(i).met())
+            .toArray();
+    if (changed.length > 0) {
+      console.paragraph("Expectations");
+    }
+    for (int i : changed) {
+      row(label(base.get(i).met()), label(forked.get(i).met()), base.get(i).what());
     }
   }
 
   private void criteria(List<Criterion> base, List<Criterion> forked) {
-    title("Success criteria");
+    console.paragraph("Success criteria");
     for (int i = 0; i < base.size(); i++) {
       row(ReportText.status(base.get(i)), ReportText.status(forked.get(i)), base.get(i).title());
     }
@@ -142,17 +132,12 @@ final class ForkText {
     int worse = Collections.frequency(changes, Change.WORSE);
     if (better + worse > 0) {
       String tally = DisplayText.count(better, "measure") + " better, " + worse + " worse";
-      out.println("           " + console.paint(Paint.STRONG, tally));
+      console.println("           " + console.paint(Paint.STRONG, tally));
     }
   }
 
-  private void title(String title) {
-    out.println();
-    out.println(title);
-  }
-
   private void row(String base, String forked, String description) {
-    out.println(String.format("  %12s %12s  %s", base, forked, description).stripTrailing());
+    console.println(String.format("  %12s %12s  %s", base, forked, description).stripTrailing());
   }
 
   private String label(Change change) {

@@ -18,9 +18,8 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.InputRun;
@@ -28,7 +27,6 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,10 +45,7 @@ import picocli.CommandLine.Option;
           + "--scenario or --recording, injects the timeline's faults and compares its "
           + "metrics with the run. Otherwise, validates and prints the timeline."
     })
-public final class ImportCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class ImportCommand extends CliCommand {
 
   @Mixin private TimelineInput files = new TimelineInput();
 
@@ -77,13 +72,8 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Mixin private TextOrJson format = new TextOrJson();
 
-  public ImportCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, BadFileException {
+  public Integer call() throws BadFileException {
     boolean writes = output.isGiven();
     if (writes) {
       metrics.addFiles(files.takeQueryResults(console));
@@ -113,14 +103,13 @@ public final class ImportCommand implements Callable<Integer> {
     return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  private List<Timeline> read() throws BadInputException, BadFileException {
+  private List<Timeline> read() throws BadFileException {
     TimelineReader.Result found = files.read();
     found.warnings().forEach(console.err()::println);
     return selectIncident(found.incidents());
   }
 
-  private void draft(Timeline timeline, boolean writes, boolean hasMetrics)
-      throws BadInputException {
+  private void draft(Timeline timeline, boolean writes, boolean hasMetrics) {
     try {
       Draft draft = Draft.of(timeline);
       Fitted fitted = hasMetrics ? fit(timeline, draft) : null;
@@ -134,7 +123,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   private record Fitted(Analysis analysis, Fit fit) {}
 
-  private Fitted fit(Timeline timeline, Draft draft) throws BadInputException {
+  private Fitted fit(Timeline timeline, Draft draft) {
     List<Row> rows = timeline.rows();
     Analysis analysis =
         rows.isEmpty()
@@ -161,7 +150,7 @@ public final class ImportCommand implements Callable<Integer> {
       new DraftText(console).drill(output.file());
     } else {
       if (fitted != null) {
-        console.out().println(MetricsText.of(fitted.analysis(), fitted.fit()));
+        console.println(MetricsText.of(fitted.analysis(), fitted.fit()));
       }
       if (written != null) {
         new DraftText(console).scenario(output.file(), timeline, written);
@@ -169,7 +158,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private List<Timeline> selectIncident(List<Timeline> all) throws BadInputException {
+  private List<Timeline> selectIncident(List<Timeline> all) {
     String name = incident;
     if (name == null) {
       return all;
@@ -182,7 +171,7 @@ public final class ImportCommand implements Callable<Integer> {
     return chosen;
   }
 
-  private Timeline requireSingle(List<Timeline> timelines) throws BadInputException {
+  private Timeline requireSingle(List<Timeline> timelines) {
     if (timelines.size() > 1) {
       throw new BadInputException(
           "%s contains %d incidents; select one with --incident: %s"
@@ -206,7 +195,7 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   /** Prints the comparison, and returns whether the replay of a recording diverged. */
-  private boolean compare(Timeline timeline) throws BadInputException, BadFileException {
+  private boolean compare(Timeline timeline) throws BadFileException {
     InputRun input = options.apply(source.open(services, console), console);
     AlertingConfig alerting = options.alerting(input, console);
     LongUnaryOperator clock = clock(timeline, input.request().scenario());

@@ -10,39 +10,30 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.world.fault.Quantities;
-import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Prints an incident's timeline, alone or compared with a run. */
-final class ImportText {
+record ImportText(Console console) {
 
   /** The width of each of the two columns, in characters. */
   private static final int COLUMN_WIDTH = 46;
 
-  private final Console console;
-  private final PrintStream out;
-
-  ImportText(Console console) {
-    this.console = console;
-    this.out = console.out();
-  }
-
   void write(Timeline timeline) {
     Instant first = timeline.rows().get(0).datetime();
     String name = timeline.incident().isEmpty() ? "incident" : timeline.incident();
-    out.println(
+    console.println(
         console.paint(Paint.STRONG, name)
             + ", "
             + DisplayText.count(timeline.rows().size(), "row")
             + (first == null ? "" : " from " + first));
     for (Row each : timeline.rows()) {
-      out.printf(
+      console.printf(
           "%14s  %-10s %-12s %s%n",
           clock(each.offsetNanos()), each.kind(), each.actor(), describe(each));
     }
-    out.println();
+    console.println();
   }
 
   void write(Report report, IncidentComparison comparison) {
@@ -60,13 +51,13 @@ final class ImportText {
             i == 0 && deviation != null ? signed(deviation) : "");
       }
     }
-    out.println();
-    out.printf(
+    console.println();
+    console.printf(
         "%s, seed %d, trace hash %s%n", report.scenario(), report.seed(), report.traceHash());
   }
 
   private void line(String at, String left, String right, String deviation) {
-    out.println("%14s  %-46s  %-46s  %s".formatted(at, left, right, deviation).stripTrailing());
+    console.println("%14s  %-46s  %-46s  %s".formatted(at, left, right, deviation).stripTrailing());
   }
 
   private static String describe(Row row) {

@@ -89,7 +89,7 @@ final class MetricsOptions {
   }
 
   /** Validates the options, and returns whether they name a source of metrics. */
-  boolean isGiven() throws BadInputException {
+  boolean isGiven() {
     boolean isGiven = url != null || !files.isEmpty();
     if (url != null && !files.isEmpty()) {
       throw new BadInputException("--prometheus and --metrics cannot be combined; use one");
@@ -113,8 +113,7 @@ final class MetricsOptions {
    * @param first the time of the timeline's first row, if there is one
    * @param last the time of its last row
    */
-  Analysis analyze(@Nullable Instant first, @Nullable Instant last, Console console)
-      throws BadInputException {
+  Analysis analyze(@Nullable Instant first, @Nullable Instant last, Console console) {
     List<LabelMatcher> matchers = matchers();
     try {
       console.live("reading metrics");
@@ -150,7 +149,7 @@ final class MetricsOptions {
   }
 
   /** Each matcher also accepts a series without the label. */
-  private List<LabelMatcher> matchers() throws BadInputException {
+  private List<LabelMatcher> matchers() {
     List<LabelMatcher> matchers = new ArrayList<>();
     for (String each : matches) {
       String[] parts = each.split("=~?", 2);
@@ -168,7 +167,7 @@ final class MetricsOptions {
     return matchers;
   }
 
-  static RecordedMetrics load(List<Path> dumps) throws BadInputException {
+  static RecordedMetrics load(List<Path> dumps) {
     MemoryLimit memory = MemoryLimit.ofHeap();
     MetricsDump dump = new MetricsDump(used -> memory.require(used, "--metrics"));
     for (Path file : dumps) {
@@ -181,7 +180,7 @@ final class MetricsOptions {
     return dump.metrics();
   }
 
-  private RecordedMetrics readFiles() throws BadInputException {
+  private RecordedMetrics readFiles() {
     RecordedMetrics all = load(files);
     long now = all.toMillis();
     return all.between(
@@ -189,8 +188,7 @@ final class MetricsOptions {
         to == null ? now : HistoryTime.parse("--to", to, now));
   }
 
-  private TimeRange serverRange(@Nullable Instant first, @Nullable Instant last)
-      throws BadInputException {
+  private TimeRange serverRange(@Nullable Instant first, @Nullable Instant last) {
     long now = Instant.now().toEpochMilli();
     long defaultEnd = last == null ? now : last.toEpochMilli() + MARGIN_MILLIS;
     long end = Math.min(now, to == null ? defaultEnd : HistoryTime.parse("--to", to, now));
@@ -206,8 +204,7 @@ final class MetricsOptions {
   }
 
   private RecordedMetrics download(
-      String address, TimeRange range, List<LabelMatcher> matchers, Console console)
-      throws BadInputException {
+      String address, TimeRange range, List<LabelMatcher> matchers, Console console) {
     return MetricsDownload.load(
         connection.client(address, System.getenv(), console),
         matchers.stream().map(LabelMatcher::toString).toList(),

@@ -8,11 +8,10 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.input.InputRun;
@@ -26,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,10 +41,7 @@ import picocli.CommandLine.Parameters;
           + " its last intact checkpoint. Exits with 0 if all checkpoints match, and 1 if the"
           + " replay diverges."
     })
-public final class ReplayCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class ReplayCommand extends CliCommand {
 
   @Parameters(
       paramLabel = "RECORDING",
@@ -69,13 +64,8 @@ public final class ReplayCommand implements Callable<Integer> {
       description = "Write every event of the replay to a file as JSON Lines.")
   private @Nullable Path trace;
 
-  public ReplayCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, IOException {
+  public Integer call() throws IOException {
     RecordingFile recorded = RecordingFile.read(file);
     Recording recording = recorded.recording();
     InputRun input = options.apply(recorded.open(services, console), console);
@@ -87,14 +77,10 @@ public final class ReplayCommand implements Callable<Integer> {
     return comparison.isEqual() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private FinishedRun run(InputRun input, ReplayComparison comparison)
-      throws BadInputException, IOException {
+  private FinishedRun run(InputRun input, ReplayComparison comparison) throws IOException {
     RunRequest request = input.request();
     long endNanos = input.endNanos();
-    Optional<AlertingConfig> alerting =
-        alerts || options.customizesAlerting(input)
-            ? Optional.of(options.alerting(input, console))
-            : Optional.empty();
+    Optional<AlertingConfig> alerting = options.alertingIf(alerts, input, console);
     Optional<Monitoring> monitoring =
         alerting.map(config -> new Monitoring(request, config.rules()));
     try (RunFiles files = RunFiles.open(trace, null)) {
@@ -123,8 +109,7 @@ public final class ReplayCommand implements Callable<Integer> {
             ? console.paint(Console.Paint.GOOD, "replay matches the recording")
             : console.paint(Console.Paint.WORST, DivergenceText.of(comparison));
     String matched = DisplayText.count(comparison.equalCheckpoints(), "checkpoint");
-    console.out().println();
-    console.out().println(verdict + " (" + matched + " verified)");
+    console.paragraph(verdict + " (" + matched + " verified)");
   }
 
   private void json(FinishedRun run, Recording recording, ReplayComparison comparison) {

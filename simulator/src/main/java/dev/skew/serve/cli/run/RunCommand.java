@@ -6,12 +6,11 @@ import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.OutputFormat;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.SeedRange;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.console.Threads;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -53,10 +51,7 @@ import picocli.CommandLine.Parameters;
           + " A sweep (--seeds) reports runs in seed order and prints the command that reproduces"
           + " the first failure."
     })
-public final class RunCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class RunCommand extends CliCommand {
 
   @Parameters(paramLabel = "SCENARIO", description = "Scenario file or built-in name.")
   private Path scenario = Path.of("");
@@ -109,11 +104,6 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private AlertAndExportOptions monitoringOptions = new AlertAndExportOptions();
 
-  public RunCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   /** The mutually exclusive {@code --seed} and {@code --seeds} options. */
   static final class Seeds {
 
@@ -153,8 +143,8 @@ public final class RunCommand implements Callable<Integer> {
     return outputs;
   }
 
-  private ScenarioFile readScenario() throws BadInputException {
-    ScenarioFile file = ScenarioFile.read(scenario, services.parser(), model.value());
+  private ScenarioFile readScenario() {
+    ScenarioFile file = ScenarioFile.read(scenario, model.value());
     if (until != null) {
       until.requireWithin(file.scenario().duration(), "--until");
     }
@@ -166,7 +156,7 @@ public final class RunCommand implements Callable<Integer> {
     return new RunRequest(file.scenario(), seed, List.of(), untilNanos);
   }
 
-  private int runOne(ScenarioFile file) throws BadInputException, IOException {
+  private int runOne(ScenarioFile file) throws IOException {
     RunRequest request = request(file, seeds.single);
     RunListener alerting = monitoringOptions.read(file.scenario(), console);
     Optional<Monitoring> monitoring = monitoringOptions.createMonitoring(request);
@@ -227,7 +217,7 @@ public final class RunCommand implements Callable<Integer> {
   private void summarize(FinishedRun run, RunOverview overview) {
     if (!run.alerts().episodes().isEmpty()) {
       new TextResults(console, "").alerts(run.alerts());
-      console.out().println();
+      console.println();
     }
     String command = replayCommand() + " " + seeds.single;
     List<String> steps = new ArrayList<>(List.of(command + " --verbose"));
@@ -250,7 +240,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private int sweep(ScenarioFile file, SeedRange range, int threads)
-      throws BadInputException, Sweep.RunFailedException, InterruptedException {
+      throws Sweep.RunFailedException, InterruptedException {
     RunListener alerting = monitoringOptions.read(file.scenario(), console);
     SweepSummary summary = new SweepSummary(range.count());
     SweepOutput output =

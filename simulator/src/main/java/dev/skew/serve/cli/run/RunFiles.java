@@ -40,7 +40,7 @@ final class RunFiles implements Closeable {
    * Rejects outputs, given by option, that cannot be created or would overwrite another file of the
    * run.
    */
-  static void requireWritable(Path scenario, Map<String, Path> outputs) throws BadInputException {
+  static void requireWritable(Path scenario, Map<String, Path> outputs) {
     Map<Path, String> optionByPath = new HashMap<>();
     optionByPath.put(scenario.toAbsolutePath().normalize(), "SCENARIO");
     for (Map.Entry<String, Path> output : outputs.entrySet()) {
@@ -63,7 +63,7 @@ final class RunFiles implements Closeable {
     }
   }
 
-  static RunFiles open(@Nullable Path trace, @Nullable Path record) throws BadInputException {
+  static RunFiles open(@Nullable Path trace, @Nullable Path record) {
     return new RunFiles(
         trace == null ? null : new TraceFile(writer(trace)),
         record == null ? null : writer(record));
@@ -127,7 +127,7 @@ final class RunFiles implements Closeable {
     }
   }
 
-  private static Writer writer(Path file) throws BadInputException {
+  private static Writer writer(Path file) {
     try {
       return Files.newBufferedWriter(file);
     } catch (IOException e) {

@@ -72,7 +72,7 @@ final class RunSummary {
       longest.rows.remove(longest.rows.size() - 1);
       longest.dropped++;
     }
-    sections.stream().flatMap(Section::lines).skip(1).forEach(console.out()::println);
+    sections.stream().flatMap(Section::lines).skip(1).forEach(console::println);
   }
 
   private Section section(String heading) {
@@ -84,16 +84,9 @@ final class RunSummary {
   }
 
   private Section verdict() {
-    Section section =
-        new Section(
-            line(
-                run.passed() ? Paint.GOOD : Paint.WORST,
-                "%s, seed %d: %s%s"
-                    .formatted(
-                        report.scenario(),
-                        report.seed(),
-                        ReportText.verdict(report),
-                        ReportText.reasons(report))));
+    String verdict = ReportText.verdict(report) + ReportText.reasons(report);
+String heading = report.scenario() + ", seed " + report.seed() + ": " + verdict;
+Section section = new Section(line(run.passed() ? Paint.GOOD : Paint.WORST, heading));
     section.notes.add(
         String.format(
             Locale.ROOT,
@@ -202,13 +195,8 @@ final class RunSummary {
     Set<String> invariants = new HashSet<>();
     for (Report.ViolationReport each : report.violations()) {
       if (invariants.add(each.invariant())) {
-        addFailure(
-            section,
-            each.invariant()
-                + " violated at "
-                + DisplayText.clock(each.atNanos())
-                + (run.passed() ? " (allowed by the scenario)" : ""),
-            each.detail());
+        String title = each.invariant() + " violated at " + DisplayText.clock(each.atNanos());
+addFailure(section, title + (run.passed() ? " (allowed by the scenario)" : ""), each.detail());
       }
     }
     for (ExpectationResult each : all) {

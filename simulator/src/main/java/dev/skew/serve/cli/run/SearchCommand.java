@@ -9,9 +9,8 @@ import dev.skew.rehearse.search.SearchJson;
 import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.rehearse.search.SearchResult;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
@@ -27,7 +26,6 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,12 +45,9 @@ import picocli.CommandLine.TypeConversionException;
           + "scenario and seed that reproduce it. With --rules, looks for alerting blind "
           + "spots: SLO violations that last longer than --grace without a page."
     })
-public final class SearchCommand implements Callable<Integer> {
+public final class SearchCommand extends CliCommand {
 
   private static final int MAX_RUNS = 1_000_000;
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(
       paramLabel = "SCENARIO",
@@ -108,22 +103,14 @@ public final class SearchCommand implements Callable<Integer> {
 
   @Mixin private TextOrJson format = new TextOrJson();
 
-  public SearchCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, BadFileException, IOException {
+  public Integer call() throws BadFileException, IOException {
     if (runs < 1 || runs > MAX_RUNS) {
       throw new BadInputException(
           "--runs must be between 1 and %,d, got %d".formatted(MAX_RUNS, runs));
     }
     int threads = Threads.count(jobs);
-    ScenarioFile file =
-        monitoring
-            .profile()
-            .apply(ScenarioFile.read(scenario, services.parser(), model.value()), console);
+    ScenarioFile file = monitoring.profile().apply(ScenarioFile.read(scenario, model.value()), console);
     SearchRequest request = request(file);
     if (out != null) {
       createDirectory(out);
@@ -145,11 +132,12 @@ public final class SearchCommand implements Callable<Integer> {
     if (format.isJson()) {
       console.printJson(json -> SearchJson.write(json, result));
     } else {
-      new SearchText(console, request, out, replay(request)).write(result);
+      String options = (request.rules().isEmpty() ? "" : " --alerts") + monitoring.arguments();
+      new SearchText(console, request, out, services.program(), options).write(result);
     }
   }
 
-  private SearchRequest request(ScenarioFile file) throws BadInputException {
+  private SearchRequest request(ScenarioFile file) {
     List<Path> rules = monitoring.rulePaths();
     Path routing = monitoring.routingPath();
     Set<PropertyKind> selected = EnumSet.noneOf(PropertyKind.class);
@@ -185,7 +173,7 @@ public final class SearchCommand implements Callable<Integer> {
   }
 
   private SearchResult search(SearchRequest request, ScenarioFile file, int threads)
-      throws BadInputException, BadFileException {
+      throws BadFileException {
 
     try (Threads workers = new Threads(threads);
         SearchProgress progress =
@@ -200,13 +188,7 @@ public final class SearchCommand implements Callable<Integer> {
     }
   }
 
-  private SearchText.ReproduceCommand replay(SearchRequest request) {
-    return new SearchText.ReproduceCommand(
-        services.program(),
-        (request.rules().isEmpty() ? "" : " --alerts") + monitoring.arguments());
-  }
-
-  private static void createDirectory(Path directory) throws BadInputException {
+  private static void createDirectory(Path directory) {
     boolean isWritable;
     try {
       isWritable = Files.isWritable(Files.createDirectories(directory));
@@ -223,11 +205,8 @@ public final class SearchCommand implements Callable<Integer> {
 
     @Override
     public PropertyKind convert(String text) {
-      return PropertyKind.of(text)
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "unknown property '" + text + "'; expected one of " + PropertyKind.LABELS));
+      String problem = "unknown property '" + text + "'; expected one of " + PropertyKind.LABELS;
+return PropertyKind.of(text).orElseThrow(() -> new TypeConversionException(problem));
     }
   }
 }

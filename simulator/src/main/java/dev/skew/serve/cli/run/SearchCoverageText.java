@@ -3,17 +3,16 @@ package dev.skew.serve.cli.run;
 import dev.skew.rehearse.search.FaultCoverage;
 import dev.skew.rehearse.search.PairCoverage;
 import dev.skew.rehearse.search.SearchResult;
-import java.io.PrintStream;
+import dev.skew.serve.cli.console.Console;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Prints the fault coverage of a search. */
-record SearchCoverageText(PrintStream out) {
+record SearchCoverageText(Console console) {
 
   /** The maximum number of uncovered pairs to list by name. */
   private static final int MAX_LISTED_PAIRS = 4;
@@ -21,31 +20,28 @@ record SearchCoverageText(PrintStream out) {
   void write(SearchResult result) {
     List<FaultCoverage> coverage = result.coverage();
     Map<String, List<FaultCoverage>> kinds = groupBy(FaultCoverage::kind, coverage);
-    out.println("Coverage by target (failing runs / runs that included the fault)");
+    console.println("Coverage by target (failing runs / runs that included the fault)");
     List<String> header = List.of();
     for (Map.Entry<String, List<FaultCoverage>> kind : kinds.entrySet()) {
       Map<String, List<FaultCoverage>> byTarget = groupBy(FaultCoverage::target, kind.getValue());
       List<String> targets = List.copyOf(byTarget.keySet());
       if (!targets.equals(header)) {
         header = targets;
-        out.println();
+        console.println();
         row("", header);
       }
       row(kind.getKey(), byTarget.values().stream().map(SearchCoverageText::cell).toList());
     }
-    out.println();
-    out.println("Coverage by intensity");
-    out.println();
+    console.paragraph("Coverage by intensity");
+    console.println();
     kinds.forEach(this::printIntensities);
-    out.println();
+    console.println();
     long covered = coverage.stream().filter(each -> each.runs() > 0).count();
-    out.printf(
-        Locale.ROOT,
+    console.printf(
         "Covered %,d of %,d combinations of fault, target and intensity%n",
-        covered,
-        coverage.size());
+        covered, coverage.size());
     pairs(result.pairs());
-    out.println(
+    console.println(
         "Not covered: Byzantine nodes, deployments, operator actions, more than four "
             + "faults per run");
   }
@@ -56,8 +52,7 @@ record SearchCoverageText(PrintStream out) {
             .filter(each -> each.runs() == 0)
             .map(each -> each.first() + " with " + each.second())
             .toList();
-    out.printf(
-        Locale.ROOT,
+    console.printf(
         "Covered %,d of %,d fault pairs%s%n",
         pairs.size() - uncovered.size(),
         pairs.size(),
@@ -77,7 +72,7 @@ record SearchCoverageText(PrintStream out) {
     if (intensities.size() > 1) {
       List<String> cells = new ArrayList<>();
       intensities.forEach((flags, each) -> cells.add(label(flags) + " " + cell(each)));
-      out.printf("  %-22s  %s%n", kind, String.join(", ", cells));
+      console.printf("  %-22s  %s%n", kind, String.join(", ", cells));
     }
   }
 
@@ -89,7 +84,7 @@ record SearchCoverageText(PrintStream out) {
   private void row(String name, List<String> cells) {
     StringBuilder row = new StringBuilder(String.format("  %-22s", name));
     cells.forEach(cell -> row.append(String.format("%12s", cell)));
-    out.println(row.toString().stripTrailing());
+    console.println(row.toString().stripTrailing());
   }
 
   private static String cell(List<FaultCoverage> coverage) {

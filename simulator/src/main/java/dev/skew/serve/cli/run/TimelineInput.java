@@ -75,7 +75,7 @@ final class TimelineInput {
    * Removes the responses of the Prometheus query API from the arguments, and returns them. If they
    * describe no cluster, they stay, and their samples become rows.
    */
-  List<Path> takeQueryResults(Console console) throws BadInputException {
+  List<Path> takeQueryResults(Console console) {
     List<Path> results = arguments.stream().filter(TimelineInput::isQueryResult).toList();
     try {
       if (!results.isEmpty()) {
@@ -103,7 +103,7 @@ final class TimelineInput {
     }
   }
 
-  TimelineReader.Result read() throws BadInputException, BadFileException {
+  TimelineReader.Result read() throws BadFileException {
     List<TimelineFile> files = new ArrayList<>();
     int remaining = TimelineReader.MAX_BYTES;
     for (Path argument : arguments) {
@@ -119,7 +119,7 @@ final class TimelineInput {
   }
 
   /** A Slack export has a directory per channel, with a file per day. */
-  private static List<Path> filesIn(Path directory) throws BadInputException {
+  private static List<Path> filesIn(Path directory) {
     try (Stream<Path> entries = Files.list(directory)) {
       List<Path> all =
           entries
@@ -137,7 +137,7 @@ final class TimelineInput {
     }
   }
 
-  private static byte[] bytes(Path file, int limit) throws BadInputException {
+  private static byte[] bytes(Path file, int limit) {
     try (InputStream in = Files.newInputStream(file)) {
       boolean isTooLarge = Files.isRegularFile(file) && Files.size(file) > limit;
       byte[] bytes = isTooLarge ? new byte[0] : in.readNBytes(limit + 1);
@@ -155,26 +155,21 @@ final class TimelineInput {
   static final class ZoneConverter implements ITypeConverter<ZoneId> {
     @Override
     public ZoneId convert(String text) {
-      return TimeZones.of(text)
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "'%s' is not a unique time zone; use a name such as UTC, +01:00 or Europe/Paris"
-                          .formatted(text)));
+      String problem = "'%s' is not a unique time zone; use a name such as UTC, +01:00 or Europe/Paris".formatted(text);
+return TimeZones.of(text).orElseThrow(() -> new TypeConversionException(problem));
     }
   }
 
   static final class DateConverter implements ITypeConverter<LocalDate> {
     @Override
     public LocalDate convert(String text) {
-      return Timestamp.parse(text)
+      String problem = "expected a date such as 2024-03-05, got '" + text + "'";
+return Timestamp.parse(text)
           .map(Timestamp::date)
           .filter(written -> written.year() > 0 && !written.isAmbiguous())
           .flatMap(written -> written.resolve(written.requiresDayFirst()))
           .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "expected a date such as 2024-03-05, got '%s'".formatted(text)));
+              () -> new TypeConversionException(problem));
     }
   }
 }

@@ -10,9 +10,9 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.ModelOption;
@@ -21,10 +21,8 @@ import dev.skew.serve.result.CheckedRules;
 import dev.skew.serve.result.DisplayText;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -46,12 +44,9 @@ import picocli.CommandLine.Parameters;
           + " matches more of them, and, with an Alertmanager configuration, the alerts that reach"
           + " no one. These reports do not affect the exit code."
     })
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand extends CliCommand {
 
   private static final Set<String> KINDS = Set.of("rules", "scenario");
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(
       paramLabel = "FILE",
@@ -88,13 +83,8 @@ public final class CheckCommand implements Callable<Integer> {
       description = "Scrape interval assumed by the rule linter (default: the profile's, or 15s).")
   private @Nullable String scrape;
 
-  public CheckCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     CheckInputs inputs = new CheckInputs(inputPaths(), routing);
     MonitoringProfile profile = profile(inputs);
     List<CheckedFile> checked = check(inputs, profile);
@@ -107,11 +97,9 @@ public final class CheckCommand implements Callable<Integer> {
       checked.forEach(this::write);
       set.printCoverage(console.out(), verbose);
       for (CheckedFile each : checked) {
+        long now = System.currentTimeMillis();
         each.routing()
-            .ifPresent(
-                read ->
-                    set.printDelivery(
-                        console.out(), each.file(), read, System.currentTimeMillis(), verbose));
+            .ifPresent(read -> set.printDelivery(console.out(), each.file(), read, now, verbose));
       }
     }
     int problems = checked.stream().mapToInt(each -> each.problems().size()).sum();
@@ -122,13 +110,10 @@ public final class CheckCommand implements Callable<Integer> {
     return problems > 0 ? ExitCode.BAD_INPUT : findings > 0 ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  private List<CheckedFile> check(CheckInputs inputs, MonitoringProfile profile)
-      throws BadInputException {
+  private List<CheckedFile> check(CheckInputs inputs, MonitoringProfile profile) {
     long scrapeMillis = scrapeMillis(profile);
-    List<CheckedFile> checked = new ArrayList<>();
-    for (CheckInputs.Input input : inputs.all()) {
-      checked.add(CheckedFile.check(input, services.parser(), model.value(), profile));
-    }
+    List<CheckedFile> checked =
+        inputs.all().stream().map(each -> CheckedFile.check(each, model.value(), profile)).toList();
     List<RuleGroup> groups =
         checked.stream()
             .flatMap(each -> each.rules().stream())
@@ -141,7 +126,7 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /** The profile of the option, or else the only one among the files. */
-  private MonitoringProfile profile(CheckInputs inputs) throws BadInputException {
+  private MonitoringProfile profile(CheckInputs inputs) {
     List<CheckInputs.Input> found =
         inputs.all().stream().filter(each -> each.kind() == FileKind.PROFILE).toList();
     boolean hasRules = inputs.all().stream().anyMatch(each -> each.kind() == FileKind.RULES);
@@ -162,7 +147,7 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /** The files to check, without the optional leading word {@code rules} or {@code scenario}. */
-  private List<Path> inputPaths() throws BadInputException {
+  private List<Path> inputPaths() {
     List<Path> all = Stream.concat(files.stream(), rules.stream()).toList();
     if (all.isEmpty() && routing == null) {
       throw new BadInputException("missing FILE; name a file, directory or built-in to check");
@@ -172,7 +157,7 @@ public final class CheckCommand implements Callable<Integer> {
     return isKind ? all.subList(1, all.size()) : all;
   }
 
-  private long scrapeMillis(MonitoringProfile profile) throws BadInputException {
+  private long scrapeMillis(MonitoringProfile profile) {
     if (scrape == null) {
       return profile.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
     }
@@ -185,14 +170,13 @@ public final class CheckCommand implements Callable<Integer> {
 
   private void write(CheckedFile checked) {
     checked.problems().forEach(console.err()::println);
-    checked.notes().forEach(note -> console.out().println("note: " + note));
+    checked.notes().forEach(note -> console.println("note: " + note));
     checked
         .rules()
-        .ifPresent(
-            file -> file.skipped().forEach(rule -> console.out().println("warning: " + rule)));
-    checked.findings().forEach(console.out()::println);
+        .ifPresent(file -> file.skipped().forEach(rule -> console.println("warning: " + rule)));
+    checked.findings().forEach(console::println);
     if (checked.isClean()) {
-      console.out().println(checked.file() + ": " + console.paint(Console.Paint.GOOD, "ok"));
+      console.println(checked.file() + ": " + console.paint(Console.Paint.GOOD, "ok"));
     }
   }
 

@@ -30,7 +30,7 @@ final class CheckInputs {
   private final Set<Path> visited = new HashSet<>();
   private long characters;
 
-  CheckInputs(List<Path> arguments, @Nullable Path routing) throws BadInputException {
+  CheckInputs(List<Path> arguments, @Nullable Path routing) {
     for (Path argument : arguments) {
       if (Files.isDirectory(argument)) {
         addDirectory(argument);
@@ -53,7 +53,7 @@ final class CheckInputs {
     return ignored;
   }
 
-  private void addDirectory(Path directory) throws BadInputException {
+  private void addDirectory(Path directory) {
     boolean hasInput = false;
     for (Path file : RuleDirectory.files(directory)) {
       Input input = read(file);
@@ -76,7 +76,7 @@ final class CheckInputs {
     }
   }
 
-  private void add(Input input) throws BadInputException {
+  private void add(Input input) {
     if (visited.add(input.file().toAbsolutePath().normalize())) {
       inputs.add(input);
       characters += input.text().length();

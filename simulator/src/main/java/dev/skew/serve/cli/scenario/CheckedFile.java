@@ -13,7 +13,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,10 +42,8 @@ record CheckedFile(
 
   /** Reads a file of any kind. Rules are linted later, as a set. */
   static CheckedFile check(
-      CheckInputs.Input input,
-      Services.ScenarioParser scenarios,
-      @Nullable Model model,
-      MonitoringProfile profile) {
+      CheckInputs.Input input, @Nullable Model model, MonitoringProfile profile) {
+
     Path file = input.file();
     if (!input.problems().isEmpty()) {
       return new CheckedFile(file, input.problems(), List.of());
@@ -74,7 +72,7 @@ record CheckedFile(
         case DECISION -> Decision.read(name, text);
         case RUNBOOK -> Runbook.read(name, text, Shell::validate);
         case SCENARIO ->
-            ProfileWarnings.of(scenarios.parse(name, text, model))
+            ProfileWarnings.of(ScenarioFile.parse(name, text, model))
                 .forEach(warning -> notes.add(name + ": " + warning));
       }
       routing.ifPresent(read -> read.notes().forEach(note -> notes.add(note.toString())));
@@ -82,7 +80,7 @@ record CheckedFile(
     } catch (BadInputException e) {
       return new CheckedFile(file, e.problems(), List.of());
     } catch (BadFileException e) {
-      return new CheckedFile(file, new BadInputException(e).problems(), List.of());
+      return new CheckedFile(file, e.problems().stream().map(Object::toString).toList(), List.of());
     }
   }
 

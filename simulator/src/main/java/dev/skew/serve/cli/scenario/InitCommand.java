@@ -1,9 +1,8 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +11,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -25,12 +23,9 @@ import picocli.CommandLine.Parameters;
       "Writes scenario.yaml, rules.yml and .github/workflows/skew.yml. If any of them exists,"
           + " nothing is written."
     })
-public final class InitCommand implements Callable<Integer> {
+public final class InitCommand extends CliCommand {
   private static final List<String> FILES =
       List.of("scenario.yaml", "rules.yml", ".github/workflows/skew.yml");
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(
       paramLabel = "DIR",
@@ -38,13 +33,8 @@ public final class InitCommand implements Callable<Integer> {
       description = "Directory to write to, created if necessary (default: the working directory).")
   private Path directory = Path.of("");
 
-  public InitCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     List<Path> targets = FILES.stream().map(directory::resolve).toList();
     List<String> conflicts =
         targets.stream()
@@ -55,18 +45,16 @@ public final class InitCommand implements Callable<Integer> {
       throw new BadInputException(conflicts);
     }
     write(targets);
-    targets.forEach(file -> console.out().println("created " + file));
+    targets.forEach(file -> console.println("created " + file));
     String scenario = DisplayText.quoted(targets.get(0).toString());
     String rules = DisplayText.quoted(targets.get(1).toString());
-    console
-        .out()
-        .printf(
-            "%nNext steps%n  %1$s run %2$s --rules %3$s%n  %1$s tune %3$s --scenario %2$s%n",
-            services.program(), scenario, rules);
+    console.printf(
+        "%nNext steps%n  %1$s run %2$s --rules %3$s%n  %1$s tune %3$s --scenario %2$s%n",
+        services.program(), scenario, rules);
     return ExitCode.MET;
   }
 
-  private static void write(List<Path> targets) throws BadInputException {
+  private static void write(List<Path> targets) {
     try {
       for (Path file : targets) {
         Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));

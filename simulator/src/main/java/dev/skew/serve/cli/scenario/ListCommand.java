@@ -6,12 +6,13 @@ import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,13 +37,10 @@ import picocli.CommandLine.Parameters;
       "Commands accept these names in place of a file. The part after the last slash is enough if"
           + " it is unique. A file in the working directory takes precedence."
     })
-public final class ListCommand implements Callable<Integer> {
+public final class ListCommand extends CliCommand {
   private static final String DRILLS = "drills";
   private static final String INCIDENTS = "incidents";
   private static final Pattern TITLE = Pattern.compile("(?m)^(?:symptom|decision): *\"?(.*?)\"?$");
-
-  private final Services services;
-  private final Console console;
 
   @Parameters(
       paramLabel = "KIND",
@@ -55,13 +52,8 @@ public final class ListCommand implements Callable<Integer> {
 
   @Mixin private TextOrJson format = new TextOrJson();
 
-  public ListCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     Map<String, List<Catalog.Entry>> sections = new LinkedHashMap<>();
     for (String kind : kinds.contains("all") ? allKinds() : kinds) {
       sections.put(kind, entries(kind));
@@ -82,7 +74,7 @@ public final class ListCommand implements Callable<Integer> {
     return all;
   }
 
-  private static List<Catalog.Entry> entries(String kind) throws BadInputException {
+  private static List<Catalog.Entry> entries(String kind) {
     if (kind.equals(DRILLS)) {
       return drills();
     }
@@ -91,13 +83,7 @@ public final class ListCommand implements Callable<Integer> {
           .filter(entry -> entry.name().startsWith(INCIDENTS + "/"))
           .toList();
     }
-    return Catalog.installed()
-        .list(
-            BuiltIns.parseKind(kind)
-                .orElseThrow(
-                    () ->
-                        new BadInputException(
-                            "unknown kind " + kind + Suggestions.hint(kind, allKinds()))));
+    return Catalog.installed().list(BuiltIns.parseKind(kind, "", allKinds()));
   }
 
   /** The scenarios that have a reference script. A variant in {@code drills/} takes precedence. */
@@ -116,30 +102,21 @@ public final class ListCommand implements Callable<Integer> {
         .toList();
   }
 
-  private void writeText(String kind, List<Catalog.Entry> entries) throws BadInputException {
-    console.out().println(console.paint(Console.Paint.STRONG, kind + " (" + entries.size() + ")"));
+  private void writeText(String kind, List<Catalog.Entry> entries) {
+    console.println(console.paint(Console.Paint.STRONG, kind + " (" + entries.size() + ")"));
     int width = entries.stream().mapToInt(entry -> entry.name().length()).max().orElse(1);
     for (Catalog.Entry entry : entries) {
-      console
-          .out()
-          .println(
-              console.fit(
-                  String.format(
-                          "  %-" + width + "s  %s",
-                          entry.name(),
-                          summary(entry, kind.equals(DRILLS)))
-                      .stripTrailing()));
+      String row = String.format("  %-" + width + "s  %s", entry.name(), summary(entry, kind.equals(DRILLS)));
+console.println(console.fit(row.stripTrailing()));
     }
     if (kind.equals(DRILLS)) {
-      console
-          .out()
-          .println(
-              "  For the course of recovery drills, run: " + services.program() + " train --list");
+      console.println(
+          "  For the course of recovery drills, run: " + services.program() + " train --list");
     }
-    console.out().println();
+    console.println();
   }
 
-  private void writeJson(String kind, List<Catalog.Entry> entries) throws BadInputException {
+  private void writeJson(String kind, List<Catalog.Entry> entries) {
     for (Catalog.Entry entry : entries) {
       String summary = summary(entry, kind.equals(DRILLS));
       console.printJson(
@@ -152,12 +129,12 @@ public final class ListCommand implements Callable<Integer> {
   }
 
   /** The first sentence of the description, title or leading comment. */
-  private String summary(Catalog.Entry entry, boolean isDrill) throws BadInputException {
+  private String summary(Catalog.Entry entry, boolean isDrill) {
     String text = InputFiles.text(Path.of(entry.location()), "a built-in file");
     Matcher title = TITLE.matcher(text);
     String description;
     if (entry.kind() == EntryKind.SCENARIO) {
-      Scenario scenario = services.parser().parse(entry.location(), text, null);
+      Scenario scenario = ScenarioFile.parse(entry.location(), text, null);
       boolean isDetection = scenario.drill().filter(DrillPart::detection).isPresent();
       description =
           (isDrill && isDetection ? "[detection exercise] " : "") + scenario.description().strip();

@@ -3,7 +3,7 @@ package dev.skew.serve.cli.scenario;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.BuiltIns;
 import java.io.IOException;
@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,8 +24,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Redirect the output to get a copy to edit: skew show truth-crisis > crisis.yaml"
     })
-public final class ShowCommand implements Callable<Integer> {
-  private final Console console;
+public final class ShowCommand extends CliCommand {
 
   @Parameters(paramLabel = "NAME", description = "A name from skew list.")
   private String name = "";
@@ -39,13 +37,9 @@ public final class ShowCommand implements Callable<Integer> {
               + " the first of these that has the name).")
   private @Nullable String kind;
 
-  public ShowCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException, IOException {
-    List<EntryKind> kinds = kinds();
+  public Integer call() throws IOException {
+    List<EntryKind> kinds = kind == null ? BuiltIns.KINDS : List.of(BuiltIns.parseKind(kind, "--kind: ", BuiltIns.labels()));
     Optional<Path> file = BuiltIns.find(name, kinds);
     if (file.isEmpty()) {
       String hint =
@@ -56,20 +50,5 @@ public final class ShowCommand implements Callable<Integer> {
     }
     Files.copy(file.get(), console.out());
     return ExitCode.MET;
-  }
-
-  private List<EntryKind> kinds() throws BadInputException {
-    String word = kind;
-    if (word == null) {
-      return BuiltIns.KINDS;
-    }
-    return List.of(
-        BuiltIns.parseKind(word)
-            .orElseThrow(
-                () ->
-                    new BadInputException(
-                        "--kind: unknown kind "
-                            + word
-                            + Suggestions.hint(word, BuiltIns.labels()))));
   }
 }

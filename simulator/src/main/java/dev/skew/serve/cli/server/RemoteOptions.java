@@ -46,14 +46,14 @@ public final class RemoteOptions {
   }
 
   /** Returns a client for the selected sandbox. */
-  public RemoteSandbox open(Console console) throws BadInputException {
+  public RemoteSandbox open(Console console) {
     String id = sandbox == null ? System.getenv("SKEW_SANDBOX") : sandbox;
     RemoteSandbox client = openServer(console);
     return client.forSandbox(id == null ? singleSandboxId(client) : id);
   }
 
   /** Returns a client for requests that are not specific to a sandbox. */
-  public RemoteSandbox openServer(Console console) throws BadInputException {
+  public RemoteSandbox openServer(Console console) {
     URI address = server;
     if (address == null) {
       address = URI.create(System.getenv().getOrDefault("SKEW_SERVER", DEFAULT_SERVER));
@@ -78,7 +78,7 @@ public final class RemoteOptions {
     return diverged;
   }
 
-  private static String singleSandboxId(RemoteSandbox server) throws BadInputException {
+  private static String singleSandboxId(RemoteSandbox server) {
     JsonNode all = server.get("/api/sandboxes").path("sandboxes");
     if (all.size() != 1) {
       throw new BadInputException(

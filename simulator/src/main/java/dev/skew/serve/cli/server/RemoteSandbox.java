@@ -42,16 +42,16 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
     return new RemoteSandbox(server, other, base, onDivergence);
   }
 
-  public JsonNode get(String path) throws BadInputException {
+  public JsonNode get(String path) {
     return sendForJson(request(path).GET().build());
   }
 
-  public String text(String path) throws BadInputException {
+  public String text(String path) {
     return send(request(path).GET().build());
   }
 
   /** Requests a resource in the given content type. */
-  public String text(String path, String contentType) throws BadInputException {
+  public String text(String path, String contentType) {
     return send(request(path).header("Accept", contentType).GET().build());
   }
 
@@ -60,7 +60,7 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
    *
    * @throws BadInputException with the server's reason if it rejects the request
    */
-  public JsonNode post(String path, Map<String, ?> body) throws BadInputException {
+  public JsonNode post(String path, Map<String, ?> body) {
     try {
       return sendForJson(
           request(path).POST(BodyPublishers.ofString(JSON.writeValueAsString(body))).build());
@@ -69,7 +69,7 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
     }
   }
 
-  public JsonNode put(String path, String text) throws BadInputException {
+  public JsonNode put(String path, String text) {
     return sendForJson(request(path).PUT(BodyPublishers.ofString(text)).build());
   }
 
@@ -79,11 +79,11 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
     return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
   }
 
-  private JsonNode sendForJson(HttpRequest request) throws BadInputException {
+  private JsonNode sendForJson(HttpRequest request) {
     return read(send(request));
   }
 
-  private String send(HttpRequest request) throws BadInputException {
+  private String send(HttpRequest request) {
     try {
       HttpResponse<String> response =
           Shared.CLIENT.send(request, HttpResponse.BodyHandlers.ofString());

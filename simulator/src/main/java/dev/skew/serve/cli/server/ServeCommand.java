@@ -4,9 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.http.Server;
 import dev.skew.serve.journal.JournalException;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,10 +27,7 @@ import picocli.CommandLine.Option;
       "Settings are read from flags, then from --config, then from environment variables such as"
           + " SKEW_PORT; the first one wins. The API reference is served at /docs."
     })
-public final class ServeCommand implements Callable<Integer> {
-
-  private final Services services;
-  private final Console console;
+public final class ServeCommand extends CliCommand {
 
   @Option(
       names = "--host",
@@ -83,17 +78,12 @@ public final class ServeCommand implements Callable<Integer> {
       description = "Configuration file in HOCON format.")
   private @Nullable Path file;
 
-  public ServeCommand(Services services, Console console) {
-    this.services = services;
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() {
     System.setProperty("logback.configurationFile", "logback-server.xml");
     configureCommonPool();
     Server server = start();
-    console.out().printf("Skew is listening on %s (press Ctrl-C to stop)%n", server.uri());
+    console.printf("Skew is listening on %s (press Ctrl-C to stop)%n", server.uri());
     server.whenTerminated().toCompletableFuture().join();
     Optional<String> shutdownReason = server.shutdownReason();
     if (shutdownReason.isPresent()) {
@@ -112,7 +102,7 @@ public final class ServeCommand implements Callable<Integer> {
     }
   }
 
-  private Server start() throws BadInputException {
+  private Server start() {
     try {
       return Server.start(config(), services.version()).toCompletableFuture().join();
     } catch (JournalException | ConfigException e) {
@@ -123,7 +113,7 @@ public final class ServeCommand implements Callable<Integer> {
     }
   }
 
-  private Config config() throws BadInputException {
+  private Config config() {
     Map<String, Object> overrides = new LinkedHashMap<>();
     put(overrides, "skew.http.interface", host);
     put(overrides, "skew.http.port", port);
