@@ -1,7 +1,5 @@
 package dev.skew.serve.cli;
 
-import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Help;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.Mode;
 import dev.skew.rehearse.backtest.HistoryException;
@@ -59,6 +57,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;

@@ -146,11 +146,20 @@ record WhatIf(
 
   private static List<String> reordered(Incident incident, Map<TimelineChange, Long> newNanos) {
     List<String> warnings = new ArrayList<>();
-    for (var each : newNanos.entrySet()) { TimelineChange moved = each.getKey(); long to = each.getValue();
-for (TimelineChange other : incident.changes()) {
-if (!newNanos.containsKey(other) && (other.atNanos() < moved.atNanos()) != (other.atNanos() < to)) {
-String order = to < moved.atNanos() ? "before" : "after";
-warnings.add("'%s' now comes %s '%s', which keeps its time".formatted(moved.description(), order, other.description())); break; } } }
+    for (var each : newNanos.entrySet()) {
+      TimelineChange moved = each.getKey();
+      long to = each.getValue();
+      for (TimelineChange other : incident.changes()) {
+        if (!newNanos.containsKey(other)
+            && (other.atNanos() < moved.atNanos()) != (other.atNanos() < to)) {
+          String order = to < moved.atNanos() ? "before" : "after";
+          warnings.add(
+              "'%s' now comes %s '%s', which keeps its time"
+                  .formatted(moved.description(), order, other.description()));
+          break;
+        }
+      }
+    }
     return warnings;
   }
 

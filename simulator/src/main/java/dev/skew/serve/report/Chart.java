@@ -1,6 +1,5 @@
 package dev.skew.serve.report;
 
-import java.util.stream.DoubleStream;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.serve.result.DisplayText;
 import java.math.BigDecimal;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,10 +36,13 @@ record Chart(String title, List<Tick> ticks, List<Line> lines) {
       ClientTraffic traffic,
       Function<ClientTraffic.Series, IntToDoubleFunction> measure) {
     Map<String, double[]> series = new LinkedHashMap<>();
-    for (var each : traffic.byOperation().entrySet()) { IntToDoubleFunction value = measure.apply(each.getValue());
-series.put(each.getKey(), IntStream.range(0, ClientTraffic.INTERVALS).mapToDouble(value).toArray()); }
+    for (var each : traffic.byOperation().entrySet()) {
+      IntToDoubleFunction value = measure.apply(each.getValue());
+      series.put(
+          each.getKey(), IntStream.range(0, ClientTraffic.INTERVALS).mapToDouble(value).toArray());
+    }
     DoubleStream all = series.values().stream().flatMapToDouble(Arrays::stream);
-BigDecimal step = roundStep(all.filter(value -> value > 0).max().orElse(1) / DIVISIONS);
+    BigDecimal step = roundStep(all.filter(value -> value > 0).max().orElse(1) / DIVISIONS);
     List<Tick> ticks = new ArrayList<>();
     for (int i = 0; i <= DIVISIONS; i++) {
       String value = step.multiply(BigDecimal.valueOf(i)).stripTrailingZeros().toPlainString();
@@ -60,7 +63,7 @@ BigDecimal step = roundStep(all.filter(value -> value > 0).max().orElse(1) / DIV
     for (int i = 0; i < values.length; i++) {
       if (!Double.isNaN(values[i])) {
         String time = DisplayText.shortClock(i * intervalNanos);
-String label = String.format(Locale.ROOT, "%s at %s: %.2f %s", name, time, values[i], unit);
+        String label = String.format(Locale.ROOT, "%s at %s: %.2f %s", name, time, values[i], unit);
         Point point = new Point(x((i + 0.5) / values.length), y(values[i] / max), label);
         boolean continues = i > 0 && !Double.isNaN(values[i - 1]);
         path.append(continues ? "L" : "M").append(point.x()).append(' ').append(point.y());

@@ -74,7 +74,11 @@ public final class ReportText {
   /** Measures with their units, without violation counts of zero. */
   public static Map<String, String> measures(Report report) {
     Map<String, String> shown = new LinkedHashMap<>();
-for (var each : report.measures().entrySet()) { if (!each.getKey().endsWith("-violations") || each.getValue().doubleValue() != 0) { shown.put(each.getKey(), Sentences.amount(each.getKey(), each.getValue())); } }
-return shown;
+    for (var each : report.measures().entrySet()) {
+      if (!each.getKey().endsWith("-violations") || each.getValue().doubleValue() != 0) {
+        shown.put(each.getKey(), Sentences.amount(each.getKey(), each.getValue()));
+      }
+    }
+    return shown;
   }
 }

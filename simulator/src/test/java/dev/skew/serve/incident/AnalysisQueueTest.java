@@ -11,11 +11,15 @@ import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
+import dev.skew.serve.journal.JournalUnavailableException;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.MemoryBudget;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -70,6 +74,48 @@ final class AnalysisQueueTest {
     CoordinatedShutdown.get(kit.system()).runAll(CoordinatedShutdown.unknownReason());
 
     assertThat(awaitEnd("a").body()).isEqualTo(INTERRUPTED);
+  }
+
+  @Test
+  void aShutdownDuringTheWriteOfTheResultKeepsTheResult() {
+    CompletableFuture<Boolean> writing = new CompletableFuture<>();
+    // The store reads the clock just before it writes. This holds up the first write of a result.
+    InstantSource clock =
+        () -> {
+          boolean isResult =
+              StackWalker.getInstance()
+                  .walk(
+                      frames ->
+                          frames.anyMatch(frame -> frame.getMethodName().equals("storeResult")));
+          if (isResult && writing.complete(true)) {
+            result.join();
+          }
+          return Instant.EPOCH;
+        };
+    store = new IncidentStore(store.database(), clock.withZone(ZoneOffset.UTC));
+    newServer().submit("a", 1, KIND, new Work(1, runner -> 7));
+    writing.join();
+
+    CoordinatedShutdown.get(kit.system()).runAll(CoordinatedShutdown.unknownReason());
+
+    assertThat(awaitEnd("a").body()).isEqualTo("7");
+  }
+
+  @Test
+  void aStartThatCommitsButReportsAnOutageFailsTheAnalysis() {
+    // FAIL reports an error without undoing the insert.
+    store
+        .database()
+        .update(
+            "CREATE TRIGGER outage AFTER INSERT ON incident_analysis"
+                + " BEGIN SELECT RAISE(FAIL, 'connection lost'); END");
+
+    assertThatThrownBy(() -> queue.submit("a", 1, KIND, waiting))
+        .isInstanceOf(JournalUnavailableException.class);
+
+    Analysis analysis = awaitEnd("a");
+    assertThat(analysis.state()).isEqualTo(IncidentStore.FAILED);
+    assertThat(analysis.body()).isEqualTo("the journal is unavailable; try again later");
   }
 
   @Test

@@ -99,7 +99,8 @@ record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
     return Objects.requireNonNull(absolute(path).getParent());
   }
 
+  /** A file in the jar of an extension counts as being at the same path on disk. */
   private static Path absolute(Path path) {
-    return path.toAbsolutePath().normalize();
+    return Path.of(path.toString()).toAbsolutePath().normalize();
   }
 }

@@ -74,7 +74,10 @@ public final class TestRulesCommand extends CliCommand {
   }
 
   private static List<Path> testFilesIn(Path directory) {
-    List<Path> found = RuleDirectory.files(directory).stream().filter(file -> FileKind.of(InputFiles.ruleText(file)) == FileKind.RULE_TESTS).toList();
+    List<Path> found =
+        RuleDirectory.files(directory).stream()
+            .filter(file -> FileKind.of(InputFiles.ruleText(file)) == FileKind.RULE_TESTS)
+            .toList();
     if (found.isEmpty()) {
       throw new BadInputException(directory + ": no test files; expected files with rule_files");
     }
@@ -83,7 +86,8 @@ public final class TestRulesCommand extends CliCommand {
 
   private RuleTestReport run(Path file) throws BadFileException, IOException {
     RuleTestFile tests = RuleTestFile.read(file.toString(), InputFiles.ruleText(file), mode);
-    List<Path> paths = new ArrayList<>(); for (String pattern : tests.ruleFiles()) {
+    List<Path> paths = new ArrayList<>();
+    for (String pattern : tests.ruleFiles()) {
       paths.addAll(matching(file, pattern));
     }
     RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());

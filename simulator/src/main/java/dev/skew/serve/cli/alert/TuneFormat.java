@@ -30,7 +30,9 @@ enum TuneFormat {
     Map<String, String> failures = new LinkedHashMap<>();
     report.gateResults().forEach(each -> failures.put(each.subject(), each.failure()));
     Map<String, String> skipped = new LinkedHashMap<>();
-    for (var each : report.untested()) { skipped.merge("rule " + each.rule(), "not tested: " + each.reason(), (a, b) -> a + "; " + b); }
+    for (var each : report.untested()) {
+      skipped.merge("rule " + each.rule(), "not tested: " + each.reason(), (a, b) -> a + "; " + b);
+    }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
     TEXT.write(

@@ -18,7 +18,6 @@ record TuneText(Console console) {
   private static final int DEFAULT_MATRIX_WIDTH = 100;
   private static final int MIN_WRAPPED_WIDTH = 20;
 
-
   void write(TuneReport report, boolean isDetailed) {
     TuneSections content = new TuneSections(report, isDetailed);
     console.println(console.paint(Paint.STRONG, printable(report.title())));
@@ -96,5 +95,7 @@ record TuneText(Console console) {
         .replace(": not met,", ": " + console.paint(Paint.BAD, "not met") + ",");
   }
 
-private int width() { return console.isTerminal() ? console.columns() : Integer.MAX_VALUE; }
+  private int width() {
+    return console.isTerminal() ? console.columns() : Integer.MAX_VALUE;
+  }
 }

@@ -1,8 +1,7 @@
 package dev.skew.serve.cli.console;
 
-import dev.skew.kernel.text.JsonObject;
 import com.google.errorprone.annotations.FormatMethod;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.shell.ShellAnswer;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -16,7 +16,6 @@ import java.io.PrintStream;
  */
 public record JsonResults(PrintStream out, String replayCommand) implements ResultWriter {
 
-
   @Override
   public void writeSingle(FinishedRun run) {
     print(

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.rehearse.search.BatchExecutor;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -51,7 +50,7 @@ public final class Threads implements BatchExecutor, AutoCloseable {
   @Override
   public <T> List<T> runAll(List<Supplier<T>> tasks) {
     List<Future<T>> pending = tasks.stream().map(each -> threads.submit(each::get)).toList();
-return pending.stream().map(Threads::result).toList();
+    return pending.stream().map(Threads::result).toList();
   }
 
   private static <T> T result(Future<T> pending) {

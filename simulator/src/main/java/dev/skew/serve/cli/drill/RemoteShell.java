@@ -1,6 +1,5 @@
 package dev.skew.serve.cli.drill;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
@@ -8,6 +7,7 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.cli.terminal.Session;
 import dev.skew.serve.training.Notice;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -97,9 +97,11 @@ final class RemoteShell implements Session {
 
   private static ShellAnswer chunks(JsonNode reply) {
     List<ShellAnswer.Chunk> chunks = new ArrayList<>();
-for (JsonNode each : reply.path("chunks")) { boolean isError = each.path("stream").asText().equals("err");
-chunks.add(new ShellAnswer.Chunk(isError, each.path("text").asText())); }
-return new ShellAnswer(chunks, 0);
+    for (JsonNode each : reply.path("chunks")) {
+      boolean isError = each.path("stream").asText().equals("err");
+      chunks.add(new ShellAnswer.Chunk(isError, each.path("text").asText()));
+    }
+    return new ShellAnswer(chunks, 0);
   }
 
   @Override

@@ -54,7 +54,7 @@ record RemoteTraining(RemoteSandbox server) implements Training {
 
   private static CourseDrill find(String name) {
     String problem = "the server's course has a drill that this version of Skew lacks: " + name;
-return Course.standard().find(name).orElseThrow(() -> new BadInputException(problem));
+    return Course.standard().find(name).orElseThrow(() -> new BadInputException(problem));
   }
 
   private record RemoteDrill(RemoteSandbox sandbox, RemoteShell session, String briefing)
@@ -77,9 +77,11 @@ return Course.standard().find(name).orElseThrow(() -> new BadInputException(prob
           commands(sandbox.get("/drill/reference").path("path")));
     }
 
-    private static List<DrillScript.ShellLine> commands(JsonNode path) { return path.valueStream().map(RemoteDrill::readCommand).toList(); }
+    private static List<DrillScript.ShellLine> commands(JsonNode path) {
+      return path.valueStream().map(RemoteDrill::readCommand).toList();
+    }
 
-private static DrillScript.ShellLine readCommand(JsonNode json) {
+    private static DrillScript.ShellLine readCommand(JsonNode json) {
       return new DrillScript.ShellLine(
           Math.round(json.path("at").asDouble() * 1e9),
           json.path("who").asText(),

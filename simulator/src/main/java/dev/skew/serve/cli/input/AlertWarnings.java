@@ -43,8 +43,10 @@ public record AlertWarnings(
       return List.of("--rules has no alerting rules");
     }
     Set<String> all = new LinkedHashSet<>();
-for (Rule.Alerting rule : config.alerts()) { audit.untested(rule).ifPresent(reason -> all.add(rule.name() + " was not tested: " + reason)); }
-List<String> shown = new ArrayList<>(all.stream().limit(MAX_RULES_SHOWN).toList());
+    for (Rule.Alerting rule : config.alerts()) {
+      audit.untested(rule).ifPresent(reason -> all.add(rule.name() + " was not tested: " + reason));
+    }
+    List<String> shown = new ArrayList<>(all.stream().limit(MAX_RULES_SHOWN).toList());
     if (all.size() > shown.size()) {
       shown.add(
           DisplayText.count(all.size() - shown.size(), "more alert")

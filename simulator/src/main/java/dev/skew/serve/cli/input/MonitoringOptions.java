@@ -5,7 +5,6 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
-import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.BuiltInQueries;
@@ -165,8 +164,8 @@ public final class MonitoringOptions {
 
   private static boolean isBuiltInName(RuleFiles.Entry file, List<Path> arguments) {
     return !arguments.contains(file.path())
-        && Catalog.installed().list(EntryKind.RULES).stream()
-            .anyMatch(each -> Path.of(each.location()).equals(file.path()));
+        && BuiltIns.CATALOG.list(EntryKind.RULES).stream()
+            .anyMatch(each -> BuiltIns.path(each).equals(file.path()));
   }
 
   /** The server adapts a built-in file to the profile if it has its original name. */

@@ -14,6 +14,7 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,12 @@ public record RuleFiles(
 
   public static final RuleFiles NONE = new RuleFiles(List.of(), List.of(), Model.DEFAULT);
 
-  public record Entry(Path path, String text, RuleFile rules) {}
+  public record Entry(Path path, String text, RuleFile rules) {
+    private boolean isLoadableByPromtool() {
+      return path.getFileSystem().equals(FileSystems.getDefault())
+          && PlainRules.isPlain(rules, text);
+    }
+  }
 
   RuleFiles(List<Path> paths, List<RuleGroup> groups, Model model) {
     this(paths, groups, model, List.of(), List.of());
@@ -97,7 +103,7 @@ public record RuleFiles(
       for (RuleSource file : model.ruleFiles()) {
         names.add(writeSibling(target, file.name(), adaptBuiltIn.apply(file.text())));
       }
-    } else if (files.stream().allMatch(file -> PlainRules.isPlain(file.rules(), file.text()))) {
+    } else if (files.stream().allMatch(Entry::isLoadableByPromtool)) {
       for (Path each : files.isEmpty() ? paths : files.stream().map(Entry::path).toList()) {
         Path file = each.toAbsolutePath().normalize();
         names.add((directory == null ? file : directory.relativize(file)).toString());

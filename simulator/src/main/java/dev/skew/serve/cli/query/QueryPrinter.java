@@ -12,7 +12,6 @@ import dev.skew.observe.promql.PromqlResult.Text;
 import dev.skew.observe.promql.PromqlResult.Vector;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.JsonResults;
 import java.time.Instant;
 
 /**
@@ -49,8 +48,7 @@ record QueryPrinter(Console console, boolean isJson, boolean showsExpressions) {
     console.err().println(expression + ": " + reason.getMessage());
     if (isJson) {
       String type = reason instanceof PromqlParseException ? "bad_data" : "execution";
-      console.printJson(
-          json -> json.put("errorType", type).put("error", reason.getMessage()));
+      console.printJson(json -> json.put("errorType", type).put("error", reason.getMessage()));
     }
   }
 

@@ -85,8 +85,8 @@ final class RunSummary {
 
   private Section verdict() {
     String verdict = ReportText.verdict(report) + ReportText.reasons(report);
-String heading = report.scenario() + ", seed " + report.seed() + ": " + verdict;
-Section section = new Section(line(run.passed() ? Paint.GOOD : Paint.WORST, heading));
+    String heading = report.scenario() + ", seed " + report.seed() + ": " + verdict;
+    Section section = new Section(line(run.passed() ? Paint.GOOD : Paint.WORST, heading));
     section.notes.add(
         String.format(
             Locale.ROOT,
@@ -196,7 +196,8 @@ Section section = new Section(line(run.passed() ? Paint.GOOD : Paint.WORST, head
     for (Report.ViolationReport each : report.violations()) {
       if (invariants.add(each.invariant())) {
         String title = each.invariant() + " violated at " + DisplayText.clock(each.atNanos());
-addFailure(section, title + (run.passed() ? " (allowed by the scenario)" : ""), each.detail());
+        addFailure(
+            section, title + (run.passed() ? " (allowed by the scenario)" : ""), each.detail());
       }
     }
     for (ExpectationResult each : all) {

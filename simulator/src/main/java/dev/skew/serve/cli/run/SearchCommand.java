@@ -110,7 +110,8 @@ public final class SearchCommand extends CliCommand {
           "--runs must be between 1 and %,d, got %d".formatted(MAX_RUNS, runs));
     }
     int threads = Threads.count(jobs);
-    ScenarioFile file = monitoring.profile().apply(ScenarioFile.read(scenario, model.value()), console);
+    ScenarioFile file =
+        monitoring.profile().apply(ScenarioFile.read(scenario, model.value()), console);
     SearchRequest request = request(file);
     if (out != null) {
       createDirectory(out);
@@ -206,7 +207,7 @@ public final class SearchCommand extends CliCommand {
     @Override
     public PropertyKind convert(String text) {
       String problem = "unknown property '" + text + "'; expected one of " + PropertyKind.LABELS;
-return PropertyKind.of(text).orElseThrow(() -> new TypeConversionException(problem));
+      return PropertyKind.of(text).orElseThrow(() -> new TypeConversionException(problem));
     }
   }
 }

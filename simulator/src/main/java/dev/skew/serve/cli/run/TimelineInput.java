@@ -155,8 +155,10 @@ final class TimelineInput {
   static final class ZoneConverter implements ITypeConverter<ZoneId> {
     @Override
     public ZoneId convert(String text) {
-      String problem = "'%s' is not a unique time zone; use a name such as UTC, +01:00 or Europe/Paris".formatted(text);
-return TimeZones.of(text).orElseThrow(() -> new TypeConversionException(problem));
+      String problem =
+          "'%s' is not a unique time zone; use a name such as UTC, +01:00 or Europe/Paris"
+              .formatted(text);
+      return TimeZones.of(text).orElseThrow(() -> new TypeConversionException(problem));
     }
   }
 
@@ -164,12 +166,11 @@ return TimeZones.of(text).orElseThrow(() -> new TypeConversionException(problem)
     @Override
     public LocalDate convert(String text) {
       String problem = "expected a date such as 2024-03-05, got '" + text + "'";
-return Timestamp.parse(text)
+      return Timestamp.parse(text)
           .map(Timestamp::date)
           .filter(written -> written.year() > 0 && !written.isAmbiguous())
           .flatMap(written -> written.resolve(written.requiresDayFirst()))
-          .orElseThrow(
-              () -> new TypeConversionException(problem));
+          .orElseThrow(() -> new TypeConversionException(problem));
     }
   }
 }

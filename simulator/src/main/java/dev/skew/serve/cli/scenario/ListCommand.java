@@ -1,11 +1,9 @@
 package dev.skew.serve.cli.scenario;
 
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
@@ -13,7 +11,6 @@ import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.ScenarioFile;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -79,20 +76,18 @@ public final class ListCommand extends CliCommand {
       return drills();
     }
     if (kind.equals(INCIDENTS)) {
-      return Catalog.installed().list(EntryKind.SCENARIO).stream()
+      return BuiltIns.CATALOG.list(EntryKind.SCENARIO).stream()
           .filter(entry -> entry.name().startsWith(INCIDENTS + "/"))
           .toList();
     }
-    return Catalog.installed().list(BuiltIns.parseKind(kind, "", allKinds()));
+    return BuiltIns.CATALOG.list(BuiltIns.parseKind(kind, "", allKinds()));
   }
 
   /** The scenarios that have a reference script. A variant in {@code drills/} takes precedence. */
   private static List<Catalog.Entry> drills() {
     Map<String, Catalog.Entry> scenarios = new HashMap<>();
-    Catalog.installed()
-        .list(EntryKind.SCENARIO)
-        .forEach(entry -> scenarios.put(entry.name(), entry));
-    return Catalog.installed().list(EntryKind.SCRIPT).stream()
+    BuiltIns.CATALOG.list(EntryKind.SCENARIO).forEach(entry -> scenarios.put(entry.name(), entry));
+    return BuiltIns.CATALOG.list(EntryKind.SCRIPT).stream()
         .flatMap(
             script ->
                 Stream.of(DRILLS + "/" + script.name(), script.name())
@@ -106,8 +101,10 @@ public final class ListCommand extends CliCommand {
     console.println(console.paint(Console.Paint.STRONG, kind + " (" + entries.size() + ")"));
     int width = entries.stream().mapToInt(entry -> entry.name().length()).max().orElse(1);
     for (Catalog.Entry entry : entries) {
-      String row = String.format("  %-" + width + "s  %s", entry.name(), summary(entry, kind.equals(DRILLS)));
-console.println(console.fit(row.stripTrailing()));
+      String row =
+          String.format(
+              "  %-" + width + "s  %s", entry.name(), summary(entry, kind.equals(DRILLS)));
+      console.println(console.fit(row.stripTrailing()));
     }
     if (kind.equals(DRILLS)) {
       console.println(
@@ -130,7 +127,7 @@ console.println(console.fit(row.stripTrailing()));
 
   /** The first sentence of the description, title or leading comment. */
   private String summary(Catalog.Entry entry, boolean isDrill) {
-    String text = InputFiles.text(Path.of(entry.location()), "a built-in file");
+    String text = InputFiles.text(BuiltIns.path(entry), "a built-in file");
     Matcher title = TITLE.matcher(text);
     String description;
     if (entry.kind() == EntryKind.SCENARIO) {

@@ -1,6 +1,5 @@
 package dev.skew.serve.cli.scenario;
 
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
@@ -39,7 +38,10 @@ public final class ShowCommand extends CliCommand {
 
   @Override
   public Integer call() throws IOException {
-    List<EntryKind> kinds = kind == null ? BuiltIns.KINDS : List.of(BuiltIns.parseKind(kind, "--kind: ", BuiltIns.labels()));
+    List<EntryKind> kinds =
+        kind == null
+            ? BuiltIns.KINDS
+            : List.of(BuiltIns.parseKind(kind, "--kind: ", BuiltIns.labels()));
     Optional<Path> file = BuiltIns.find(name, kinds);
     if (file.isEmpty()) {
       String hint =

@@ -3,13 +3,22 @@ package dev.skew.serve.cli.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.CatalogSource;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Main;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.world.plugin.Plugin;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,5 +104,51 @@ class BuiltInsTest {
         .contains("rules.yml: already exists");
     assertThat(rules).hasContent("mine");
     assertThat(directory.resolve("scenario.yaml")).doesNotExist();
+  }
+
+  /** Offers a rule file from the jar that registers it. */
+  public static final class Extension implements CatalogSource {
+    @Override
+    public String name() {
+      return "extra";
+    }
+
+    @Override
+    public List<String> catalogFiles() {
+      return List.of("rules/extra.yml");
+    }
+  }
+
+  @Test
+  void anExtensionsRulesAreListedAndAcceptedByName() throws Exception {
+    String rules = "# Extra alerts.\ngroups: []\n";
+    Path jar = directory.resolve("extra.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      zip.putNextEntry(new ZipEntry("META-INF/services/" + Plugin.class.getName()));
+      zip.write(Extension.class.getName().getBytes(StandardCharsets.UTF_8));
+      zip.putNextEntry(new ZipEntry("rules/extra.yml"));
+      zip.write(rules.getBytes(StandardCharsets.UTF_8));
+    }
+
+    assertThat(runWith(jar, "list", "rules"))
+        .containsPattern("  extra +Extra alerts\n")
+        .containsOnlyOnce("  truth-health ");
+    assertThat(runWith(jar, "show", "extra")).isEqualTo(rules);
+  }
+
+  /** Plugins are loaded once, so another class path needs another JVM. */
+  private static String runWith(Path jar, String... arguments) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Dskew.scenarios=../scenarios",
+                "-cp",
+                System.getProperty("java.class.path") + File.pathSeparator + jar,
+                Main.class.getName()));
+    command.addAll(List.of(arguments));
+    Process process =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 }
