@@ -60,7 +60,6 @@ public final class SqlCommand extends CliCommand {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      defaultValue = "text",
       description = "Output format: text, json or csv (default: ${DEFAULT-VALUE}).")
   private SqlResultPrinter.Format format = SqlResultPrinter.Format.TEXT;
 

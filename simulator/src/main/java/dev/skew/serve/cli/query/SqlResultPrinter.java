@@ -9,6 +9,7 @@ import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.SqlJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,13 @@ record SqlResultPrinter(Console console) {
   enum Format {
     TEXT,
     JSON,
-    CSV
+    CSV;
+
+    /** The spelling in help and completion. */
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   void write(SqlAnswer result, Format format) {
