@@ -16,7 +16,6 @@ import dev.skew.system.etcd.fidelity.Experiment.Partition;
 import dev.skew.system.etcd.fidelity.Experiment.WriterTimeline;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -24,41 +23,31 @@ import java.util.function.Predicate;
  * Checks which recorded behaviors the simulated measurements reproduce, skipping those that no
  * available experiment can show.
  */
-final class BehaviorChecker {
+record BehaviorChecker(Evidence evidence) {
 
   private static final double HEARTBEAT_MILLIS = 100;
 
-  private final Evidence evidence;
-  private final List<BehaviorResult> behaviors = new ArrayList<>();
-
-  private BehaviorChecker(Evidence evidence) {
-    this.evidence = evidence;
-  }
-
   static List<BehaviorResult> check(Map<Experiment, Observations> observed) {
-    BehaviorChecker checker = new BehaviorChecker(new Evidence(observed));
-    checker.electionTimerTicks();
-    checker.leaseMakesFailoverBimodal();
-    checker.roundTripsMatterLittle();
-    checker.connectionResetDoesNotSpeedUpFailover();
-    checker.isolatedLeader();
-    checker.rejoiningMemberDisrupts();
-    checker.reconnectDelay();
-    checker.failedPutsCanCommit();
-    checker.restartKeepsTermAndLeader();
-    checker.metricsOfLeaderChanges();
-    checker.isolatedTermIsHidden();
-    checker.moveLeader();
-    checker.leases();
-    checker.behaviors.addAll(LatencyBehaviors.check(checker.evidence));
-    return checker.behaviors;
+    Evidence evidence = new Evidence(observed, new ArrayList<>());
+    new BehaviorChecker(evidence).check();
+    new LatencyBehaviors(evidence).check();
+    return evidence.conclusions();
   }
 
-  private void add(
-      int number, String description, boolean reproduced, String evidenceFormat, Object... values) {
-    behaviors.add(
-        new BehaviorResult(
-            number, description, reproduced, String.format(Locale.ROOT, evidenceFormat, values)));
+  private void check() {
+    electionTimerTicks();
+    leaseMakesFailoverBimodal();
+    roundTripsMatterLittle();
+    connectionResetDoesNotSpeedUpFailover();
+    isolatedLeader();
+    rejoiningMemberDisrupts();
+    reconnectDelay();
+    failedPutsCanCommit();
+    restartKeepsTermAndLeader();
+    metricsOfLeaderChanges();
+    isolatedTermIsHidden();
+    evidence.experiments(MoveLeader.class).stream().findFirst().ifPresent(this::checkMoves);
+    leases();
   }
 
   private void electionTimerTicks() {
@@ -66,7 +55,7 @@ final class BehaviorChecker {
     if (first.length == 0) {
       return;
     }
-    add(
+    evidence.conclude(
         1,
         "the election timer is tick-based: the first campaign starts after 0.8 to 2 "
             + "s, sooner with more surviving members",
@@ -92,7 +81,7 @@ final class BehaviorChecker {
     double[] once = evidence.values(Failover.class, pair, "one_round_election");
     double[] more = evidence.values(Failover.class, pair, "several_rounds_election");
     double[] ignored = evidence.values(Failover.class, pair, "lease_ignored_votes");
-    add(
+    evidence.conclude(
         2,
         "voters with recent leader contact ignore vote requests, so failover takes "
             + "one round or three",
@@ -112,7 +101,7 @@ final class BehaviorChecker {
           evidence.values(Failover.class, e -> e.equals(experiment), "campaign_to_leader");
       double roundTripMillis = 2 * experiment.cluster().oneWayMillis();
       if (toLeader.length > 0) {
-        add(
+        evidence.conclude(
             3,
             "a leader is elected one round trip after the winning campaign starts",
             median(toLeader) >= roundTripMillis && median(toLeader) <= roundTripMillis + 5,
@@ -133,7 +122,7 @@ final class BehaviorChecker {
       return;
     }
     double[] silent = stop.length > 0 ? stop : isolate;
-    add(
+    evidence.conclude(
         4,
         "a connection reset does not speed up failover",
         Math.abs(median(crash) - median(silent)) < 0.15 * median(silent),
@@ -163,7 +152,7 @@ final class BehaviorChecker {
             Partition.class, PartitionTrial.metric("minority", "lin_read", 20, Gateway.TIMED_OUT));
     boolean waits = min(put) >= 7_000 && max(put) < 7_100 && timedOut.length == put.length;
     boolean reads = read.length == 0 || (min(read) >= 7_000 && max(read) < 14_100);
-    add(
+    evidence.conclude(
         7,
         "an isolated leader steps down after 1 to 2 s and can overlap with its "
             + "successor; puts to it fail after 7 s, reads after 7 to 14 s",
@@ -184,7 +173,7 @@ final class BehaviorChecker {
     if (gap.length == 0) {
       return;
     }
-    add(
+    evidence.conclude(
         8,
         "a rejoining member disrupts the cluster unless pre-vote is enabled",
         median(gap) > 1_000 && (gapWithPreVote.length == 0 || max(gapWithPreVote) < 500),
@@ -201,18 +190,13 @@ final class BehaviorChecker {
   }
 
   private void reconnectDelay() {
-    double[] lost =
-        evidence.values(
-            Partition.class, e -> !e.cluster().preVote(), "majority_lost_leader_after_heal_log");
+    double[] lost = withoutPreVote("majority_lost_leader_after_heal_log");
     if (lost.length == 0) {
       return;
     }
-    double[] failedCampaigns =
-        evidence.values(
-            Partition.class, e -> !e.cluster().preVote(), "failed_campaigns_of_minority");
-    double[] catchUp =
-        evidence.values(Partition.class, e -> !e.cluster().preVote(), "catch_up_revision");
-    add(
+    double[] failedCampaigns = withoutPreVote("failed_campaigns_of_minority");
+    double[] catchUp = withoutPreVote("catch_up_revision");
+    evidence.conclude(
         9,
         "after a partition heals, peers take up to 1.1 s to reconnect, stale members "
             + "lose their elections, and an up-to-date member wins",
@@ -226,21 +210,24 @@ final class BehaviorChecker {
         range(catchUp));
   }
 
+  private double[] withoutPreVote(String metric) {
+    return evidence.values(Partition.class, e -> !e.cluster().preVote(), metric);
+  }
+
+  private double[] lateCommits(boolean leaderSide) {
+    return evidence.values(
+        Partition.class,
+        e -> e.leaderSide() == leaderSide && !e.cluster().preVote(),
+        "minority_puts_found_after_heal");
+  }
+
   private void failedPutsCanCommit() {
-    double[] lateCommits =
-        evidence.values(
-            Partition.class,
-            e -> e.leaderSide() && !e.cluster().preVote(),
-            "minority_puts_found_after_heal");
+    double[] lateCommits = lateCommits(true);
     if (lateCommits.length == 0) {
       return;
     }
-    double[] others =
-        evidence.values(
-            Partition.class,
-            e -> !e.leaderSide() && !e.cluster().preVote(),
-            "minority_puts_found_after_heal");
-    add(
+
+    evidence.conclude(
         10,
         "a failed put can still commit after the partition heals if it was forwarded "
             + "to a leader that had stepped down",
@@ -248,7 +235,7 @@ final class BehaviorChecker {
         "seen in %s of runs with the leader partitioned, %.1f per run; %.1f per run " + "otherwise",
         percent(fraction(lateCommits, n -> n > 0)),
         mean(lateCommits),
-        mean(others));
+        mean(lateCommits(false)));
   }
 
   private void restartKeepsTermAndLeader() {
@@ -257,7 +244,7 @@ final class BehaviorChecker {
       return;
     }
     double[] serving = evidence.values(Failover.class, "restart_to_serving");
-    add(
+    evidence.conclude(
         11,
         "restarting a crashed member changes neither the term nor the leader",
         max(delta) == 0,
@@ -277,7 +264,7 @@ final class BehaviorChecker {
         evidence.values(WriterTimeline.class, "scrapes_without_leader_among_survivors");
     double[] losses = evidence.values(WriterTimeline.class, "leader_losses_of_a_survivor");
     double[] changes = evidence.values(WriterTimeline.class, "leader_changes_of_a_survivor");
-    add(
+    evidence.conclude(
         12,
         "the leader change counter counts only new leaders and is 1 after a restart; "
             + "a 1 s scrape interval can miss a leaderless period",
@@ -298,7 +285,7 @@ final class BehaviorChecker {
     if (shown.length == 0) {
       return;
     }
-    add(
+    evidence.conclude(
         13,
         "the status API does not show the term of an isolated candidate",
         max(shown) == 0 && min(hidden) >= 1,
@@ -306,13 +293,6 @@ final class BehaviorChecker {
         max(shown),
         min(hidden),
         max(hidden));
-  }
-
-  private void moveLeader() {
-    for (MoveLeader experiment : evidence.experiments(MoveLeader.class)) {
-      checkMoves(experiment);
-      return;
-    }
   }
 
   /**
@@ -327,7 +307,7 @@ final class BehaviorChecker {
         evidence.values(MoveLeader.class, filter, "rpc_to_unreachable " + Gateway.CLIENT_TIMEOUT);
     double[] stays = evidence.values(MoveLeader.class, filter, "leader_stays_after_failed_move");
     double polls = 1 + Math.floor(4 * experiment.cluster().oneWayMillis() / HEARTBEAT_MILLIS);
-    add(
+    evidence.conclude(
         14,
         "move-leader takes four one-way delays, rounded up to a heartbeat interval; "
             + "it returns immediately for the current leader and times out for an "
@@ -354,7 +334,7 @@ final class BehaviorChecker {
       double[] renewed = evidence.values(Leases.class, "expiry_since_new_leader");
       boolean extended =
           renewed.length == 0 || (min(renewed) >= ttl + 990 && max(renewed) <= ttl + 1_700);
-      add(
+      evidence.conclude(
           16,
           "a lease expires about 0.5 s after its TTL at the latest; a new leader renews"
               + " it for the full TTL plus an election timeout",

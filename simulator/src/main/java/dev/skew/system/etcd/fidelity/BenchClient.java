@@ -6,7 +6,6 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
-import dev.skew.system.etcd.fidelity.Bench.Receiver;
 import dev.skew.system.etcd.fidelity.Bench.Reply;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.world.kv.CancelRequest;
@@ -20,6 +19,7 @@ import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -44,20 +44,16 @@ final class BenchClient implements Endpoint {
   private final Map<Long, PendingRequest> pending = new TreeMap<>();
   private long lastRequestId;
 
-  private record PendingRequest(NodeId member, long startNanos, long timer, Receiver receiver) {}
+  private record PendingRequest(
+      NodeId member, long startNanos, long timer, Consumer<Reply> receiver) {}
 
-  private BenchClient(Cluster cluster, NodeId self, Connection connection) {
+  BenchClient(Cluster cluster, Topology.Node node, Connection connection) {
     this.cluster = cluster;
     this.queue = cluster.queue();
-    this.self = self;
+    this.self = node.id();
     this.connection = connection;
     this.random = cluster.seed().fork("bench-client", self.name()).random();
-  }
-
-  static BenchClient attach(Cluster cluster, Topology.Node node, Connection connection) {
-    BenchClient client = new BenchClient(cluster, node.id(), connection);
-    cluster.network().attach(node.id(), node.region(), client);
-    return client;
+    cluster.network().attach(self, node.region(), this);
   }
 
   /**
@@ -104,7 +100,7 @@ final class BenchClient implements Endpoint {
       queue.cancel(completed.timer());
       completed
           .receiver()
-          .onReply(new Reply(status, value, completed.startNanos(), queue.nowNanos()));
+          .accept(new Reply(status, value, completed.startNanos(), queue.nowNanos()));
     }
   }
 

@@ -5,24 +5,19 @@ import dev.skew.kernel.text.CsvSource.Cell;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
  * A strictly parsed CSV file with a header: RFC 4180 with LF or CRLF, where every record has as
  * many fields as the header.
- *
- * @param name the file name in error messages
- * @param rows in file order
  */
-record CsvTable(String name, List<String> header, List<Row> rows) {
+final class CsvTable {
 
-  CsvTable {
-    header = List.copyOf(header);
-    rows = List.copyOf(rows);
-  }
+  private CsvTable() {}
 
   /** Parses a file, keeping the complete rows and reporting errors to {@code problems}. */
-  static CsvTable parse(
+  static List<Row> parse(
       String name, String text, List<String> required, RecordingProblems problems) {
     CsvSource source = CsvSource.parse(text.startsWith("\ufeff") ? text.substring(1) : text);
     source
@@ -36,17 +31,17 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
             .toList();
     if (records.isEmpty()) {
       problems.add(name, 1, "the file is empty; the first line must name the columns " + required);
-      return new CsvTable(name, List.of(), List.of());
+      return List.of();
     }
     List<String> header = records.get(0).stream().map(Cell::text).toList();
     if (!hasAll(name, header, required, problems)) {
-      return new CsvTable(name, header, List.of());
+      return List.of();
     }
     List<Row> rows = new ArrayList<>(records.size());
     for (List<Cell> cells : records.subList(1, records.size())) {
       int line = cells.get(0).line();
       if (cells.size() == header.size()) {
-        rows.add(new Row(name, line, fieldsByColumn(header, cells)));
+        rows.add(new Row(name, line, fieldsByColumn(header, cells), problems));
       } else {
         boolean isLast = cells.equals(source.records().get(source.records().size() - 1));
         problems.add(
@@ -57,7 +52,7 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
                     header.size(), cells.size(), isLast ? "; the file may be truncated" : ""));
       }
     }
-    return new CsvTable(name, header, rows);
+    return rows;
   }
 
   private static boolean hasAll(
@@ -91,7 +86,7 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
    *
    * @param line its first line, counted from 1
    */
-  record Row(String file, int line, Map<String, String> fields) {
+  record Row(String file, int line, Map<String, String> fields, RecordingProblems problems) {
 
     String text(String column) {
       String value = fields.get(column);
@@ -101,8 +96,22 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
       return value;
     }
 
+    private void reportExpected(String column, String expected) {
+      problems.add(file, line, column + ": expected " + expected);
+    }
+
+    /** The column's value if it is one of the words, or reports a problem and returns the first. */
+    String oneOf(String column, List<String> words) {
+      String value = text(column).strip().toLowerCase(Locale.ROOT);
+      if (words.contains(value)) {
+        return value;
+      }
+      reportExpected(column, "one of " + words + ", got \"" + text(column) + "\"");
+      return words.get(0);
+    }
+
     /** Parses a finite number, or reports a problem and returns NaN. */
-    double number(String column, RecordingProblems problems) {
+    double number(String column) {
       String value = text(column).strip();
       try {
         double number = Double.parseDouble(value);
@@ -112,37 +121,31 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
       } catch (NumberFormatException e) {
         // reported below, along with NaN and infinities
       }
-      problems.add(file, line, column + ": expected a number, got \"" + value + "\"");
+      reportExpected(column, "a number, got \"" + value + "\"");
       return Double.NaN;
     }
 
     /** Parses an integer within the bounds, or reports a problem and returns {@code min}. */
-    int integerInRange(String column, int min, int max, RecordingProblems problems) {
-      double number = number(column, problems);
+    int integerInRange(String column, int min, int max) {
+      double number = number(column);
       if (Double.isNaN(number)) {
         return min;
       }
       if (number != Math.rint(number) || number < min || number > max) {
-        problems.add(
-            file,
-            line,
-            column + ": expected an integer from " + min + " to " + max + ", got " + text(column));
+        reportExpected(column, "an integer from " + min + " to " + max + ", got " + text(column));
         return min;
       }
       return (int) number;
     }
 
     /** Parses a number within the bounds, or reports a problem and returns {@code min}. */
-    double numberInRange(String column, double min, double max, RecordingProblems problems) {
-      double number = number(column, problems);
+    double numberInRange(String column, double min, double max) {
+      double number = number(column);
       if (Double.isNaN(number)) {
         return min;
       }
       if (number < min || number > max) {
-        problems.add(
-            file,
-            line,
-            column + ": expected a number from " + min + " to " + max + ", got " + text(column));
+        reportExpected(column, "a number from " + min + " to " + max + ", got " + text(column));
         return min;
       }
       return number;

@@ -1,34 +1,29 @@
 package dev.skew.system.etcd.fidelity;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
 
-/** All simulated observations, queried by type of experiment. */
-record Evidence(Map<Experiment, Observations> observed) {
+/** All simulated observations, queried by type of experiment, and the conclusions from them. */
+record Evidence(Map<Experiment, Observations> observed, List<BehaviorResult> conclusions) {
+
+  void conclude(
+      int number, String description, boolean reproduced, String format, Object... values) {
+    String evidence = String.format(Locale.ROOT, format, values);
+    conclusions.add(new BehaviorResult(number, description, reproduced, evidence));
+  }
 
   /** A metric's sorted values, pooled over the experiments of a type that match a filter. */
   <E extends Experiment> double[] values(Class<E> kind, Predicate<E> filter, String metric) {
-    List<double[]> parts = new ArrayList<>();
-    int size = 0;
-    for (Map.Entry<Experiment, Observations> entry : observed.entrySet()) {
-      if (kind.isInstance(entry.getKey()) && filter.test(kind.cast(entry.getKey()))) {
-        double[] part = entry.getValue().values(metric);
-        parts.add(part);
-        size += part.length;
-      }
-    }
-    double[] all = new double[size];
-    int at = 0;
-    for (double[] part : parts) {
-      System.arraycopy(part, 0, all, at, part.length);
-      at += part.length;
-    }
-    Arrays.sort(all);
-    return all;
+    return experiments(kind).stream()
+        .filter(filter)
+        .flatMapToDouble(each -> Arrays.stream(of(each).values(metric)))
+        .sorted()
+        .toArray();
   }
 
   <E extends Experiment> double[] values(Class<E> kind, String metric) {
@@ -36,18 +31,11 @@ record Evidence(Map<Experiment, Observations> observed) {
   }
 
   <E extends Experiment> List<E> experiments(Class<E> kind) {
-    List<E> found = new ArrayList<>();
-    for (Experiment experiment : observed.keySet()) {
-      if (kind.isInstance(experiment)) {
-        found.add(kind.cast(experiment));
-      }
-    }
-    return found;
+    return observed.keySet().stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
   Observations of(Experiment experiment) {
-    Observations found = observed.get(experiment);
-    return found == null ? new Observations(List.of(), 0) : found;
+    return Objects.requireNonNull(observed.get(experiment));
   }
 
   static double median(double[] sorted) {
@@ -67,7 +55,7 @@ record Evidence(Map<Experiment, Observations> observed) {
   }
 
   /** The fraction of the values that match a filter, or NaN if there are no values. */
-  static double fraction(double[] values, java.util.function.DoublePredicate filter) {
+  static double fraction(double[] values, DoublePredicate filter) {
     return values.length == 0
         ? Double.NaN
         : (double) Arrays.stream(values).filter(filter).count() / values.length;

@@ -61,6 +61,10 @@ public sealed interface Experiment {
       return new Cluster(nodes, oneWayMillis, ratio, preVote, emulated, ramDisk);
     }
 
+    Cluster withHardware(boolean isEmulated, boolean hasRamDisk) {
+      return new Cluster(nodes, oneWayMillis, lossRatio, preVote, isEmulated, hasRamDisk);
+    }
+
     Cluster withPreVote(boolean on) {
       return new Cluster(nodes, oneWayMillis, lossRatio, on, emulated, ramDisk);
     }
@@ -150,7 +154,7 @@ public sealed interface Experiment {
   record Block(
       String operation, String target, int requests, double intervalMillis, double loadAverage) {
 
-    public String metric() {
+    String metric() {
       return operation + " " + target;
     }
   }
@@ -161,12 +165,20 @@ public sealed interface Experiment {
     private final Map<String, List<Double>> values = new LinkedHashMap<>();
     private final Map<String, Series.Unit> units = new LinkedHashMap<>();
 
-    public void add(String metric, Series.Unit unit, double value) {
+    void addMillis(String metric, double millis) {
+      add(metric, Series.Unit.MILLIS, millis);
+    }
+
+    void addCount(String metric, long count) {
+      add(metric, Series.Unit.COUNT, (double) count);
+    }
+
+    void add(String metric, Series.Unit unit, double value) {
       values.computeIfAbsent(metric, m -> new ArrayList<>()).add(value);
       units.put(metric, unit);
     }
 
-    public List<Series> build() {
+    List<Series> build() {
       List<Series> series = new ArrayList<>();
       values.forEach(
           (metric, all) ->

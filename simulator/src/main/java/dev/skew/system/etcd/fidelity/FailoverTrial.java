@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
+import static dev.skew.kernel.SimTime.MILLISECOND;
+import static dev.skew.kernel.SimTime.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
@@ -9,7 +9,6 @@ import dev.skew.system.etcd.fidelity.Bench.LogEntry;
 import dev.skew.system.etcd.fidelity.Bench.Reply;
 import dev.skew.system.etcd.fidelity.Bench.Status;
 import dev.skew.system.etcd.fidelity.Experiment.Failover.Mode;
-import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.network.Latency;
 import java.time.Duration;
@@ -17,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Experiment A: fails the leader, and measures the election and the old leader's return. */
-final class FailoverTrial {
+final class FailoverTrial extends Trial {
 
   private static final long PROBE_INTERVAL_NANOS = 20 * MILLISECOND;
   private static final long PROBE_TIMEOUT_NANOS = 15 * SECOND;
@@ -35,10 +34,8 @@ final class FailoverTrial {
   private static final Latency DRIVER_OVERHEAD =
       Latency.lognormal(Duration.ofMillis(20), Duration.ofMillis(15));
 
-  private final ExperimentDriver driver;
-  private final Bench bench;
   private final Mode mode;
-  private final SeriesBuilder series;
+  private final int trials;
 
   private int failed;
   private long faultNanos;
@@ -48,18 +45,18 @@ final class FailoverTrial {
   private int probes;
   private boolean probing;
 
-  FailoverTrial(Bench bench, Mode mode, SeriesBuilder series) {
-    this.driver = new ExperimentDriver(bench);
-    this.bench = bench;
+  FailoverTrial(Bench bench, Mode mode, int trials) {
+    super(bench);
     this.mode = mode;
-    this.series = series;
+    this.trials = trials;
   }
 
   /** Boots a cluster and fails its leader repeatedly, as in the recordings. */
-  void run(int trials) {
-    driver.boot();
+  @Override
+  void run() {
+    boot();
     for (int i = 0; i < trials; i++) {
-      int leader = driver.settle();
+      int leader = settle();
       if (leader < 0) {
         return;
       }
@@ -87,10 +84,10 @@ final class FailoverTrial {
       bench.clearFaults();
       return;
     }
-    driver.pollUntil(() -> firstPut != null, PROBE_TIMEOUT_NANOS);
+    pollUntil(() -> firstPut != null, PROBE_TIMEOUT_NANOS);
     Reply put = firstPut;
     if (put != null) {
-      recordMillis("first_put", (put.endNanos() - faultNanos) / 1e6);
+      series.addMillis("first_put", (put.endNanos() - faultNanos) / 1e6);
     }
     readElectionFromLog();
     if (isPartitioned()) {
@@ -147,21 +144,21 @@ final class FailoverTrial {
   private int awaitElection() {
     int[] elected = {-1};
     boolean[] seen = new boolean[bench.members()];
-    driver.pollUntil(
+    pollUntil(
         () -> {
           for (int member = 0; member < bench.members(); member++) {
-            Status status = member == failed ? null : driver.poll(member);
+            Status status = member == failed ? null : poll(member);
             seen[member] = status != null && isNewLeader(status);
             if (status != null && seen[member] && elected[0] < 0) {
               elected[0] = status.leader();
-              recordMillis("elected_poll", driver.millisSince(faultNanos));
+              series.addMillis("elected_poll", millisSince(faultNanos));
             }
           }
           return allSurvivors(seen);
         },
         ELECTION_WAIT_NANOS);
     if (elected[0] >= 0 && allSurvivors(seen)) {
-      recordMillis("all_survivors_know_leader", driver.millisSince(faultNanos));
+      series.addMillis("all_survivors_know_leader", millisSince(faultNanos));
     }
     return elected[0];
   }
@@ -187,27 +184,27 @@ final class FailoverTrial {
       return;
     }
     TrialLog rounds = campaigns.until(leaders.first().atNanos());
-    recordMillis("first_election_timeout", survivors.electionRounds().firstMillis());
-    recordMillis("first_campaign_log", campaigns.firstMillis());
-    recordCount("campaigns_until_leader", rounds.size());
-    recordCount(
+    series.addMillis("first_election_timeout", survivors.electionRounds().firstMillis());
+    series.addMillis("first_campaign_log", campaigns.firstMillis());
+    series.addCount("campaigns_until_leader", rounds.size());
+    series.addCount(
         "lease_ignored_votes", survivors.ignoredVotes().until(leaders.first().atNanos()).size());
-    recordMillis("became_leader_log", leaders.firstMillis());
-    recordMillis(
+    series.addMillis("became_leader_log", leaders.firstMillis());
+    series.addMillis(
         rounds.size() == 1 ? "one_round_election" : "several_rounds_election",
         leaders.firstMillis());
     if (rounds.size() == 1) {
-      recordMillis(
+      series.addMillis(
           "campaign_to_leader", (leaders.first().atNanos() - campaigns.first().atNanos()) / 1e6);
     }
   }
 
   private void awaitRestart(int elected) {
-    driver.sleep(RESTART_AFTER_NANOS + DRIVER_OVERHEAD.sampleNanos(bench.random().nextDouble()));
+    sleep(RESTART_AFTER_NANOS + DRIVER_OVERHEAD.sampleNanos(bench.random().nextDouble()));
     long startNanos = bench.nowNanos();
     bench.clearFaults();
     if (awaitServing()) {
-      recordMillis("restart_to_serving", driver.millisSince(startNanos));
+      series.addMillis("restart_to_serving", millisSince(startNanos));
     }
     recordDisruption("restart_term_delta", elected);
   }
@@ -219,65 +216,65 @@ final class FailoverTrial {
     long untilNanos = bench.nowNanos() + SERVING_TIMEOUT_NANOS;
     while (bench.nowNanos() < untilNanos) {
       Reply reply =
-          driver.await(
+          await(
               SERVING_TIMEOUT_NANOS,
               caller -> bench.read(failed, Consistency.SERIALIZABLE, Connection.NEW, caller));
       if (reply.isOk()) {
         return true;
       }
-      driver.sleep(2 * MILLISECOND);
+      sleep(2 * MILLISECOND);
     }
     return false;
   }
 
   private void awaitResume(int elected) {
-    driver.sleepBetween(0.5, 2);
+    sleepBetween(0.5, 2);
     bench.clearFaults();
     recordDisruption("resume_term_delta", elected);
   }
 
   private void recordDisruption(String metric, int elected) {
     Status before = bench.status(elected);
-    driver.sleepBetween(2, 3);
+    sleepBetween(2, 3);
     Status after = bench.status(elected);
     if (before != null && after != null) {
-      recordCount(metric, after.term() - before.term());
-      recordCount("leader_changed_after_return", after.leader() == elected ? 0 : 1);
+      series.addCount(metric, after.term() - before.term());
+      series.addCount("leader_changed_after_return", after.leader() == elected ? 0 : 1);
     }
   }
 
   private void awaitReturnOfIsolated(int elected) {
-    driver.pollUntil(() -> putOnIsolated != null, 30 * SECOND);
+    pollUntil(() -> putOnIsolated != null, 30 * SECOND);
     readStepDown();
     Reply put = putOnIsolated;
     if (put != null) {
-      recordMillis("put_on_isolated_leader", put.millis());
-      recordCount(
+      series.addMillis("put_on_isolated_leader", put.millis());
+      series.addCount(
           put.status().equals(Gateway.TIMED_OUT)
               ? "put_on_isolated_timed_out"
               : "put_on_isolated_other",
           1);
     }
-    driver.sleepBetween(0.5, 2);
+    sleepBetween(0.5, 2);
     recordHiddenTerm();
     Status before = bench.status(elected);
     bench.clearFaults();
     long healNanos = bench.nowNanos();
     boolean seesLeader =
-        driver.pollUntil(
+        pollUntil(
             () -> {
-              Status status = driver.poll(failed);
+              Status status = poll(failed);
               return status != null && status.leader() >= 0;
             },
             30 * SECOND);
     if (seesLeader) {
-      recordMillis("rejoin_old_leader_sees_leader", driver.millisSince(healNanos));
+      series.addMillis("rejoin_old_leader_sees_leader", millisSince(healNanos));
     }
-    driver.sleep(2 * SECOND);
+    sleep(2 * SECOND);
     Status after = bench.status(failed);
     if (before != null && after != null) {
-      recordCount("rejoin_term_delta", after.term() - before.term());
-      recordCount("leader_changed_after_return", after.leader() == before.leader() ? 0 : 1);
+      series.addCount("rejoin_term_delta", after.term() - before.term());
+      series.addCount("leader_changed_after_return", after.leader() == before.leader() ? 0 : 1);
     }
   }
 
@@ -295,25 +292,17 @@ final class FailoverTrial {
     }
     LogEntry first = down.first();
     double pollMillis = 12 * bench.random().nextDouble();
-    recordMillis("old_leader_stepdown_poll", (first.atNanos() - faultNanos) / 1e6 + pollMillis);
+    series.addMillis("old_leader_stepdown_poll", (first.atNanos() - faultNanos) / 1e6 + pollMillis);
     if (!others.isEmpty()) {
-      recordMillis("two_leaders_overlap", (first.atNanos() - others.first().atNanos()) / 1e6);
+      series.addMillis("two_leaders_overlap", (first.atNanos() - others.first().atNanos()) / 1e6);
     }
   }
 
   private void recordHiddenTerm() {
     Status status = bench.status(failed);
     if (status != null) {
-      recordCount("isolated_term_shown_above_start", status.term() - termBefore);
-      recordCount("isolated_term_hidden_above_start", status.raftTerm() - termBefore);
+      series.addCount("isolated_term_shown_above_start", status.term() - termBefore);
+      series.addCount("isolated_term_hidden_above_start", status.raftTerm() - termBefore);
     }
-  }
-
-  private void recordMillis(String metric, double value) {
-    series.add(metric, Series.Unit.MILLIS, value);
-  }
-
-  private void recordCount(String metric, long value) {
-    series.add(metric, Series.Unit.COUNT, (double) value);
   }
 }

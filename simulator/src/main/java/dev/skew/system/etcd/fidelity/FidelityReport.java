@@ -9,15 +9,11 @@ import org.apache.commons.statistics.inference.AlternativeHypothesis;
 import org.apache.commons.statistics.inference.BinomialTest;
 
 /** The result of a study: the metric comparisons and the behavior checks. */
-public final class FidelityReport {
+public record FidelityReport(List<Comparison> comparisons, List<BehaviorResult> behaviors) {
 
-  private final List<Comparison> comparisons;
-  private final List<BehaviorResult> behaviors;
-
-  FidelityReport(List<Comparison> comparisons, List<BehaviorResult> behaviors) {
-    this.comparisons = List.copyOf(comparisons);
-    this.behaviors =
-        behaviors.stream().sorted(Comparator.comparingInt(BehaviorResult::number)).toList();
+  public FidelityReport {
+    comparisons = List.copyOf(comparisons);
+    behaviors = behaviors.stream().sorted(Comparator.comparingInt(BehaviorResult::number)).toList();
   }
 
   /** Compares the recordings with the observations of each experiment's runs, one per seed. */
@@ -34,14 +30,6 @@ public final class FidelityReport {
           }
         });
     return new FidelityReport(comparisons, BehaviorChecker.check(pooled));
-  }
-
-  List<Comparison> comparisons() {
-    return comparisons;
-  }
-
-  List<BehaviorResult> behaviors() {
-    return behaviors;
   }
 
   /** The comparisons whose quantiles are outside the tolerance. */

@@ -5,15 +5,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** Runs every recorded experiment over many seeds and compares the results with the recordings. */
-public record FidelityStudy(ExperimentRunner runner, Options options) {
+/**
+ * Runs every recorded experiment over many seeds and compares the results with the recordings.
+ *
+ * @param runner runs one repetition; a pure function, because it is called on several threads
+ * @param seeds repetitions of each experiment, with seeds that count up from 1
+ * @param jobs the number of threads, which does not affect the result
+ * @param progress receives the name of each finished experiment
+ */
+public record FidelityStudy(
+    BiFunction<Experiment, Seed, Observations> runner,
+    int seeds,
+    int jobs,
+    Consumer<String> progress) {
 
   /**
    * Extra runs for experiments with few repetitions, where each run yields one value per metric.
@@ -22,28 +33,17 @@ public record FidelityStudy(ExperimentRunner runner, Options options) {
 
   private static final int FEW_REPETITIONS = 3;
 
-  /**
-   * The settings of a study.
-   *
-   * @param seeds repetitions of each experiment
-   * @param jobs the number of threads, which does not affect the result
-   * @param firstSeed seeds count up from here
-   * @param progress receives the name of each finished experiment
-   */
-  public record Options(int seeds, int jobs, long firstSeed, Consumer<String> progress) {
-
-    public Options {
-      if (seeds < 1 || jobs < 1) {
-        throw new IllegalArgumentException(
-            "seeds and jobs must be positive, got " + seeds + " and " + jobs);
-      }
+  public FidelityStudy {
+    if (seeds < 1 || jobs < 1) {
+      throw new IllegalArgumentException(
+          "seeds and jobs must be positive, got " + seeds + " and " + jobs);
     }
   }
 
   /** Simulates all experiments and compares each metric that was recorded. */
   public FidelityReport run(RecordingSet recordings) {
     Map<Experiment, List<Observations>> observed = new LinkedHashMap<>();
-    ExecutorService executor = Executors.newFixedThreadPool(options.jobs());
+    ExecutorService executor = Executors.newFixedThreadPool(jobs);
     try {
       Map<Experiment, List<Future<Observations>>> running = new LinkedHashMap<>();
       for (Experiment experiment : recordings.experiments()) {
@@ -55,7 +55,7 @@ public record FidelityStudy(ExperimentRunner runner, Options options) {
       running.forEach(
           (experiment, repetitions) -> {
             observed.put(experiment, resultsOf(repetitions));
-            options.progress().accept(experiment.name());
+            progress.accept(experiment.name());
           });
     } finally {
       executor.shutdownNow();
@@ -65,11 +65,10 @@ public record FidelityStudy(ExperimentRunner runner, Options options) {
 
   private List<Future<Observations>> submitAll(ExecutorService executor, Experiment experiment) {
     List<Future<Observations>> running = new ArrayList<>();
-    int runs = options.seeds() * (isSparse(experiment) ? RUNS_PER_SEED_IF_SPARSE : 1);
+    int runs = seeds * (isSparse(experiment) ? RUNS_PER_SEED_IF_SPARSE : 1);
     for (int i = 0; i < runs; i++) {
-      Seed seed = new Seed(options.firstSeed() + i).fork("fidelity", experiment.name());
-      Callable<Observations> repetition = () -> runner.run(experiment, seed);
-      running.add(executor.submit(repetition));
+      Seed seed = new Seed(1L + i).fork("fidelity", experiment.name());
+      running.add(executor.submit(() -> runner.apply(experiment, seed)));
     }
     return running;
   }

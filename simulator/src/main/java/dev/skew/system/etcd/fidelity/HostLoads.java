@@ -1,7 +1,6 @@
 package dev.skew.system.etcd.fidelity;
 
 import dev.skew.system.etcd.fidelity.CsvTable.Row;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,25 +14,14 @@ final class HostLoads {
   private final List<String> setup;
   private final Map<List<String>, Double> loads = new HashMap<>();
 
-  private HostLoads(List<String> setup) {
-    this.setup = setup;
-  }
-
   /** Reads a blocks file, if present, whose other columns identify a block. */
-  static HostLoads read(
-      RecordingFile blocks, Map<String, CsvTable> tables, RecordingProblems problems) {
-    HostLoads read =
-        new HostLoads(
-            blocks.columns().stream().filter(each -> !each.equals(LOAD_AVERAGE)).toList());
-    CsvTable table = tables.get(blocks.fileName());
-    if (table != null) {
-      for (Row row : table.rows()) {
-        if (!row.text(LOAD_AVERAGE).isBlank()) {
-          read.loads.put(read.keyOf(row), row.numberInRange(LOAD_AVERAGE, 0, MAX_LOAD, problems));
-        }
+  HostLoads(RecordingFile blocks, Map<RecordingFile, List<Row>> tables) {
+    setup = blocks.columns().stream().filter(each -> !each.equals(LOAD_AVERAGE)).toList();
+    for (Row row : tables.getOrDefault(blocks, List.of())) {
+      if (!row.text(LOAD_AVERAGE).isBlank()) {
+        loads.put(keyOf(row), row.numberInRange(LOAD_AVERAGE, 0, MAX_LOAD));
       }
     }
-    return read;
   }
 
   /** The load average of a row's block, or 0 if it was not recorded. */
@@ -42,10 +30,6 @@ final class HostLoads {
   }
 
   private List<String> keyOf(Row row) {
-    List<String> key = new ArrayList<>(setup.size());
-    for (String column : setup) {
-      key.add(row.text(column));
-    }
-    return key;
+    return setup.stream().map(row::text).toList();
   }
 }

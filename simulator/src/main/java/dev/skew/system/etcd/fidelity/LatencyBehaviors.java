@@ -6,12 +6,11 @@ import static dev.skew.system.etcd.fidelity.Evidence.median;
 import dev.skew.system.etcd.fidelity.Experiment.Cluster;
 import dev.skew.system.etcd.fidelity.Experiment.Latency;
 import dev.skew.system.etcd.fidelity.Experiment.SlowMember;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** Checks the behaviors that concern request latency. */
-final class LatencyBehaviors {
+record LatencyBehaviors(Evidence evidence) {
 
   /**
    * Each setup was recorded once, without a leader change; a single recording would probably miss
@@ -19,26 +18,10 @@ final class LatencyBehaviors {
    */
   private static final double MIN_STABLE_RUN_FRACTION = 0.95;
 
-  private final Evidence evidence;
-  private final List<BehaviorResult> behaviors = new ArrayList<>();
-
-  private LatencyBehaviors(Evidence evidence) {
-    this.evidence = evidence;
-  }
-
-  static List<BehaviorResult> check(Evidence evidence) {
-    LatencyBehaviors checker = new LatencyBehaviors(evidence);
-    checker.delaysAddUp();
-    checker.quorumHidesLoss();
-    checker.slowMember();
-    return checker.behaviors;
-  }
-
-  private void add(
-      int number, String description, boolean reproduced, String evidenceFormat, Object... values) {
-    behaviors.add(
-        new BehaviorResult(
-            number, description, reproduced, String.format(Locale.ROOT, evidenceFormat, values)));
+  void check() {
+    delaysAddUp();
+    quorumHidesLoss();
+    slowMember();
   }
 
   private void delaysAddUp() {
@@ -77,7 +60,7 @@ final class LatencyBehaviors {
               tenths(local)));
     }
     if (cells > 0) {
-      add(
+      evidence.conclude(
           5,
           "a put takes two one-way delays plus 1 to 2.5 ms through the leader, four "
               + "plus 2 to 3.5 ms through a follower; linearizable reads skip the disk write;"
@@ -96,7 +79,7 @@ final class LatencyBehaviors {
 
   private static double overhead(Observations observed, String metric, double delays) {
     double[] values = observed.values(metric);
-    java.util.Arrays.sort(values);
+    Arrays.sort(values);
     return median(values) - delays;
   }
 
@@ -122,7 +105,7 @@ final class LatencyBehaviors {
     double p99 = Statistics.nearestRank(worst, 99);
     double stableFraction = Evidence.fraction(terms, campaigns -> campaigns == 0);
     boolean hidden = clean.length == 0 || median(worst) - median(clean) < 2.5;
-    add(
+    evidence.conclude(
         6,
         "the quorum masks packet loss at the median; TCP retransmissions cause tail "
             + "latency at 20 to 200 ms and above the minimum retransmission timeout; the "
@@ -155,7 +138,7 @@ final class LatencyBehaviors {
     double[] terms = evidence.values(SlowMember.class, "term_changes");
     boolean slowFollowerIsMasked = fast.length == 0 || median(fast) < 8;
     boolean slowLeaderAddsLatency = leads.length == 0 || median(leads) > 150;
-    add(
+    evidence.conclude(
         15,
         "a slow follower does not affect other members' clients or trigger an "
             + "election; a slow leader adds a slow round trip to every put",

@@ -10,7 +10,8 @@ import dev.skew.system.etcd.fidelity.Experiment.SlowMember;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads {@code B_put_latency.csv}, {@code C_loss.csv} and {@code E_slow_node.csv}, which have one
@@ -28,146 +29,97 @@ final class LatencyFiles {
 
   private LatencyFiles() {}
 
-  static List<Experiment> readPutLatency(
-      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
-    List<Experiment> experiments = new ArrayList<>();
-    HostLoads loads = HostLoads.read(RecordingFile.PUT_LATENCY_BLOCKS, tables, problems);
-    CsvColumns.groups(table.rows(), "n_nodes", "net", "disk", "delay_ms")
-        .forEach(
-            (columns, rows) -> {
-              Row first = rows.get(0);
-              Cluster cluster =
-                  new Cluster(
-                      CsvColumns.nodes(first, problems),
-                      CsvColumns.delayMillis(first, problems),
-                      0,
-                      CsvColumns.preVote(first),
-                      CsvColumns.oneOf(first, "net", NETS, problems).equals("emu"),
-                      CsvColumns.oneOf(first, "disk", DISKS, problems).equals("tmpfs"));
-              List<Block> blocks = new ArrayList<>();
-              CsvColumns.groups(rows, "op", "target")
-                  .forEach(
-                      (key, block) -> {
-                        CsvColumns.oneOf(block.get(0), "op", OPERATIONS, problems);
-                        CsvColumns.oneOf(block.get(0), "target", TARGETS, problems);
-                        blocks.add(
-                            new Block(
-                                key.getOrDefault("op", ""),
-                                key.getOrDefault("target", ""),
-                                block.size(),
-                                0,
-                                loads.of(block.get(0))));
-                      });
-              Recorded recorded = recorded("B", columns, latencySeries(rows, true, problems));
-              experiments.add(new Latency(recorded, cluster, blocks));
-            });
-    return experiments;
+  static Stream<Experiment> readPutLatency(List<Row> rows, HostLoads loads) {
+    return RowGroup.of(rows, "n_nodes", "net", "disk", "delay_ms")
+        .map(setup -> putLatency(setup, loads));
   }
 
-  static List<Experiment> readLoss(
-      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
-    List<Experiment> experiments = new ArrayList<>();
-    HostLoads loads = HostLoads.read(RecordingFile.LOSS_BLOCKS, tables, problems);
-    CsvColumns.groups(table.rows(), "n_nodes", "delay_ms", "loss_pct")
-        .forEach(
-            (columns, rows) -> {
-              Row first = rows.get(0);
-              Cluster cluster =
-                  Cluster.of(
-                          CsvColumns.nodes(first, problems),
-                          CsvColumns.delayMillis(first, problems))
-                      .withLoss(first.numberInRange("loss_pct", 0, 100, problems) / 100)
-                      .withPreVote(CsvColumns.preVote(first));
-              Recorded recorded = recorded("C", columns, latencySeries(rows, false, problems));
-              experiments.add(
-                  new Latency(recorded, cluster, paced(rows, TARGETS, loads, problems)));
-            });
-    return experiments;
+  static Stream<Experiment> readLoss(List<Row> rows, HostLoads loads) {
+    return RowGroup.of(rows, "n_nodes", "delay_ms", "loss_pct").map(setup -> loss(setup, loads));
   }
 
-  static List<Experiment> readSlowMember(
-      CsvTable table, Map<String, CsvTable> tables, RecordingProblems problems) {
-    List<Experiment> experiments = new ArrayList<>();
-    HostLoads loads = HostLoads.read(RecordingFile.SLOW_MEMBER_BLOCKS, tables, problems);
-    CsvColumns.groups(table.rows(), "n_nodes", "reorder", "slow_role")
-        .forEach(
-            (columns, rows) -> {
-              Row first = rows.get(0);
-              Cluster cluster = Cluster.of(CsvColumns.nodes(first, problems), 1);
-              boolean reorder = first.integerInRange("reorder", 0, 1, problems) == 1;
-              boolean slowLeader =
-                  CsvColumns.oneOf(first, "slow_role", SLOW_ROLES, problems).equals("leader");
-              Recorded recorded = recorded("E", columns, latencySeries(rows, false, problems));
-              experiments.add(
-                  new SlowMember(
-                      recorded,
-                      cluster,
-                      reorder,
-                      slowLeader,
-                      paced(rows, SLOW_TARGETS, loads, problems)));
-            });
-    return experiments;
+  static Stream<Experiment> readSlowMember(List<Row> rows, HostLoads loads) {
+    return RowGroup.of(rows, "n_nodes", "reorder", "slow_role")
+        .map(setup -> slowMember(setup, loads));
   }
 
-  private static Recorded recorded(
-      String letter, Map<String, String> columns, List<Series> series) {
+  private static Experiment putLatency(RowGroup setup, HostLoads loads) {
+    Row first = setup.first();
+    Cluster cluster =
+        CsvColumns.cluster(first)
+            .withHardware(
+                first.oneOf("net", NETS).equals("emu"), first.oneOf("disk", DISKS).equals("tmpfs"));
+    List<Block> blocks =
+        RowGroup.of(setup.rows(), "op", "target").map(block -> backToBack(block, loads)).toList();
+    return new Latency(recorded("B", setup, row -> row.text("op")), cluster, blocks);
+  }
+
+  private static Experiment loss(RowGroup setup, HostLoads loads) {
+    Row first = setup.first();
+    Cluster cluster =
+        CsvColumns.cluster(first).withLoss(first.numberInRange("loss_pct", 0, 100) / 100);
+    return new Latency(recorded("C", setup, row -> "put"), cluster, paced(setup, TARGETS, loads));
+  }
+
+  private static Experiment slowMember(RowGroup setup, HostLoads loads) {
+    Row first = setup.first();
+    Cluster cluster = Cluster.of(CsvColumns.nodes(first), 1);
+    boolean reorder = first.integerInRange("reorder", 0, 1) == 1;
+    boolean slowLeader = first.oneOf("slow_role", SLOW_ROLES).equals("leader");
+    Recorded recorded = recorded("E", setup, row -> "put");
+    return new SlowMember(
+        recorded, cluster, reorder, slowLeader, paced(setup, SLOW_TARGETS, loads));
+  }
+
+  private static Recorded recorded(String letter, RowGroup setup, Function<Row, String> operation) {
+    SeriesBuilder series = new SeriesBuilder();
+    for (Row row : setup.rows()) {
+      String status = row.text("status");
+      String failure = status.equals("ok") ? "" : " " + CsvColumns.shortStatus(status);
+      series.addMillis(
+          operation.apply(row) + " " + row.text("target") + failure, row.number("value_ms"));
+    }
     StringBuilder name = new StringBuilder(letter);
-    columns.forEach((column, value) -> name.append(' ').append(column).append('=').append(value));
-    return new Recorded(name.toString(), columns, 1, series);
+    setup.columns().forEach((column, value) -> name.append(" " + column + "=" + value));
+    return new Recorded(name.toString(), setup.columns(), 1, series.build());
+  }
+
+  private static Block backToBack(RowGroup block, HostLoads loads) {
+    Row first = block.first();
+    first.oneOf("op", OPERATIONS);
+    first.oneOf("target", TARGETS);
+    return new Block(
+        first.text("op"), first.text("target"), block.rows().size(), 0, loads.of(first));
   }
 
   /** The puts of each target, at their recorded interval. */
-  private static List<Block> paced(
-      List<Row> rows, List<String> targets, HostLoads loads, RecordingProblems problems) {
+  private static List<Block> paced(RowGroup setup, List<String> targets, HostLoads loads) {
     List<Block> blocks = new ArrayList<>();
-    CsvColumns.groups(rows, "target")
-        .forEach(
-            (key, block) -> {
-              CsvColumns.oneOf(block.get(0), "target", targets, problems);
-              blocks.add(
-                  new Block(
-                      "put",
-                      key.getOrDefault("target", ""),
-                      block.size(),
-                      intervalMillis(block, problems),
-                      loads.of(block.get(0))));
-            });
+    for (RowGroup block : RowGroup.of(setup.rows(), "target").toList()) {
+      Row first = block.first();
+      first.oneOf("target", targets);
+      double interval = intervalMillis(block.rows());
+      blocks.add(
+          new Block("put", first.text("target"), block.rows().size(), interval, loads.of(first)));
+    }
     return blocks;
   }
 
   /** The median interval between request starts, or 0 if the requests were sent back to back. */
-  private static double intervalMillis(List<Row> block, RecordingProblems problems) {
+  private static double intervalMillis(List<Row> block) {
     if (block.size() < 2) {
       return 0;
     }
     double[] gaps = new double[block.size() - 1];
     double[] idle = new double[block.size() - 1];
     for (int i = 1; i < block.size(); i++) {
-      double gap =
-          1000
-              * (block.get(i).number("t_rel_s", problems)
-                  - block.get(i - 1).number("t_rel_s", problems));
+      double gap = 1000 * (block.get(i).number("t_rel_s") - block.get(i - 1).number("t_rel_s"));
       gaps[i - 1] = gap;
-      idle[i - 1] = gap - block.get(i - 1).number("value_ms", problems);
+      idle[i - 1] = gap - block.get(i - 1).number("value_ms");
     }
     Arrays.sort(gaps);
     Arrays.sort(idle);
     boolean backToBack = Statistics.nearestRank(idle, 50) < 0.1 * Statistics.nearestRank(gaps, 50);
     return backToBack ? 0 : Math.rint(Statistics.nearestRank(gaps, 50));
-  }
-
-  private static List<Series> latencySeries(
-      List<Row> rows, boolean withOperation, RecordingProblems problems) {
-    SeriesBuilder series = new SeriesBuilder();
-    for (Row row : rows) {
-      String metric = (withOperation ? row.text("op") : "put") + " " + row.text("target");
-      String status = row.text("status");
-      double value = row.number("value_ms", problems);
-      series.add(
-          status.equals("ok") ? metric : metric + " " + CsvColumns.shortStatus(status),
-          Series.Unit.MILLIS,
-          value);
-    }
-    return series.build();
   }
 }

@@ -1,35 +1,30 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
+import static dev.skew.kernel.SimTime.MILLISECOND;
+import static dev.skew.kernel.SimTime.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Status;
 import dev.skew.system.etcd.fidelity.Experiment.Leases;
-import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 
 /** Experiment F: leases are granted through a follower and left to expire. */
-final class LeaseTrial {
+final class LeaseTrial extends Trial {
 
   private static final long REQUEST_TIMEOUT_NANOS = 10 * SECOND;
 
-  private final ExperimentDriver driver;
-  private final Bench bench;
   private final Leases experiment;
-  private final SeriesBuilder series;
 
-  LeaseTrial(Bench bench, Leases experiment, SeriesBuilder series) {
-    this.driver = new ExperimentDriver(bench);
-    this.bench = bench;
+  LeaseTrial(Bench bench, Leases experiment) {
+    super(bench);
     this.experiment = experiment;
-    this.series = series;
   }
 
+  @Override
   void run() {
-    int leader = driver.boot();
+    int leader = boot();
     if (leader < 0) {
       return;
     }
-    int member = driver.randomFollower(leader);
+    int member = randomFollower(leader);
     int leases = experiment.leases();
     long[] grantedNanos = new long[leases];
     double[] expiredNanos = new double[leases];
@@ -52,11 +47,10 @@ final class LeaseTrial {
 
   /** Grants a lease and then attaches a key to it. */
   private void grant(int member, long lease) {
-    driver.await(
+    await(
         REQUEST_TIMEOUT_NANOS,
         caller -> bench.grantLease(member, lease, experiment.ttlSeconds(), caller));
-    driver.await(
-        REQUEST_TIMEOUT_NANOS, caller -> bench.putWithLease(member, key(lease), lease, caller));
+    await(REQUEST_TIMEOUT_NANOS, caller -> bench.putWithLease(member, key(lease), lease, caller));
   }
 
   private static String key(long lease) {
@@ -66,11 +60,11 @@ final class LeaseTrial {
   private void awaitExpiry(int member, long[] grantedNanos, double[] expiredNanos) {
     int[] remaining = {grantedNanos.length};
     long timeoutNanos = Math.round((experiment.ttlSeconds() * 3 + 20) * SECOND);
-    driver.pollUntil(
+    pollUntil(
         () -> {
-          Status status = driver.poll(member);
+          Status status = poll(member);
           for (int i = 0; i < grantedNanos.length && status != null; i++) {
-            if (expiredNanos[i] == 0 && !status.keys().contains(key(i + 1))) {
+            if (expiredNanos[i] == 0 && !status.hasKey().test(key(i + 1))) {
               expiredNanos[i] = bench.nowNanos();
               remaining[0]--;
             }
@@ -88,13 +82,10 @@ final class LeaseTrial {
       if (expiredNanos[i] == 0) {
         continue;
       }
-      series.add(
-          "expiry_since_grant", Series.Unit.MILLIS, (expiredNanos[i] - grantedNanos[i]) / 1e6);
+      series.addMillis("expiry_since_grant", (expiredNanos[i] - grantedNanos[i]) / 1e6);
       if (crashNanos > 0 && !elected.isEmpty()) {
-        series.add(
-            "expiry_since_new_leader",
-            Series.Unit.MILLIS,
-            (expiredNanos[i] - elected.last().atNanos()) / 1e6);
+        series.addMillis(
+            "expiry_since_new_leader", (expiredNanos[i] - elected.last().atNanos()) / 1e6);
       }
     }
   }

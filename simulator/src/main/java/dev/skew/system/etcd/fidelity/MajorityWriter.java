@@ -1,7 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
+import static dev.skew.kernel.SimTime.MILLISECOND;
+import static dev.skew.kernel.SimTime.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
@@ -53,10 +53,9 @@ final class MajorityWriter {
 
   private void onReply(int number, Reply reply) {
     if (number % SAMPLE_INTERVAL == 0) {
-      series.add(
+      series.addMillis(
           PartitionTrial.metric(
               "majority", "put(1of5 sampled)", TIMEOUT_NANOS / SECOND, reply.status()),
-          Series.Unit.MILLIS,
           reply.millis());
     }
     if (reply.isOk()) {
@@ -71,11 +70,12 @@ final class MajorityWriter {
 
   /** Records the longest time without a successful write before, during and after the partition. */
   void recordGaps(long partitionNanos, long healNanos) {
-    recordMillis("majority_max_write_gap_before", longestGap(Long.MIN_VALUE, partitionNanos));
-    recordMillis("majority_max_write_gap_during_partition", longestGap(partitionNanos, healNanos));
-    recordMillis("majority_max_write_gap_after_heal", longestGap(healNanos, Long.MAX_VALUE));
-    series.add("majority_writer_errors", Series.Unit.COUNT, errors);
-    series.add("majority_writer_ok", Series.Unit.COUNT, successes.size());
+    series.addMillis("majority_max_write_gap_before", longestGap(Long.MIN_VALUE, partitionNanos));
+    series.addMillis(
+        "majority_max_write_gap_during_partition", longestGap(partitionNanos, healNanos));
+    series.addMillis("majority_max_write_gap_after_heal", longestGap(healNanos, Long.MAX_VALUE));
+    series.addCount("majority_writer_errors", errors);
+    series.addCount("majority_writer_ok", successes.size());
   }
 
   /** A gap belongs to the period in which it ends. */
@@ -88,9 +88,5 @@ final class MajorityWriter {
       }
     }
     return longest / 1e6;
-  }
-
-  private void recordMillis(String metric, double value) {
-    series.add(metric, Series.Unit.MILLIS, value);
   }
 }

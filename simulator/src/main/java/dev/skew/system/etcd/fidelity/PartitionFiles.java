@@ -3,12 +3,12 @@ package dev.skew.system.etcd.fidelity;
 import dev.skew.system.etcd.fidelity.CsvTable.Row;
 import dev.skew.system.etcd.fidelity.Experiment.Cluster;
 import dev.skew.system.etcd.fidelity.Experiment.Partition;
-import dev.skew.system.etcd.fidelity.Experiment.Recorded;
 import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** {@code D_partition_events.csv} and {@code D_partition_ops.csv}: one experiment in two files. */
 final class PartitionFiles {
@@ -19,65 +19,34 @@ final class PartitionFiles {
 
   private PartitionFiles() {}
 
-  static List<Experiment> readEvents(
-      CsvTable events, Map<String, CsvTable> tables, RecordingProblems problems) {
-    return join(
-        events.rows(), rowsOf(tables.get(RecordingFile.PARTITION_OPS.fileName())), problems);
-  }
-
-  /** Reads the operations only if the events file is absent; otherwise both were read together. */
-  static List<Experiment> readOpsAlone(
-      CsvTable ops, Map<String, CsvTable> tables, RecordingProblems problems) {
-    boolean together = tables.containsKey(RecordingFile.PARTITION_EVENTS.fileName());
-    return together ? List.of() : join(List.of(), ops.rows(), problems);
-  }
-
-  private static List<Row> rowsOf(@org.jspecify.annotations.Nullable CsvTable table) {
-    return table == null ? List.of() : table.rows();
-  }
-
-  private static List<Experiment> join(
-      List<Row> events, List<Row> ops, RecordingProblems problems) {
-    Map<Map<String, String>, List<Row>> eventsBySetup = CsvColumns.groups(events, SETUP);
-    Map<Map<String, String>, List<Row>> opsBySetup = CsvColumns.groups(ops, SETUP);
-    Map<Map<String, String>, List<Row>> all = new LinkedHashMap<>(eventsBySetup);
-    opsBySetup.forEach(all::putIfAbsent);
+  static Stream<Experiment> read(List<Row> events, List<Row> ops) {
+    Map<Map<String, String>, RowGroup> opsBySetup = new LinkedHashMap<>();
+    RowGroup.of(ops, SETUP).forEach(each -> opsBySetup.put(each.columns(), each));
     List<Experiment> experiments = new ArrayList<>();
-    for (Map.Entry<Map<String, String>, List<Row>> setup : all.entrySet()) {
-      experiments.add(
-          experiment(
-              setup.getKey(),
-              eventsBySetup.getOrDefault(setup.getKey(), List.of()),
-              opsBySetup.getOrDefault(setup.getKey(), List.of()),
-              problems));
+    for (RowGroup setup : RowGroup.of(events, SETUP).toList()) {
+      RowGroup own = opsBySetup.remove(setup.columns());
+      experiments.add(experiment(setup, setup.rows(), own == null ? List.of() : own.rows()));
     }
-    return experiments;
+    opsBySetup
+        .values()
+        .forEach(setup -> experiments.add(experiment(setup, List.of(), setup.rows())));
+    return experiments.stream();
   }
 
-  private static Experiment experiment(
-      Map<String, String> columns, List<Row> events, List<Row> ops, RecordingProblems problems) {
-    Row first = events.isEmpty() ? ops.get(0) : events.get(0);
-    int nodes = CsvColumns.nodes(first, problems);
-    Cluster cluster =
-        Cluster.of(nodes, CsvColumns.delayMillis(first, problems))
-            .withPreVote(CsvColumns.preVote(first));
-    int isolated = first.integerInRange("isolated", 1, Math.max(nodes - 1, 1), problems);
-    boolean leaderSide =
-        CsvColumns.oneOf(first, "minority", List.of("followers", "leader"), problems)
-            .equals("leader");
-    double seconds = first.numberInRange("dur_s", 0.001, 3600, problems);
+  private static Experiment experiment(RowGroup setup, List<Row> events, List<Row> ops) {
+    Row first = setup.first();
+    Cluster cluster = CsvColumns.cluster(first);
+    int isolated = first.integerInRange("isolated", 1, Math.max(cluster.nodes() - 1, 1));
+    boolean leaderSide = first.oneOf("minority", List.of("followers", "leader")).equals("leader");
+    double seconds = first.numberInRange("dur_s", 0.001, 3600);
     SeriesBuilder series = new SeriesBuilder();
-    addEvents(events, series, problems);
-    addOps(ops, series, problems);
-    int repetitions = CsvColumns.repetitions(events.isEmpty() ? ops : events);
-    Recorded recorded =
-        new Recorded(first.text("experiment"), columns, repetitions, series.build());
-    return new Partition(recorded, cluster, isolated, leaderSide, seconds);
+    addEvents(events, series);
+    addOps(ops, series);
+    return new Partition(setup.recorded(series), cluster, isolated, leaderSide, seconds);
   }
 
   /** Stores terms relative to the starting term, which depends on earlier runs. */
-  private static void addEvents(
-      List<Row> events, SeriesBuilder series, RecordingProblems problems) {
+  private static void addEvents(List<Row> events, SeriesBuilder series) {
     Map<String, Double> startTerms = new LinkedHashMap<>();
     for (Row row : events) {
       double term = CsvColumns.inNote(row.text("note"), "term_at_start");
@@ -88,7 +57,7 @@ final class PartitionFiles {
     for (Row row : events) {
       String note = row.text("note");
       String metric = row.text("metric");
-      double value = row.number("value_ms", problems);
+      double value = row.number("value_ms");
       Double start = startTerms.get(row.text("run"));
       if (!metric.startsWith("term_")) {
         series.add(metric, CsvColumns.unitOf(note), value);
@@ -110,18 +79,12 @@ final class PartitionFiles {
     }
   }
 
-  private static void addOps(List<Row> ops, SeriesBuilder series, RecordingProblems problems) {
+  private static void addOps(List<Row> ops, SeriesBuilder series) {
     for (Row row : ops) {
-      double timeout = row.numberInRange("client_timeout_s", 0.001, 3600, problems);
-      String metric =
-          row.text("side")
-              + " "
-              + row.text("op")
-              + " timeout="
-              + Double.toString(timeout)
-              + "s: "
-              + CsvColumns.shortStatus(row.text("status"));
-      series.add(metric, Series.Unit.MILLIS, row.number("value_ms", problems));
+      double timeout = row.numberInRange("client_timeout_s", 0.001, 3600);
+      String status = CsvColumns.shortStatus(row.text("status"));
+      String metric = PartitionTrial.metric(row.text("side"), row.text("op"), timeout, status);
+      series.addMillis(metric, row.number("value_ms"));
     }
   }
 }

@@ -1,27 +1,25 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
+import static dev.skew.kernel.SimTime.MILLISECOND;
+import static dev.skew.kernel.SimTime.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
 import dev.skew.system.etcd.fidelity.Bench.Reply;
 import dev.skew.system.etcd.fidelity.Bench.Status;
 import dev.skew.system.etcd.fidelity.Experiment.Partition;
-import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import dev.skew.world.kv.Consistency;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
 
 /**
  * Experiment D: temporarily partitions some members, and measures the clients on both sides and the
  * recovery.
  */
-final class PartitionTrial {
+final class PartitionTrial extends Trial {
 
   private static final long OBSERVE_AFTER_HEAL_NANOS = 10_500 * MILLISECOND;
   private static final long MINORITY_TIMEOUT_NANOS = 2 * SECOND;
@@ -32,10 +30,7 @@ final class PartitionTrial {
 
   private static final long THREAD_START_NANOS = 700_000;
 
-  private final ExperimentDriver driver;
-  private final Bench bench;
   private final Partition experiment;
-  private final SeriesBuilder series;
   private final List<String> failedPuts = new ArrayList<>();
 
   private long partitionNanos;
@@ -44,15 +39,14 @@ final class PartitionTrial {
   private int puts;
   private int threads;
 
-  PartitionTrial(Bench bench, Partition experiment, SeriesBuilder series) {
-    this.driver = new ExperimentDriver(bench);
-    this.bench = bench;
+  PartitionTrial(Bench bench, Partition experiment) {
+    super(bench);
     this.experiment = experiment;
-    this.series = series;
   }
 
+  @Override
   void run() {
-    int leader = driver.boot();
+    int leader = boot();
     Status start = leader < 0 ? null : bench.status(leader);
     if (start == null) {
       return;
@@ -66,14 +60,11 @@ final class PartitionTrial {
     bench.runUntil(partitionNanos);
     bench.partition(minority);
     minority.forEach(member -> startMinorityClients(member, durationNanos));
-    driver.sleep(durationNanos);
-    long termStart = start.term();
-    Status majorityBefore = recordBeforeHeal(writerMember, termStart);
-    long revision = majorityBefore.revision();
-    recordRevisionGap(revision);
+    sleep(durationNanos);
+    Status majorityBefore = recordBeforeHeal(writerMember, start.term());
     bench.clearFaults();
     healNanos = bench.nowNanos();
-    awaitCatchUp(revision);
+    awaitCatchUp(majorityBefore.revision());
     bench.runUntil(Math.max(bench.nowNanos(), healNanos + OBSERVE_AFTER_HEAL_NANOS));
     recordFromLogs();
     recordAfterHeal(writerMember, majorityBefore);
@@ -86,7 +77,7 @@ final class PartitionTrial {
       chosen.add(leader);
     }
     while (chosen.size() < experiment.isolated()) {
-      int member = driver.randomFollower(leader);
+      int member = randomFollower(leader);
       if (!chosen.contains(member)) {
         chosen.add(member);
       }
@@ -95,9 +86,9 @@ final class PartitionTrial {
   }
 
   private int majorityFollower(int leader) {
-    int member = driver.randomFollower(leader);
+    int member = randomFollower(leader);
     while (minority.contains(member)) {
-      member = driver.randomFollower(leader);
+      member = randomFollower(leader);
     }
     return member;
   }
@@ -106,19 +97,10 @@ final class PartitionTrial {
 
   private void startMinorityClients(int member, long durationNanos) {
     long untilNanos = partitionNanos + durationNanos - MINORITY_STOPS_NANOS;
-    startThread(
-        () ->
-            repeat(
-                untilNanos,
-                MINORITY_PAUSE_NANOS,
-                next -> put(member, MINORITY_TIMEOUT_NANOS, next)));
-    startThread(
-        () ->
-            repeat(
-                untilNanos,
-                MINORITY_PAUSE_NANOS,
-                next -> linRead(member, MINORITY_TIMEOUT_NANOS, next)));
-    startThread(() -> repeat(untilNanos, SECOND, next -> serialRead(member, next)));
+    startLoop(untilNanos, MINORITY_PAUSE_NANOS, next -> put(member, MINORITY_TIMEOUT_NANOS, next));
+    startLoop(
+        untilNanos, MINORITY_PAUSE_NANOS, next -> linRead(member, MINORITY_TIMEOUT_NANOS, next));
+    startLoop(untilNanos, SECOND, next -> serialRead(member, next));
     startThread(() -> put(member, 20 * SECOND, () -> {}));
     startThread(() -> linRead(member, 20 * SECOND, () -> {}));
     bench.schedule(
@@ -137,6 +119,10 @@ final class PartitionTrial {
   /** One client request, which runs {@code then} after the reply. */
   private interface Request {
     void send(Runnable then);
+  }
+
+  private void startLoop(long untilNanos, long pauseNanos, Request request) {
+    startThread(() -> repeat(untilNanos, pauseNanos, request));
   }
 
   /** Repeats a request, pausing after each reply. */
@@ -188,10 +174,8 @@ final class PartitionTrial {
         reply -> {
           if (reply.endNanos() <= healNanos) {
             onReply.accept(reply);
-            series.add(
-                metric("minority", operation, timeoutNanos / 1e9, reply.status()),
-                Series.Unit.MILLIS,
-                reply.millis());
+            series.addMillis(
+                metric("minority", operation, timeoutNanos / 1e9, reply.status()), reply.millis());
           }
           then.run();
         });
@@ -206,50 +190,38 @@ final class PartitionTrial {
 
   private Status recordBeforeHeal(int writerMember, long termStart) {
     Status majority = Objects.requireNonNull(bench.status(writerMember));
-    recordCount("term_majority_before_heal_since_start", majority.term() - termStart);
-    for (int member : minority.subList(0, 1)) {
-      Status status = bench.status(member);
-      if (status != null) {
-        recordCount("term_minority_before_heal_since_start", status.term() - termStart);
-      }
+    series.addCount("term_majority_before_heal_since_start", majority.term() - termStart);
+    Status isolated = bench.status(minority.get(0));
+    if (isolated != null) {
+      series.addCount("term_minority_before_heal_since_start", isolated.term() - termStart);
+      series.addCount("revision_gap_at_heal", majority.revision() - isolated.revision());
     }
     return majority;
-  }
-
-  private void recordRevisionGap(long revision) {
-    Status status = bench.status(minority.get(0));
-    if (status != null) {
-      recordCount("revision_gap_at_heal", revision - status.revision());
-    }
   }
 
   /** Polls each minority member until it sees a leader and has caught up. */
   private void awaitCatchUp(long revision) {
     boolean[] caughtUp = new boolean[bench.members()];
     boolean[] seesLeader = new boolean[bench.members()];
-    LongSupplier remaining =
-        () -> minority.stream().filter(member -> !caughtUp[member] || !seesLeader[member]).count();
-    driver.pollUntil(
+
+    pollUntil(
         () -> {
           for (int member : minority) {
-            Status status = driver.poll(member);
+            Status status = poll(member);
             if (status == null) {
               continue;
             }
-            if (!seesLeader[member] && status.leader() >= 0 && status.revision() < revision) {
+            boolean isCaughtUp = status.revision() >= revision;
+            if (!seesLeader[member] && (status.leader() >= 0 || isCaughtUp)) {
               seesLeader[member] = true;
-              recordMillis("minority_sees_leader_after_heal", driver.millisSince(healNanos));
+              series.addMillis("minority_sees_leader_after_heal", millisSince(healNanos));
             }
-            if (!caughtUp[member] && status.revision() >= revision) {
-              if (!seesLeader[member]) {
-                seesLeader[member] = true;
-                recordMillis("minority_sees_leader_after_heal", driver.millisSince(healNanos));
-              }
+            if (!caughtUp[member] && isCaughtUp) {
               caughtUp[member] = true;
-              recordMillis("catch_up_revision", driver.millisSince(healNanos));
+              series.addMillis("catch_up_revision", millisSince(healNanos));
             }
           }
-          return remaining.getAsLong() == 0;
+          return minority.stream().allMatch(member -> caughtUp[member]);
         },
         OBSERVE_AFTER_HEAL_NANOS);
   }
@@ -258,29 +230,26 @@ final class PartitionTrial {
     IntPredicate isIsolated = minority::contains;
     TrialLog during = TrialLog.since(bench, partitionNanos).until(healNanos);
     for (int member : minority) {
-      TrialLog lost = during.of(m -> m == member).lostLeaders();
-      if (!lost.isEmpty()) {
-        recordMillis("minority_lost_leader_log", lost.firstMillis());
-      }
+      recordFirst("minority_lost_leader_log", during.of(m -> m == member).lostLeaders());
     }
-    TrialLog down = during.of(isIsolated).stepDowns();
-    if (!down.isEmpty()) {
-      recordMillis("old_leader_stepdown_log", down.firstMillis());
-    }
-    recordCount("campaigns_in_minority", during.of(isIsolated).campaigns().size());
-    recordCount("prevote_rounds_in_minority", during.of(isIsolated).preVoteRounds().size());
-    recordCount("campaigns_in_majority", during.of(isIsolated.negate()).campaigns().size());
+    recordFirst("old_leader_stepdown_log", during.of(isIsolated).stepDowns());
+    series.addCount("campaigns_in_minority", during.of(isIsolated).campaigns().size());
+    series.addCount("prevote_rounds_in_minority", during.of(isIsolated).preVoteRounds().size());
+    series.addCount("campaigns_in_majority", during.of(isIsolated.negate()).campaigns().size());
     TrialLog after = TrialLog.since(bench, healNanos);
-    TrialLog lost = after.of(isIsolated.negate()).lostLeaders();
-    if (!lost.isEmpty()) {
-      recordMillis("majority_lost_leader_after_heal_log", lost.firstMillis());
-    }
+    recordFirst("majority_lost_leader_after_heal_log", after.of(isIsolated.negate()).lostLeaders());
     TrialLog elected = after.electedLeaders();
     if (!elected.isEmpty()) {
-      recordMillis("new_leader_after_heal_log", elected.lastMillis());
+      series.addMillis("new_leader_after_heal_log", elected.lastMillis());
     }
-    recordCount("campaigns_after_heal", after.campaigns().size());
-    recordCount("failed_campaigns_of_minority", after.of(isIsolated).campaigns().size());
+    series.addCount("campaigns_after_heal", after.campaigns().size());
+    series.addCount("failed_campaigns_of_minority", after.of(isIsolated).campaigns().size());
+  }
+
+  private void recordFirst(String metric, TrialLog lines) {
+    if (!lines.isEmpty()) {
+      series.addMillis(metric, lines.firstMillis());
+    }
   }
 
   private void recordAfterHeal(int writerMember, Status before) {
@@ -288,20 +257,9 @@ final class PartitionTrial {
     if (after == null) {
       return;
     }
-    recordCount("after_heal_term_delta_vs_majority", after.term() - before.term());
-    recordCount("leader_changed_after_heal", after.leader() == before.leader() ? 0 : 1);
-    int found = 0;
-    for (String key : failedPuts) {
-      found += after.keys().contains(key) ? 1 : 0;
-    }
-    recordCount("minority_puts_found_after_heal", found);
-  }
-
-  private void recordMillis(String metric, double value) {
-    series.add(metric, Series.Unit.MILLIS, value);
-  }
-
-  private void recordCount(String metric, long value) {
-    series.add(metric, Series.Unit.COUNT, (double) value);
+    series.addCount("after_heal_term_delta_vs_majority", after.term() - before.term());
+    series.addCount("leader_changed_after_heal", after.leader() == before.leader() ? 0 : 1);
+    series.addCount(
+        "minority_puts_found_after_heal", failedPuts.stream().filter(after.hasKey()).count());
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.system.etcd.fidelity;
 
+import dev.skew.system.etcd.fidelity.CsvTable.Row;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,7 +8,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +18,10 @@ import java.util.zip.GZIPInputStream;
  * A set of recordings: optional CSV files with known names, whose columns give the cluster sizes,
  * delays, losses and modes.
  */
-public final class RecordingSet {
+public record RecordingSet(List<Experiment> experiments) {
 
   /** Ten times the size of the largest known recording. */
   private static final long MAX_BYTES = 64L << 20;
-
-  private final List<Experiment> experiments;
-
-  private RecordingSet(List<Experiment> experiments) {
-    this.experiments = List.copyOf(experiments);
-  }
 
   /**
    * Reads every known file in a directory.
@@ -53,19 +48,14 @@ public final class RecordingSet {
           directory.toString(),
           "no recordings found; expected one or more of " + RecordingFile.names());
     }
-    RecordingSet read = parse(texts, problems);
-    problems.throwIfAny();
-    return read;
+    return parse(texts, problems);
   }
 
   /** The built-in recordings of etcd 3.4.23. */
   public static RecordingSet builtIn() {
     Map<String, String> texts = new LinkedHashMap<>();
     RecordingFile.names().forEach(name -> texts.put(name, unzip("recordings/" + name + ".gz")));
-    RecordingProblems problems = new RecordingProblems();
-    RecordingSet read = parse(texts, problems);
-    problems.throwIfAny();
-    return read;
+    return parse(texts, new RecordingProblems());
   }
 
   private static String unzip(String resource) {
@@ -81,23 +71,18 @@ public final class RecordingSet {
     }
   }
 
-  /** Parses file contents by file name, ignoring unknown names. */
+  /** Parses file contents by file name, ignoring unknown names; throws if there is any problem. */
   static RecordingSet parse(Map<String, String> textByName, RecordingProblems problems) {
-    List<Experiment> experiments = new ArrayList<>();
-    Map<String, CsvTable> tables = new LinkedHashMap<>();
+    Map<RecordingFile, List<Row>> tables = new EnumMap<>(RecordingFile.class);
     for (RecordingFile file : RecordingFile.values()) {
       String text = textByName.get(file.fileName());
       if (text != null) {
-        tables.put(
-            file.fileName(), CsvTable.parse(file.fileName(), text, file.columns(), problems));
+        tables.put(file, CsvTable.parse(file.fileName(), text, file.columns(), problems));
       }
     }
-    for (RecordingFile file : RecordingFile.values()) {
-      CsvTable table = tables.get(file.fileName());
-      if (table != null) {
-        experiments.addAll(file.experiments(table, tables, problems));
-      }
-    }
+    List<Experiment> experiments =
+        tables.keySet().stream().flatMap(file -> file.experiments(tables)).toList();
+    problems.throwIfAny();
     return new RecordingSet(experiments);
   }
 
@@ -119,9 +104,5 @@ public final class RecordingSet {
   /** The experiments whose names contain a text. */
   public RecordingSet only(String text) {
     return new RecordingSet(experiments.stream().filter(one -> one.name().contains(text)).toList());
-  }
-
-  public List<Experiment> experiments() {
-    return experiments;
   }
 }

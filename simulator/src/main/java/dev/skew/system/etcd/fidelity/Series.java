@@ -8,12 +8,10 @@ public final class Series {
   private final double[] values;
 
   /**
-   * Creates a series.
-   *
    * @param metric its name in the recordings
    * @param values in order of measurement
    */
-  public Series(String metric, Unit unit, double[] values) {
+  Series(String metric, Unit unit, double[] values) {
     this.metric = metric;
     this.unit = unit;
     this.values = values.clone();
@@ -29,10 +27,6 @@ public final class Series {
 
   public double[] values() {
     return values.clone();
-  }
-
-  public int size() {
-    return values.length;
   }
 
   @Override

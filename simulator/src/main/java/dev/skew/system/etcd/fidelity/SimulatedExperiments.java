@@ -9,7 +9,6 @@ import dev.skew.system.etcd.fidelity.Experiment.Latency;
 import dev.skew.system.etcd.fidelity.Experiment.Leases;
 import dev.skew.system.etcd.fidelity.Experiment.MoveLeader;
 import dev.skew.system.etcd.fidelity.Experiment.Partition;
-import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import dev.skew.system.etcd.fidelity.Experiment.SlowMember;
 import dev.skew.system.etcd.fidelity.Experiment.WriterTimeline;
 import dev.skew.system.etcd.fidelity.ExperimentScenario.SlowLinks;
@@ -17,9 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Runs experiments on simulated clusters of etcd members. */
-public final class SimulatedExperiments implements ExperimentRunner {
+public record SimulatedExperiments(Profile machines) {
 
   /**
    * Consecutive faults on one cluster, as in the recordings. Election times spread over a second,
@@ -27,24 +27,10 @@ public final class SimulatedExperiments implements ExperimentRunner {
    */
   private static final int TRIALS = 30;
 
-  private static final int MOVES = 4;
-
-  private final Profile machines;
-
-  /**
-   * @param machines the {@code nodes.profile} of the experiments' scenarios
-   */
-  public SimulatedExperiments(Profile machines) {
-    this.machines = machines;
-  }
-
-  @Override
   public Observations run(Experiment experiment, Seed seed) {
     if (experiment instanceof Failover failover) {
       return runTrial(
-          failover.cluster(),
-          seed,
-          (bench, series) -> new FailoverTrial(bench, failover.mode(), series).run(TRIALS));
+          failover.cluster(), seed, bench -> new FailoverTrial(bench, failover.mode(), TRIALS));
     }
     if (experiment instanceof Latency latency) {
       return runBlocks(latency.cluster(), latency.blocks(), Optional.empty(), false, seed);
@@ -55,22 +41,16 @@ public final class SimulatedExperiments implements ExperimentRunner {
       return runBlocks(slow.cluster(), slow.blocks(), links, slow.slowLeader(), seed);
     }
     if (experiment instanceof Partition partition) {
-      return runTrial(
-          partition.cluster(),
-          seed,
-          (bench, series) -> new PartitionTrial(bench, partition, series).run());
+      return runTrial(partition.cluster(), seed, bench -> new PartitionTrial(bench, partition));
     }
     if (experiment instanceof Leases leases) {
-      return runTrial(
-          leases.cluster(), seed, (bench, series) -> new LeaseTrial(bench, leases, series).run());
+      return runTrial(leases.cluster(), seed, bench -> new LeaseTrial(bench, leases));
     }
     if (experiment instanceof MoveLeader move) {
-      return runTrial(
-          move.cluster(), seed, (bench, series) -> new MoveLeaderTrial(bench, series).run(MOVES));
+      return runTrial(move.cluster(), seed, MoveLeaderTrial::new);
     }
     if (experiment instanceof WriterTimeline writer) {
-      return runTrial(
-          writer.cluster(), seed, (bench, series) -> new WriterTrial(bench, writer, series).run());
+      return runTrial(writer.cluster(), seed, bench -> new WriterTrial(bench, writer));
     }
     throw new AssertionError("unknown experiment " + experiment);
   }
@@ -85,33 +65,26 @@ public final class SimulatedExperiments implements ExperimentRunner {
           runTrial(
               new ExperimentScenario(cluster, machines, block.loadAverage(), slow),
               seed.fork("block", block.metric()),
-              (bench, series) ->
-                  new LatencyTrial(bench, series, slowMember).run(block, slowLeads)));
+              bench -> new LatencyTrial(bench, block, slowMember, slowLeads)));
     }
     return Observations.pooled(observed);
   }
 
-  /** The steps of an experiment. */
-  private interface Trial {
-    void run(Bench bench, SeriesBuilder series);
-  }
-
-  private Observations runTrial(Cluster cluster, Seed seed, Trial trial) {
+  private Observations runTrial(Cluster cluster, Seed seed, Function<Bench, Trial> trial) {
     return runTrial(ExperimentScenario.of(cluster, machines), seed, trial);
   }
 
-  private static Observations runTrial(ExperimentScenario scenario, Seed seed, Trial trial) {
-    SeriesBuilder series = new SeriesBuilder();
-    try (ScenarioBench bench = new ScenarioBench(scenario.read(), seed)) {
-      trial.run(bench, series);
-      return new Observations(series.build(), bench.events());
+  private static Observations runTrial(
+      ExperimentScenario scenario, Seed seed, Function<Bench, Trial> trial) {
+
+    try (Bench bench = new Bench(scenario.read(), seed)) {
+      return trial.apply(bench).observe();
     }
   }
 
   /** Creates a study that uses simulated clusters. */
   public static FidelityStudy study(
       Profile machines, int seeds, int jobs, Consumer<String> progress) {
-    return new FidelityStudy(
-        new SimulatedExperiments(machines), new FidelityStudy.Options(seeds, jobs, 1, progress));
+    return new FidelityStudy(new SimulatedExperiments(machines)::run, seeds, jobs, progress);
   }
 }

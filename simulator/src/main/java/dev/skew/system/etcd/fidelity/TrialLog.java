@@ -1,9 +1,10 @@
 package dev.skew.system.etcd.fidelity;
 
+import static dev.skew.kernel.SimTime.MILLISECOND;
+
 import dev.skew.system.etcd.fidelity.Bench.LogEntry;
 import dev.skew.world.raft.RaftNotice;
 import dev.skew.world.raft.Role;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -11,17 +12,7 @@ import java.util.function.Predicate;
 /**
  * The members' logs from a given time on, analyzed as the recordings' driver analyzed etcd's logs.
  */
-final class TrialLog {
-
-  private static final long MILLISECOND = 1_000_000;
-
-  private final List<LogEntry> lines;
-  private final long fromNanos;
-
-  private TrialLog(List<LogEntry> lines, long fromNanos) {
-    this.lines = lines;
-    this.fromNanos = fromNanos;
-  }
+record TrialLog(List<LogEntry> lines, long fromNanos) {
 
   /** The lines logged at or after {@code fromNanos}. */
   static TrialLog since(Bench bench, long fromNanos) {
@@ -118,12 +109,6 @@ final class TrialLog {
   }
 
   private TrialLog where(Predicate<LogEntry> filter) {
-    List<LogEntry> kept = new ArrayList<>();
-    for (LogEntry line : lines) {
-      if (filter.test(line)) {
-        kept.add(line);
-      }
-    }
-    return new TrialLog(kept, fromNanos);
+    return new TrialLog(lines.stream().filter(filter).toList(), fromNanos);
   }
 }

@@ -1,39 +1,34 @@
 package dev.skew.system.etcd.fidelity;
 
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.MILLISECOND;
-import static dev.skew.system.etcd.fidelity.ExperimentDriver.SECOND;
+import static dev.skew.kernel.SimTime.MILLISECOND;
+import static dev.skew.kernel.SimTime.SECOND;
 
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
 import dev.skew.system.etcd.fidelity.Bench.Status;
 import dev.skew.system.etcd.fidelity.Experiment.Failover.Mode;
-import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import dev.skew.system.etcd.fidelity.Experiment.WriterTimeline;
 import java.util.List;
 
 /** Experiment G's time series: a writer, and the metrics at a scrape interval of one second. */
-final class WriterTrial {
+final class WriterTrial extends Trial {
 
   private static final long INTERVAL_NANOS = 100 * MILLISECOND;
   private static final long TIMEOUT_NANOS = SECOND;
 
-  private final ExperimentDriver driver;
-  private final Bench bench;
   private final WriterTimeline experiment;
-  private final SeriesBuilder series;
   private long endNanos;
   private int puts;
   private boolean scrapedWithoutLeader;
 
-  WriterTrial(Bench bench, WriterTimeline experiment, SeriesBuilder series) {
-    this.driver = new ExperimentDriver(bench);
-    this.bench = bench;
+  WriterTrial(Bench bench, WriterTimeline experiment) {
+    super(bench);
     this.experiment = experiment;
-    this.series = series;
   }
 
+  @Override
   void run() {
-    int leader = driver.boot();
+    int leader = boot();
     if (leader < 0) {
       return;
     }
@@ -66,7 +61,7 @@ final class WriterTrial {
         new Caller(
             TIMEOUT_NANOS,
             reply -> {
-              series.add("writer put " + reply.status(), Series.Unit.MILLIS, reply.millis());
+              series.addMillis("writer put " + reply.status(), reply.millis());
               bench.schedule(
                   Math.max(reply.startNanos() + INTERVAL_NANOS, bench.nowNanos() + MILLISECOND),
                   this::put);
@@ -91,12 +86,10 @@ final class WriterTrial {
 
   /** {@code etcd_server_leader_changes_seen_total} counts new leaders, not losses. */
   private void recordMetrics(int failed, long faultNanos, long recoveryNanos) {
-    series.add(
-        "scrapes_without_leader_among_survivors", Series.Unit.COUNT, scrapedWithoutLeader ? 1 : 0);
+    series.addCount("scrapes_without_leader_among_survivors", scrapedWithoutLeader ? 1 : 0);
     if (experiment.mode() == Mode.CRASH) {
-      series.add(
+      series.addCount(
           "leader_changes_seen_since_restart",
-          Series.Unit.COUNT,
           TrialLog.since(bench, recoveryNanos)
               .of(member -> member == failed)
               .newLeadersSeen()
@@ -108,7 +101,7 @@ final class WriterTrial {
             .of(member -> member == (failed + 1) % bench.members());
     int losses = survivor.lostLeaders().size();
     int changes = survivor.newLeadersSeen().size();
-    series.add("leader_losses_of_a_survivor", Series.Unit.COUNT, losses);
-    series.add("leader_changes_of_a_survivor", Series.Unit.COUNT, changes);
+    series.addCount("leader_losses_of_a_survivor", losses);
+    series.addCount("leader_changes_of_a_survivor", changes);
   }
 }

@@ -4,7 +4,7 @@
  *
  * <p>{@link dev.skew.system.etcd.fidelity.FidelityStudy} runs each {@link
  * dev.skew.system.etcd.fidelity.Experiment} of a {@link dev.skew.system.etcd.fidelity.RecordingSet}
- * with an {@link dev.skew.system.etcd.fidelity.ExperimentRunner}, and returns a {@link
+ * with {@link dev.skew.system.etcd.fidelity.SimulatedExperiments}, and returns a {@link
  * dev.skew.system.etcd.fidelity.FidelityReport}. Depends on {@code world} and {@code rehearse}, but
  * not on {@code serve}.
  */

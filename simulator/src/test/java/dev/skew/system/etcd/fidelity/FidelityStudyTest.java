@@ -12,6 +12,7 @@ import dev.skew.system.etcd.fidelity.Statistics.Quantiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -102,14 +103,13 @@ class FidelityStudyTest {
 
   /** A study whose transfers take 100 ms plus up to {@code spreadMillis}. */
   private static FidelityStudy study(int jobs, int seeds, double spreadMillis) {
-    ExperimentRunner runner =
+    BiFunction<Experiment, Seed, Observations> runner =
         (experiment, seed) -> {
           SeriesBuilder series = new SeriesBuilder();
           RandomSource random = seed.fork("test", "rpc").random();
           series.add("rpc", Series.Unit.MILLIS, 100 + spreadMillis * random.nextDouble());
           return new Observations(series.build(), 1);
         };
-    return new FidelityStudy(
-        runner, new FidelityStudy.Options(seeds, jobs, new Seed(1).value(), name -> {}));
+    return new FidelityStudy(runner, seeds, jobs, name -> {});
   }
 }

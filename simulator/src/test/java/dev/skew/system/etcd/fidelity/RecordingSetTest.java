@@ -14,6 +14,7 @@ import dev.skew.system.etcd.fidelity.Experiment.WriterTimeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,8 +72,8 @@ class RecordingSetTest {
     assertThat(read.blocks())
         .extracting(Experiment.Block::metric)
         .containsExactly("put leader", "lin_read follower");
-    assertThat(series(read, "put leader").size()).isEqualTo(2);
-    assertThat(series(read, "put leader 503 etcdserver: request timed out").size()).isEqualTo(1);
+    assertThat(series(read, "put leader").values()).hasSize(2);
+    assertThat(series(read, "put leader 503 etcdserver: request timed out").values()).hasSize(1);
   }
 
   @Test
@@ -131,7 +132,7 @@ class RecordingSetTest {
     assertThat(read.seconds()).isEqualTo(30);
     assertThat(series(read, "term_majority_before_heal_since_start").values()).containsExactly(2);
     assertThat(series(read, "campaigns_after_heal").values()).containsExactly(2);
-    assertThat(series(read, "minority put timeout=2.0s: client-timeout").size()).isEqualTo(1);
+    assertThat(series(read, "minority put timeout=2.0s: client-timeout").values()).hasSize(1);
   }
 
   @Test
@@ -194,11 +195,12 @@ class RecordingSetTest {
     for (int cut = 1; cut < lastField; cut++) {
       RecordingProblems problems = new RecordingProblems();
       String text = LATENCY + record + record.substring(0, cut);
-      CsvTable table = CsvTable.parse("B.csv", text, RecordingFile.PUT_LATENCY.columns(), problems);
+      List<CsvTable.Row> rows =
+          CsvTable.parse("B.csv", text, RecordingFile.PUT_LATENCY.columns(), problems);
 
       boolean noticed = !problems.messages().isEmpty() || cut == lastField - 1;
       assertThat(noticed).as("cut at %d", cut).isTrue();
-      assertThat(table.rows().size()).isLessThanOrEqualTo(2);
+      assertThat(rows.size()).isLessThanOrEqualTo(2);
     }
   }
 

@@ -1,18 +1,19 @@
 package dev.skew.system.etcd.fidelity;
 
+import static dev.skew.kernel.SimTime.MILLISECOND;
+import static dev.skew.kernel.SimTime.SECOND;
+
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Reply;
 import dev.skew.system.etcd.fidelity.Bench.Status;
+import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Operations shared by all experiments: waiting for a leader, polling status and sleeping. */
-record ExperimentDriver(Bench bench) {
-
-  static final long MILLISECOND = 1_000_000L;
-  static final long SECOND = 1_000_000_000L;
+/** The steps of an experiment, and what all share: waiting for a leader, polling and sleeping. */
+abstract class Trial {
 
   /** The pause between two rounds of status calls. */
   private static final long POLL_PAUSE_NANOS = 10 * MILLISECOND;
@@ -21,6 +22,25 @@ record ExperimentDriver(Bench bench) {
   private static final long STATUS_CALL_NANOS = 700_000L;
 
   private static final long SETTLE_TIMEOUT_NANOS = 60 * SECOND;
+
+  final Bench bench;
+  final SeriesBuilder series = new SeriesBuilder();
+
+  Trial(Bench bench) {
+    this.bench = bench;
+  }
+
+  abstract void run();
+
+  Observations observe() {
+    run();
+    return new Observations(series.build(), bench.events());
+  }
+
+  /** Records the latency of a request. A failure has a series of its own. */
+  void recordReply(String metric, Reply reply) {
+    series.addMillis(reply.isOk() ? metric : metric + " " + reply.status(), reply.millis());
+  }
 
   double millisSince(long fromNanos) {
     return (bench.nowNanos() - fromNanos) / 1e6;

@@ -11,7 +11,6 @@ import dev.skew.system.etcd.fidelity.Experiment.Failover;
 import dev.skew.system.etcd.fidelity.Experiment.Latency;
 import dev.skew.system.etcd.fidelity.Experiment.Partition;
 import dev.skew.system.etcd.fidelity.Experiment.Recorded;
-import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class ScenarioBenchTest {
+class BenchTest {
 
   private static final Recorded EMPTY_RECORDING = new Recorded("test", Map.of(), 1, List.of());
 
@@ -105,11 +104,9 @@ class ScenarioBenchTest {
   }
 
   private static Observations failovers(Cluster cluster, Failover.Mode mode, int trials) {
-    SeriesBuilder series = new SeriesBuilder();
-    try (ScenarioBench bench =
-        new ScenarioBench(ExperimentScenario.of(cluster, Profile.LAB).read(), new Seed(9))) {
-      new FailoverTrial(bench, mode, series).run(trials);
-      return new Observations(series.build(), bench.events());
+
+    try (Bench bench = new Bench(ExperimentScenario.of(cluster, Profile.LAB).read(), new Seed(9))) {
+      return new FailoverTrial(bench, mode, trials).observe();
     }
   }
 
