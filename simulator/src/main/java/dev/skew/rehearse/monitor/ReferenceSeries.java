@@ -154,13 +154,10 @@ public final class ReferenceSeries {
 
   private static Map<String, List<Labels>> read(String resource) {
     Map<String, List<Labels>> series = new TreeMap<>();
-    BundledText.read(ReferenceSeries.class, resource)
-        .lines()
-        .filter(line -> !line.startsWith("#"))
-        .map(line -> line.split(" ", -1))
-        .forEach(
-            words ->
-                series.computeIfAbsent(words[0], job -> new ArrayList<>()).addAll(expand(words)));
+    for (String line : BundledText.lines(ReferenceSeries.class, resource)) {
+      String[] words = line.split(" ", -1);
+      series.computeIfAbsent(words[0], job -> new ArrayList<>()).addAll(expand(words));
+    }
     return series;
   }
 

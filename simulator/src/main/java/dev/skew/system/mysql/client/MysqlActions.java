@@ -1,5 +1,6 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.system.mysql.client.StatementForm.form;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.observe.table.Machine;
@@ -36,26 +37,25 @@ record MysqlActions(MysqlConnection connection, ClientSession session) {
 
   List<StatementForm> forms() {
     return List.of(
-        StatementForm.of(
+        form(
             "(start|stop) (?:replica|slave)(?: (io|sql)_thread(?:\\s*,\\s*(io|sql)_thread)?)?"
                 + SourceStatements.CHANNEL,
             this::threads),
-        StatementForm.of("kill(?: (connection|query))? (\\d+)", MysqlActions::kill),
-        StatementForm.of(
+        form("kill(?: (connection|query))? (\\d+)", MysqlActions::kill),
+        form(
             "flush (?:binary )?logs",
             (match, server) ->
                 runWhenSpaceAvailable(chaos(new ServerFault.FlushBinlogs()), server)),
-        StatementForm.of(PURGE + "to ['\"]([^'\"]*)['\"]", this::purgeTo),
-        StatementForm.of(
+        form(PURGE + "to ['\"]([^'\"]*)['\"]", this::purgeTo),
+        form(
             PURGE + "before now\\(\\)(?:\\s*-\\s*interval (\\d{1,4}) (second|minute|hour|day))?",
             this::purgeBefore),
-        StatementForm.of(
-            PURGE + "before .*",
-            (match, server) -> unsupported("use BEFORE NOW() - INTERVAL 1 HOUR, or TO 'FILE'")),
-        StatementForm.of(
+        StatementForm.unsupported(
+            PURGE + "before .*", "use BEFORE NOW() - INTERVAL 1 HOUR, or TO 'FILE'"),
+        form(
             "reset persist(?:( if exists)? `?(\\w+)`?)?",
             new SetStatement(connection.hosts(), session)::reset),
-        StatementForm.of(
+        form(
             "alter user ['\"`]?(\\w+)['\"`]?(?:@['\"`]%['\"`])? account (lock|unlock)",
             this::alterUser));
   }

@@ -1,5 +1,7 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.system.mysql.client.StatementForm.form;
+
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
@@ -192,7 +194,7 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
             .map(form -> form.after(session::checkAutomatic));
     Stream<StatementForm> others =
         Stream.of(
-                List.of(StatementForm.of("set (.*)", new SetStatement(hosts, session)::run)),
+                List.of(form("set (.*)", new SetStatement(hosts, session)::run)),
                 writes.transactionForms(),
                 source.waits(),
                 show.forms())

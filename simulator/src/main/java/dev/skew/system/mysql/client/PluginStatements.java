@@ -1,5 +1,6 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.system.mysql.client.StatementForm.form;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.shell.Turn;
@@ -17,13 +18,12 @@ final class PluginStatements {
 
   static final List<StatementForm> FORMS =
       List.of(
-          StatementForm.of(
+          form(
               "install plugin clone soname .*",
               (match, server) ->
                   Turn.fail(1, "ERROR 1125 (HY000): Function 'clone' already exists")),
-          StatementForm.of(
-              "install plugin (\\w+) soname ['\"]([^'\"]*)['\"]", PluginStatements::install),
-          StatementForm.of(
+          form("install plugin (\\w+) soname ['\"]([^'\"]*)['\"]", PluginStatements::install),
+          form(
               "uninstall plugin (\\w+)",
               (match, server) ->
                   MysqlActions.runChaos(

@@ -1,5 +1,6 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.system.mysql.client.StatementForm.form;
 import static dev.skew.system.mysql.status.SystemTable.row;
 
 import dev.skew.kernel.SimTime;
@@ -45,39 +46,36 @@ record ShowStatements(
 
   List<StatementForm> forms() {
     return List.of(
-        StatementForm.of(
-            "show (replica|slave) status" + SourceStatements.CHANNEL, this::replicaStatus),
-        StatementForm.of("show (?:full )?processlist", this::processList),
-        StatementForm.of("show warnings", (match, server) -> warnings()),
-        StatementForm.of("show plugins", (match, server) -> plugins(server)),
-        StatementForm.of("show engine innodb status", (match, server) -> innodbStatus(server)),
-        StatementForm.of(
+        form("show (replica|slave) status" + SourceStatements.CHANNEL, this::replicaStatus),
+        form("show (?:full )?processlist", this::processList),
+        form("show warnings", (match, server) -> warnings()),
+        form("show plugins", (match, server) -> plugins(server)),
+        form("show engine innodb status", (match, server) -> innodbStatus(server)),
+        form(
             "show (?:binary|master) logs",
             (match, server) -> whenLogAvailable(server, this::binaryLogs)),
-        StatementForm.of(
+        form(
             "show (?:binary log|master) status",
             (match, server) -> whenLogAvailable(server, this::logStatus)),
-        StatementForm.of(
+        form(
             "show (?:global )?status" + LIKE,
             (match, server) -> list(GlobalStatus.FIELDS.of(server), match.group(1), server)),
-        StatementForm.of(
+        form(
             "show (?:global |session )?variables" + LIKE,
             (match, server) -> list(GlobalVariables.FIELDS.of(server), match.group(1), server)),
-        StatementForm.of(
+        form(
             "show (global )?(variables|status) where variable_name (?:in\\s*\\((.*)\\)|=\\s*(\\S+))",
             this::listNamed),
-        StatementForm.of("show (?:global )?(variables|status) (where .*)", this::listWhere),
-        StatementForm.of("show (?:replicas|slave (hosts))", this::replicas),
-        StatementForm.of("show (?:databases|schemas)", (match, server) -> databases(server)),
-        StatementForm.of(
+        form("show (?:global )?(variables|status) (where .*)", this::listWhere),
+        form("show (?:replicas|slave (hosts))", this::replicas),
+        form("show (?:databases|schemas)", (match, server) -> databases(server)),
+        form(
             "show tables(?: (?:from|in) app)?",
             (match, server) -> print(List.of("Tables_in_app"), Stream.of(row("kv")))),
-        StatementForm.of(
-            "desc(?:ribe)? (?:app\\.)?kv",
-            (match, server) -> MysqlActions.unsupported("app.kv has the columns k and v")),
-        StatementForm.of("use `?(\\w+)`?", (match, server) -> use(match.group(1))),
-        StatementForm.of("select .*" + ServerTables.NAMES.pattern() + ".*", this::select),
-        StatementForm.of(
+        StatementForm.unsupported("desc(?:ribe)? (?:app\\.)?kv", "app.kv has the columns k and v"),
+        form("use `?(\\w+)`?", (match, server) -> use(match.group(1))),
+        form("select .*" + ServerTables.NAMES.pattern() + ".*", this::select),
+        form(
             "select (?=.*"
                 + SelectList.SERVER_EXPRESSION
                 + ")(?!.*\\sfrom\\s(?!dual))(.*?)(?: from dual)?(?: limit 1)?",
@@ -146,13 +144,9 @@ record ShowStatements(
       return print(List.of(), Stream.empty());
     }
     boolean isLegacy = match.group(1).equalsIgnoreCase("slave");
-    List<String> names = new ArrayList<>();
-    List<@Nullable Object> row = new ArrayList<>();
-    for (StatusField column : isLegacy ? ReplicaColumns.LEGACY : ReplicaColumns.CURRENT) {
-      names.add(column.name());
-      row.add(column.value().apply(server));
-    }
-    return print(names, Stream.of(row));
+    List<StatusField> columns = isLegacy ? ReplicaColumns.LEGACY : ReplicaColumns.CURRENT;
+    Object[] values = columns.stream().map(each -> each.value().apply(server)).toArray();
+    return print(columns.stream().map(StatusField::name).toList(), Stream.of(row(values)));
   }
 
   private Turn innodbStatus(ServerReport server) {
@@ -295,22 +289,17 @@ record ShowStatements(
               return answer;
             })
         .andThen(
-            printed -> {
-              if (printed.exitCode() != 0) {
-                return Turn.done(printed.then(ShellAnswer.failure(1, note(printed.err()))));
-              }
-              SqlAnswer answer = result.get(0);
-              List<String> names =
-                  SqlDialect.titles(
-                      originalQuery, answer.columns().stream().map(each -> each.name()).toList());
-              return Turn.done(
-                  new ShellAnswer(
-                      format.text(
-                          new SystemTable(
-                              names, answer.rows().stream().map(SqlDialect::row).toList())),
-                      printed.err(),
-                      0));
-            });
+            printed ->
+                Turn.done(
+                    printed.exitCode() == 0
+                        ? new ShellAnswer(text(result.get(0), originalQuery), printed.err(), 0)
+                        : printed.then(ShellAnswer.failure(1, note(printed.err())))));
+  }
+
+  private String text(SqlAnswer answer, String query) {
+    List<String> given = answer.columns().stream().map(SqlAnswer.Column::name).toList();
+    List<List<@Nullable Object>> rows = answer.rows().stream().map(SqlDialect::row).toList();
+    return format.text(new SystemTable(SqlDialect.titles(query, given), rows));
   }
 
   /** A hint for an engine error, because the query may be valid in MySQL. */

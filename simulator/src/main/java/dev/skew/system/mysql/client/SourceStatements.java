@@ -1,6 +1,7 @@
 package dev.skew.system.mysql.client;
 
 import static dev.skew.system.mysql.client.MysqlActions.runChaos;
+import static dev.skew.system.mysql.client.StatementForm.form;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.observe.table.Machine;
@@ -28,14 +29,14 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
 
   List<StatementForm> forms() {
     return List.of(
-        StatementForm.of(
+        form(
             "change (?:replication source|master) to (.*?)" + CHANNEL,
             new ChangeSourceStatement(connection.hosts(), session)::run),
-        StatementForm.of(
+        form(
             "reset (?:replica|slave)( all)?" + CHANNEL,
             (match, server) ->
                 runChaos(chaos(new ServerFault.ResetReplica(match.group(1) != null)), server)),
-        StatementForm.of(
+        form(
             "clone instance from \\S+@(\\S+?)\\s*:\\s*(\\d+) identified by (?:'[^']*'|\"[^\"]*\")(?: require(?: no)? ssl)?",
             this::cloneInstance));
   }
@@ -43,9 +44,8 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
   /** The functions that wait. */
   List<StatementForm> waits() {
     return List.of(
-        StatementForm.of("select (wait_for_executed_gtid_set\\s*\\((.*)\\))", this::waitForGtids),
-        StatementForm.of(
-            "(select|do) (sleep\\s*\\(\\s*(\\d{1,3}(?:\\.\\d{1,3})?)\\s*\\))", this::sleep));
+        form("select (wait_for_executed_gtid_set\\s*\\((.*)\\))", this::waitForGtids),
+        form("(select|do) (sleep\\s*\\(\\s*(\\d{1,3}(?:\\.\\d{1,3})?)\\s*\\))", this::sleep));
   }
 
   static Machine serverNamed(Hosts hosts, String host) {

@@ -14,10 +14,15 @@ record StatementForm(Pattern pattern, BiFunction<Matcher, ServerReport, Turn> ha
    *
    * @param regex without the terminator; case is ignored, and a space matches any whitespace
    */
-  static StatementForm of(String regex, BiFunction<Matcher, ServerReport, Turn> handler) {
+  static StatementForm form(String regex, BiFunction<Matcher, ServerReport, Turn> handler) {
     return new StatementForm(
         Pattern.compile(regex.replace(" ", "\\s+"), Pattern.CASE_INSENSITIVE | Pattern.DOTALL),
         handler);
+  }
+
+  /** Declares a statement that is valid in MySQL but not simulated. */
+  static StatementForm unsupported(String regex, String advice) {
+    return form(regex, (match, server) -> MysqlActions.unsupported(advice));
   }
 
   /** The same statement preceded by a check, which throws to reject it. */

@@ -1,5 +1,6 @@
 package dev.skew.system.mysql.client;
 
+import static dev.skew.system.mysql.client.StatementForm.form;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.shell.Turn;
@@ -36,46 +37,42 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
 
   List<StatementForm> forms() {
     return List.of(
-        StatementForm.of("insert" + ROW, (match, server) -> write("insert", match, 1, 2, server)),
-        StatementForm.of(
+        form("insert" + ROW, (match, server) -> write("insert", match, 1, 2, server)),
+        form(
             "insert"
                 + ROW
                 + " on duplicate key update `?v`?\\s*=\\s*(?:values\\s*\\(\\s*`?v`?\\s*\\)|\\2)",
             (match, server) -> write("replace", match, 1, 2, server)),
-        StatementForm.of("replace" + ROW, (match, server) -> write("replace", match, 1, 2, server)),
-        StatementForm.of(
+        form("replace" + ROW, (match, server) -> write("replace", match, 1, 2, server)),
+        form(
             "update " + KV + " set `?v`?\\s*=\\s*" + VALUE + BY_KEY,
             (match, server) -> write("update", match, 2, 1, server)),
-        StatementForm.of(
+        form(
             "delete from " + KV + BY_KEY,
             (match, server) -> write(rowChange("delete", match.group(1)), server)),
-        StatementForm.of(
+        form(
             "delete from "
                 + HEARTBEAT
                 + " where `?server_id`?\\s*(=|<>|!=)\\s*(\\d{1,9}|@@(?:global\\.)?server_id)",
             this::deleteHeartbeat),
-        StatementForm.of("alter table " + KV + " " + INSTANT, (match, server) -> alter(server)),
-        StatementForm.of(
-            "alter table .*",
-            (match, server) ->
-                MysqlActions.unsupported("ALTER TABLE app.kv can ADD COLUMN or set a COMMENT")),
-        StatementForm.of(
+        form("alter table " + KV + " " + INSTANT, (match, server) -> alter(server)),
+        StatementForm.unsupported(
+            "alter table .*", "ALTER TABLE app.kv can ADD COLUMN or set a COMMENT"),
+        StatementForm.unsupported(
             "(?:insert|replace|update|delete) .*",
-            (match, server) ->
-                MysqlActions.unsupported(
-                    "a statement can change one row of app.kv by k, or delete from heartbeat.heartbeat by server_id")));
+            "a statement can change one row of app.kv by k, or delete from heartbeat.heartbeat by server_id"));
   }
 
   /** The statements that may follow {@code SET gtid_next}. */
   List<StatementForm> transactionForms() {
     return List.of(
-        StatementForm.of(
+        form(
             "begin(?: work)?|start transaction",
             (match, server) -> {
               session.begin();
               return Turn.print("");
             }),
-        StatementForm.of("(commit|rollback)(?: work)?", this::end));
+        form("(commit|rollback)(?: work)?", this::end));
   }
 
   private Turn end(Matcher match, ServerReport server) {

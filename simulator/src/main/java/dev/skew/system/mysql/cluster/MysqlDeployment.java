@@ -184,11 +184,7 @@ public final class MysqlDeployment extends Deployment {
   public void narrate(TimelineSink timeline) {
     cluster
         .trace()
-        .on(
-            ReplicaEvent.class,
-            (atNanos, event) ->
-                ReplicaTimeline.of(event)
-                    .ifPresent(line -> timeline.add(atNanos, line.level(), line.text())));
+        .on(ReplicaEvent.class, (at, event) -> new ReplicaTimeline(timeline, at).add(event));
   }
 
   @Override

@@ -51,11 +51,8 @@ final class MysqlRecoveryCheck implements RecoveryCheck {
   public List<RecoveryProblem> problems(long atNanos) {
     trackPrimaryLoss(atNanos);
     List<RecoveryProblem> problems = new ArrayList<>();
-    for (NodeId member : servers.members()) {
-      MysqlNode node = servers.node(member);
-      if (node == null) {
-        continue;
-      }
+    for (MysqlNode node : servers.liveNodes().toList()) {
+      NodeId member = node.self();
       ServerView view = node.view(atNanos);
       if (view.isOutOfConnections()) {
         problems.add(RecoveryProblem.server(member, "refuses clients: too many connections"));
@@ -165,8 +162,7 @@ final class MysqlRecoveryCheck implements RecoveryCheck {
     if (servers.node(node) != null || node.equals(servers.primary())) {
       return true;
     }
-    return !cluster.isOutside(node)
-        && servers.members().stream().filter(each -> servers.node(each) != null).count() < size;
+    return !cluster.isOutside(node) && servers.liveNodes().count() < size;
   }
 
   @Override

@@ -29,7 +29,8 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
       case HIDDEN_LAG_MAX -> sampled(1, this::hiddenNanos);
       case STALE_READ_SHARE -> staleReadFraction();
       case TRANSACTIONS_LOST -> atNanos -> replication.transactionsLost();
-      case ERRANT_TRANSACTIONS -> atNanos -> errant();
+      case ERRANT_TRANSACTIONS ->
+          atNanos -> replication.liveNodes().mapToLong(replication::errant).sum();
       case DIVERGED_REPLICAS -> atNanos -> count(replication::isDiverged);
       case REPLICAS_BROKEN -> atNanos -> count(node -> isBroken(node, atNanos));
       case PRIMARIES -> atNanos -> replication.writable().size();
@@ -113,22 +114,8 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
     };
   }
 
-  private double errant() {
-    long sum = 0;
-    for (NodeId member : replication.members()) {
-      MysqlNode node = replication.node(member);
-      sum += node == null ? 0 : replication.errant(node);
-    }
-    return sum;
-  }
-
-  private double count(Predicate<MysqlNode> filter) {
-    int count = 0;
-    for (NodeId member : replication.members()) {
-      MysqlNode node = replication.node(member);
-      count += node != null && filter.test(node) ? 1 : 0;
-    }
-    return count;
+  private long count(Predicate<MysqlNode> filter) {
+    return replication.liveNodes().filter(filter).count();
   }
 
   private static boolean isBroken(MysqlNode node, long atNanos) {

@@ -1,9 +1,9 @@
 package dev.skew.system.mysql.fault;
 
-import static dev.skew.system.mysql.fault.ServerFaults.command;
+import static dev.skew.system.mysql.fault.ServerFaults.action;
 import static dev.skew.system.mysql.fault.ServerFaults.errorIf;
-import static dev.skew.system.mysql.fault.ServerFaults.refuse;
-import static dev.skew.system.mysql.fault.ServerFaults.sendCommand;
+import static dev.skew.system.mysql.fault.ServerFaults.refusal;
+import static dev.skew.system.mysql.fault.ServerFaults.send;
 
 import dev.skew.kernel.Reason;
 import dev.skew.system.mysql.fault.ServerFault.InstallPlugin;
@@ -42,8 +42,7 @@ public final class ConfigFaults {
   private static final Flag<Boolean> OFF = Flag.toggle("off", "uninstall the plugin");
 
   static final FaultType<SetGlobal> SET =
-      command("set-global", SetGlobal.class)
-          .atOnce()
+      action("set-global", SetGlobal.class)
           .with(VARIABLE, SetGlobal::variable)
           .with(VALUE, SetGlobal::value)
           .with(SCOPE, SetGlobal::scope)
@@ -51,53 +50,33 @@ public final class ConfigFaults {
               "change a variable (SET GLOBAL, SET PERSIST)",
               args -> new SetGlobal(args.get(VARIABLE), args.get(VALUE), args.get(SCOPE)))
           .select(ServerFaults::select)
-          .refuse(
-              active -> refuse(active, (node, view) -> refuseSet(active.fault().variable(), view)))
+          .refuse(refusal((set, view) -> refuseSet(set.variable(), view)))
           .apply(
-              active ->
-                  sendCommand(
-                      active,
-                      new ServerOrder.SetVariable(
-                          active.fault().variable(),
-                          active.fault().value(),
-                          active.fault().scope())))
+              send(
+                  fault ->
+                      new ServerOrder.SetVariable(fault.variable(), fault.value(), fault.scope())))
           .drillIf(SetGlobal::disablesLogExpiry, FaultClass.DISK);
 
   public static final List<FaultType<?>> OTHERS =
       List.of(
-          command("reset-persist", ResetPersist.class)
-              .atOnce()
+          action("reset-persist", ResetPersist.class)
               .with(RESET_VARIABLE, ResetPersist::variable)
               .make(
                   "remove persisted variables (RESET PERSIST)",
                   args -> new ResetPersist(args.get(RESET_VARIABLE)))
               .select(ServerFaults::select)
-              .refuse(active -> refuse(active, (node, view) -> refuseReset(active.fault(), view)))
-              .apply(
-                  active ->
-                      sendCommand(
-                          active,
-                          new ServerOrder.ResetPersist(
-                              active
-                                  .fault()
-                                  .variable()
-                                  .map(List::of)
-                                  .orElse(List.of(ServerVariable.values()))))),
-          command("install-plugin", InstallPlugin.class)
-              .atOnce()
+              .refuse(refusal(ConfigFaults::refuseReset))
+              .apply(send(ConfigFaults::resetCommand)),
+          action("install-plugin", InstallPlugin.class)
               .with(PLUGIN, InstallPlugin::plugin)
               .with(OFF, install -> !install.isInstalled())
               .make(
                   "install a plugin for semisynchronous replication (INSTALL PLUGIN)",
                   args -> new InstallPlugin(args.get(PLUGIN), !args.get(OFF)))
               .select(ServerFaults::select)
-              .refuse(active -> refuse(active, (node, view) -> refuseInstall(active.fault(), view)))
+              .refuse(refusal(ConfigFaults::refuseInstall))
               .apply(
-                  active ->
-                      sendCommand(
-                          active,
-                          new ServerOrder.SetPlugin(
-                              active.fault().plugin(), active.fault().isInstalled()))));
+                  send(fault -> new ServerOrder.SetPlugin(fault.plugin(), fault.isInstalled()))));
 
   private ConfigFaults() {}
 
@@ -118,6 +97,11 @@ public final class ConfigFaults {
     return errorIf(
         !GlobalVariables.exists(variable, view),
         "ERROR 1193 (HY000): Unknown system variable '" + variable.label() + "'");
+  }
+
+  private static ServerOrder resetCommand(ResetPersist reset) {
+    List<ServerVariable> all = List.of(ServerVariable.values());
+    return new ServerOrder.ResetPersist(reset.variable().map(List::of).orElse(all));
   }
 
   private static Optional<Reason> refuseReset(ResetPersist reset, ServerView view) {

@@ -1,8 +1,10 @@
 package dev.skew.system.mysql.fault;
 
+import static dev.skew.system.mysql.fault.ServerFaults.action;
 import static dev.skew.system.mysql.fault.ServerFaults.command;
 import static dev.skew.system.mysql.fault.ServerFaults.errorIf;
 import static dev.skew.system.mysql.fault.ServerFaults.refuse;
+import static dev.skew.system.mysql.fault.ServerFaults.send;
 import static dev.skew.system.mysql.fault.ServerFaults.sendCommand;
 
 import dev.skew.kernel.Reason;
@@ -17,6 +19,7 @@ import dev.skew.system.mysql.fault.ServerFault.MetadataLock;
 import dev.skew.system.mysql.fault.ServerFault.Write;
 import dev.skew.system.mysql.server.ReplicationObservation;
 import dev.skew.system.mysql.server.ServerConfig;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
@@ -32,6 +35,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The commands that change a server's tables outside the workloads, and the faults they cause. */
 public final class DataFaults {
@@ -87,8 +92,7 @@ public final class DataFaults {
               .byApplication()
               .drill(METADATA_LOCK)
               .search(SearchEntry.onEachNode("metadata lock", ServerConfig.ROLE, "")),
-          command("errant-write", ErrantWrite.class)
-              .atOnce()
+          action("errant-write", ErrantWrite.class)
               .with(ERRANT_OPERATION, ErrantWrite::verb)
               .with(ERRANT_KEY, ErrantWrite::key)
               .with(VALUE, ErrantWrite::value)
@@ -106,8 +110,7 @@ public final class DataFaults {
                   active -> MysqlFaults.refuse(active, node -> refuseErrant(active.fault(), node)))
               .apply(DataFaults::writeErrant)
               .drill(ERRANT_WRITE),
-          command("write", Write.class)
-              .atOnce()
+          action("write", Write.class)
               .with(OPERATION, Write::verb)
               .with(KEY, Write::key)
               .with(VALUE, Write::value)
@@ -122,9 +125,8 @@ public final class DataFaults {
                           !args.get(NO_BINLOG)))
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
-              .apply(active -> execute(active, active.fault().statement())),
-          command("delete-heartbeat", DeleteHeartbeat.class)
-              .atOnce()
+              .apply(execute(Write::statement)),
+          action("delete-heartbeat", DeleteHeartbeat.class)
               .with(SERVER_ID, DeleteHeartbeat::serverId)
               .with(OTHERS, DeleteHeartbeat::isOthers)
               .with(NO_BINLOG, delete -> !delete.isLogged())
@@ -135,9 +137,8 @@ public final class DataFaults {
                           args.get(SERVER_ID), args.get(OTHERS), !args.get(NO_BINLOG)))
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
-              .apply(active -> execute(active, active.fault().statement())),
-          command("commit-empty", CommitEmpty.class)
-              .atOnce()
+              .apply(execute(DeleteHeartbeat::statement)),
+          action("commit-empty", CommitEmpty.class)
               .with(GTID, CommitEmpty::gtid)
               .make(
                   "commit an empty transaction, so that a GTID is skipped (gtid_next)",
@@ -145,21 +146,15 @@ public final class DataFaults {
               .select(ServerFaults::select)
               .validate((empty, scope) -> SourceFaults.checkServer(empty.gtid().server(), scope))
               .refuse(ServerFaults::refuseIfDown)
-              .apply(
-                  active -> execute(active, new AdminStatement.CommitEmpty(active.fault().gtid()))),
-          command("alter-table", AlterTable.class)
-              .atOnce()
+              .apply(execute(empty -> new AdminStatement.CommitEmpty(empty.gtid()))),
+          action("alter-table", AlterTable.class)
               .with(LOCK_WAIT, AlterTable::lockWait)
               .make(
                   "start an instant ALTER TABLE, which waits for open transactions",
                   args -> new AlterTable(args.get(LOCK_WAIT)))
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
-              .apply(
-                  active ->
-                      execute(
-                          active,
-                          new AdminStatement.AlterTable(active.fault().lockWait().toNanos()))));
+              .apply(execute(alter -> new AdminStatement.AlterTable(alter.lockWait().toNanos()))));
 
   private DataFaults() {}
 
@@ -188,8 +183,9 @@ public final class DataFaults {
         active, (node, view) -> errorIf(view.isSuperReadOnly(), SourceFaults.SUPER_READ_ONLY));
   }
 
-  private static void execute(ActiveFault<?> active, AdminStatement statement) {
-    sendCommand(active, new ServerOrder.Execute(statement));
+  private static <F extends Fault> Consumer<ActiveFault<F>> execute(
+      Function<F, AdminStatement> statement) {
+    return send(statement.andThen(ServerOrder.Execute::new));
   }
 
   private static Optional<Reason> refuseMetadataLock(ActiveFault<?> active) {

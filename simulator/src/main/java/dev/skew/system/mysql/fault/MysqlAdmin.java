@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Validates operator actions on MySQL servers as MySQL Shell's AdminAPI does, with the error
@@ -33,13 +32,10 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
   }
 
   static Optional<Reason> requireReplica(MysqlNode node) {
-    return node.source().isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            Reason.verbatim(
-                "ERROR 1200 (HY000): "
-                    + node.self().name()
-                    + " is not configured as replica; fix with CHANGE REPLICATION SOURCE TO"));
+    return ServerFaults.errorIf(
+        node.source().isEmpty(),
+        "ERROR 1200 (HY000): %s is not configured as replica; fix with CHANGE REPLICATION SOURCE TO"
+            .formatted(node.self().name()));
   }
 
   Optional<Reason> refusePromotion(MysqlNode node, boolean isForced) {
@@ -115,8 +111,7 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
   }
 
   Optional<Reason> refuseFollowing(MysqlNode node, ReplicationFault.Follow follow) {
-    NodeId source = named(follow.source());
-    MysqlNode sourceNode = source == null ? null : servers.node(source);
+    MysqlNode sourceNode = named(follow.source()).map(servers::node).orElse(null);
     if (sourceNode == null) {
       return cannotConnect(follow.source());
     }
@@ -173,20 +168,15 @@ record MysqlAdmin(Cluster cluster, ReplicationObservation servers) {
     return new ReplicaOrder.Join(primary, usesClone);
   }
 
-  ReplicaOrder follow(String source) {
-    return new ReplicaOrder.Follow(Objects.requireNonNull(named(source)));
+  NodeId member(String name) {
+    return named(name).orElseThrow();
   }
 
   private boolean isReachable(NodeId from, NodeId to) {
     return servers.node(to) != null && cluster.isLinked(from, to);
   }
 
-  private @Nullable NodeId named(String name) {
-    for (NodeId member : servers.members()) {
-      if (member.name().equals(name)) {
-        return member;
-      }
-    }
-    return null;
+  private Optional<NodeId> named(String name) {
+    return servers.members().stream().filter(each -> each.name().equals(name)).findFirst();
   }
 }

@@ -9,7 +9,6 @@ import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets.Member;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.NodeSelector.Named;
-import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.ReplicationFault.AddReplica;
 import dev.skew.world.fault.ReplicationFault.Follow;
@@ -28,6 +27,7 @@ import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.fault.spi.Verb;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaOrder;
 import dev.skew.world.replica.ReplicaThread;
@@ -68,7 +68,8 @@ public final class MysqlFaults {
           Recovery.values(),
           Recovery.AUTO,
           "recovery method; auto uses the binary log if it is complete, otherwise a clone");
-  private static final Flag<String> SOURCE = required("source", "server to replicate from");
+  private static final Flag<String> SOURCE =
+      Flag.name("source", "server to replicate from").withDefault(null);
   private static final Flag<Boolean> OFF = Flag.toggle("off", "make the servers writable again");
 
   private static final List<String> ALERTS = List.of("ConsistencyLagHigh", "ReplicationStopped");
@@ -129,17 +130,13 @@ public final class MysqlFaults {
                       MysqlFaults::searchTargets,
                       "--thread sql",
                       "--thread io")),
-          FaultType.of("replication", "start", Start.class)
-              .on(SERVERS)
-              .atOnce()
+          action("start", Start.class, SERVERS)
               .with(THREAD, Start::threads)
               .make("start replication threads", args -> new Start(args.get(THREAD)))
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .apply(MysqlFaults::start),
-          FaultType.of("replication", "promote", Promote.class)
-              .on(SERVER)
-              .atOnce()
+          action("promote", Promote.class, SERVER)
               .with(FORCE, Promote::force)
               .make("promote a replica to primary", args -> new Promote(args.get(FORCE)))
               .select(MysqlFaults::select)
@@ -151,40 +148,38 @@ public final class MysqlFaults {
               .apply(
                   active -> sendCommand(active, new ReplicaOrder.Promote(active.fault().force())))
               .drill(FAILOVER),
-          FaultType.of("replication", "follow", Follow.class)
-              .on(SERVERS)
-              .atOnce()
+          action("follow", Follow.class, SERVERS)
               .with(SOURCE, Follow::source)
               .with(FOLLOW_FORCE, Follow::force)
               .make(
                   "change the replication source of servers",
                   args -> new Follow(args.get(SOURCE), args.get(FOLLOW_FORCE)))
               .select(MysqlFaults::select)
-              .preflight((follow, nodes, choices) -> checkSource(follow, choices.scope()))
+              .preflight(
+                  (follow, nodes, choices) ->
+                      SourceFaults.checkServer(follow.source(), choices.scope()))
               .refuse(
                   active ->
                       refuse(active, node -> admin(active).refuseFollowing(node, active.fault())))
-              .apply(active -> sendCommand(active, admin(active).follow(active.fault().source()))),
-          FaultType.of("replication", "read-only", ReadOnly.class)
-              .on(SERVERS)
-              .atOnce()
+              .apply(
+                  active ->
+                      sendCommand(
+                          active,
+                          new ReplicaOrder.Follow(admin(active).member(active.fault().source())))),
+          action("read-only", ReadOnly.class, SERVERS)
               .with(OFF, fault -> !fault.on())
               .make(
                   "fence servers by making them read-only (SET PERSIST super_read_only)",
                   args -> new ReadOnly(!args.get(OFF)))
               .select(MysqlFaults::select)
-              .refuse(active -> refuse(active, node -> Optional.empty()))
+              .refuse(ServerFaults::refuseIfDown)
               .apply(active -> sendCommand(active, new ReplicaOrder.ReadOnly(active.fault().on()))),
-          FaultType.of("replication", "rebuild", Rebuild.class)
-              .on(SERVERS)
-              .atOnce()
+          action("rebuild", Rebuild.class, SERVERS)
               .make("rebuild replicas by cloning their source", args -> new Rebuild())
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .apply(active -> sendCommand(active, new ReplicaOrder.Rebuild())),
-          FaultType.of("replication", "add-replica", AddReplica.class)
-              .on(SERVER)
-              .atOnce()
+          action("add-replica", AddReplica.class, SERVER)
               .with(RECOVERY, AddReplica::recovery)
               .make(
                   "add a server as a replica of the primary",
@@ -200,9 +195,7 @@ public final class MysqlFaults {
                       sendCommand(
                           active,
                           admin(active).join(active.nodes().get(0), active.fault().recovery()))),
-          FaultType.of("replication", "remove-replica", RemoveReplica.class)
-              .on(SERVERS)
-              .atOnce()
+          action("remove-replica", RemoveReplica.class, SERVERS)
               .make("remove replicas from the replica set", args -> new RemoveReplica())
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
@@ -210,9 +203,9 @@ public final class MysqlFaults {
 
   private MysqlFaults() {}
 
-  static Flag<String> required(String name, String help) {
-    Flag<String> optional = Flag.name(name, help);
-    return new Flag<>(name, optional.value(), optional.read(), optional.write(), null, help);
+  private static <F extends Fault> Verb.Builder<F> action(
+      String name, Class<F> type, Flag<NodeSelector> nodes) {
+    return FaultType.of("replication", name, type).on(nodes).atOnce();
   }
 
   /**
@@ -236,13 +229,6 @@ public final class MysqlFaults {
 
   private static List<String> searchTargets(FaultScope scope) {
     return scope.withRole(ServerConfig.ROLE).isEmpty() ? List.of() : List.of("1", "all");
-  }
-
-  private static Optional<Reason> checkSource(Follow follow, FaultScope scope) {
-    return Refusal.ifUnknown(
-        "MySQL server",
-        follow.source(),
-        scope.withRole(ServerConfig.ROLE).stream().map(each -> each.id().name()).toList());
   }
 
   /** Rejects the whole command if any server is down or fails the check. */
@@ -283,7 +269,7 @@ public final class MysqlFaults {
 
   private static void sendCommand(
       ActiveFault<? extends ReplicationFault> active, ReplicaOrder command) {
-    active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, command));
+    ServerFaults.sendCommand(active, command);
     releaseStopped(active);
   }
 
@@ -294,7 +280,7 @@ public final class MysqlFaults {
         .forEach(stop -> stop.release(active.nodes()));
   }
 
-  private static MysqlAdmin admin(ActiveFault<?> active) {
+  static MysqlAdmin admin(ActiveFault<?> active) {
     return new MysqlAdmin(active.get(Cluster.class), active.get(MysqlDeployment.class).servers());
   }
 }

@@ -24,6 +24,7 @@ import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.SearchEntry;
 import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.network.WireMessage;
 import dev.skew.world.replica.Account;
 import dev.skew.world.replica.LogPosition;
 import dev.skew.world.replica.ServerOrder;
@@ -34,6 +35,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The commands of {@code chaos mysql}: connections, locks and binary log files. */
@@ -58,7 +61,7 @@ public final class ServerFaults {
   private static final Flag<Boolean> QUERY =
       Flag.toggle("query", "interrupt the statement and keep the connection (KILL QUERY)");
   private static final Flag<String> USER =
-      MysqlFaults.required("user", "account: " + String.join(", ", USERS));
+      Flag.name("user", "account: " + String.join(", ", USERS)).withDefault(null);
   private static final Flag<Boolean> OFF = Flag.toggle("off", "unlock the account");
   private static final Flag<String> TO =
       Flag.name("to", "first file to keep, such as binlog.000007 (default: the current file)");
@@ -111,8 +114,7 @@ public final class ServerFaults {
               .search(
                   SearchEntry.onEachNode(
                       "long transaction", ServerConfig.ROLE, "--rows 10%", "--rows 100%")),
-          command("kill", Kill.class)
-              .atOnce()
+          action("kill", Kill.class)
               .with(ID, Kill::thread)
               .with(KILLED_USER, Kill::user)
               .with(QUERY, Kill::isQueryOnly)
@@ -123,10 +125,9 @@ public final class ServerFaults {
               .validate(
                   (kill, scope) ->
                       kill.user().isEmpty() ? Optional.empty() : checkUser(kill.user()))
-              .refuse(active -> refuse(active, (node, view) -> refuseKill(active.fault(), view)))
-              .apply(active -> sendCommand(active, killCommand(active.fault()))),
-          command("lock-account", LockAccount.class)
-              .atOnce()
+              .refuse(refusal(ServerFaults::refuseKill))
+              .apply(send(ServerFaults::killCommand)),
+          action("lock-account", LockAccount.class)
               .with(USER, LockAccount::user)
               .with(OFF, lock -> !lock.isLocked())
               .make(
@@ -136,33 +137,42 @@ public final class ServerFaults {
               .validate((lock, scope) -> checkUser(lock.user()))
               .refuse(ServerFaults::refuseIfDown)
               .apply(
-                  active ->
-                      sendCommand(
-                          active,
-                          new ServerOrder.LockAccount(
-                              account(active.fault().user()), active.fault().isLocked()))),
+                  send(
+                      fault ->
+                          new ServerOrder.LockAccount(account(fault.user()), fault.isLocked()))),
           ConfigFaults.SET,
-          command("flush-binlogs", FlushBinlogs.class)
-              .atOnce()
+          action("flush-binlogs", FlushBinlogs.class)
               .make("start a new binary log file (FLUSH BINARY LOGS)", args -> new FlushBinlogs())
               .select(ServerFaults::select)
               .refuse(ServerFaults::refuseIfDown)
-              .apply(active -> sendCommand(active, new ServerOrder.FlushLogs())),
-          command("purge-binlogs", PurgeBinlogs.class)
-              .atOnce()
+              .apply(send(fault -> new ServerOrder.FlushLogs())),
+          action("purge-binlogs", PurgeBinlogs.class)
               .with(TO, PurgeBinlogs::before)
               .with(OLDER_THAN, PurgeBinlogs::minAge)
               .make(
                   "delete old binary log files (PURGE BINARY LOGS)",
                   args -> new PurgeBinlogs(args.get(TO), args.get(OLDER_THAN)))
               .select(ServerFaults::select)
-              .refuse(active -> refuse(active, (node, view) -> refusePurge(active.fault(), view)))
-              .apply(active -> sendCommand(active, purgeCommand(active.fault()))));
+              .refuse(refusal(ServerFaults::refusePurge))
+              .apply(send(ServerFaults::purgeCommand)));
 
   private ServerFaults() {}
 
   static <F extends Fault> Verb.Builder<F> command(String name, Class<F> type) {
     return FaultType.of(ServerConfig.ROLE, name, type).on(SERVERS);
+  }
+
+  static <F extends Fault> Verb.Builder<F> action(String name, Class<F> type) {
+    return command(name, type).atOnce();
+  }
+
+  static <F extends Fault> Consumer<ActiveFault<F>> send(Function<F, ServerOrder> order) {
+    return active -> sendCommand(active, order.apply(active.fault()));
+  }
+
+  static <F extends Fault> Function<ActiveFault<F>, Optional<Reason>> refusal(
+      BiFunction<F, ServerView, Optional<Reason>> check) {
+    return active -> refuse(active, (node, view) -> check.apply(active.fault(), view));
   }
 
   static List<NodeId> select(Fault fault, NodeSelector selector, Choices choices) {
@@ -225,10 +235,9 @@ public final class ServerFaults {
   }
 
   private static Optional<Reason> refuseKill(Kill kill, ServerView view) {
-    return kill.thread() == 0
-            || view.threads().stream().anyMatch(each -> each.id() == kill.thread())
-        ? Optional.empty()
-        : Optional.of(Reason.verbatim("ERROR 1094 (HY000): Unknown thread id: " + kill.thread()));
+    return errorIf(
+        kill.thread() != 0 && view.threads().stream().noneMatch(each -> each.id() == kill.thread()),
+        "ERROR 1094 (HY000): Unknown thread id: " + kill.thread());
   }
 
   private static ServerOrder killCommand(Kill kill) {
@@ -238,10 +247,9 @@ public final class ServerFaults {
   }
 
   private static Optional<Reason> refusePurge(PurgeBinlogs purge, ServerView view) {
-    return purge.before().isEmpty()
-            || view.logFiles().stream().map(LogPosition::fileName).anyMatch(purge.before()::equals)
-        ? Optional.empty()
-        : Optional.of(Reason.verbatim(LOG_NOT_FOUND));
+    Stream<String> files = view.logFiles().stream().map(LogPosition::fileName);
+    return errorIf(
+        !purge.before().isEmpty() && files.noneMatch(purge.before()::equals), LOG_NOT_FOUND);
   }
 
   private static ServerOrder purgeCommand(PurgeBinlogs purge) {
@@ -273,7 +281,7 @@ public final class ServerFaults {
     sendCommand(active, new ServerOrder.BeginTransaction(active.fault().rowRatio()));
   }
 
-  static void sendCommand(ActiveFault<?> active, ServerOrder command) {
+  static void sendCommand(ActiveFault<?> active, WireMessage command) {
     active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, command));
   }
 }

@@ -1,8 +1,10 @@
 package dev.skew.system.mysql.fault;
 
-import static dev.skew.system.mysql.fault.ServerFaults.command;
+import static dev.skew.system.mysql.fault.MysqlFaults.admin;
+import static dev.skew.system.mysql.fault.ServerFaults.action;
 import static dev.skew.system.mysql.fault.ServerFaults.errorIf;
 import static dev.skew.system.mysql.fault.ServerFaults.refuse;
+import static dev.skew.system.mysql.fault.ServerFaults.send;
 import static dev.skew.system.mysql.fault.ServerFaults.sendCommand;
 
 import dev.skew.kernel.Reason;
@@ -35,6 +37,7 @@ import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,7 +63,7 @@ public final class SourceFaults {
       "ERROR 3634 (HY000): Too many concurrent clone operations. Maximum allowed - 1.";
 
   private static final Flag<String> SOURCE = Flag.name("source", "server to replicate from");
-  private static final Flag<String> DONOR = MysqlFaults.required("donor", "server to copy");
+  private static final Flag<String> DONOR = Flag.name("donor", "server to copy").withDefault(null);
   private static final Flag<Duration> DELAY =
       Flag.duration("to", null, "minimum age of a transaction before it is applied");
   private static final Flag<Boolean> RESET_ALL = Flag.toggle("all", "also remove the source");
@@ -76,9 +79,7 @@ public final class SourceFaults {
   public static final List<FaultType<?>> ALL =
       List.of(
           ChannelOptions.declare(
-                  command("change-source", ChangeSource.class)
-                      .atOnce()
-                      .with(SOURCE, ChangeSource::source))
+                  action("change-source", ChangeSource.class).with(SOURCE, ChangeSource::source))
               .make(
                   "set the source and options of a stopped replica (CHANGE REPLICATION SOURCE TO)",
                   args -> new ChangeSource(args.get(SOURCE), ChannelOptions.of(args)))
@@ -90,39 +91,29 @@ public final class SourceFaults {
                           : checkServer(change.source(), scope))
               .refuse(active -> MysqlFaults.refuse(active, node -> refuseChange(active, node)))
               .apply(SourceFaults::changeSource),
-          command("change-delay", ChangeDelay.class)
-              .atOnce()
+          action("change-delay", ChangeDelay.class)
               .with(DELAY, ChangeDelay::delay)
               .make(
                   "set SOURCE_DELAY, in place of any replication throttle",
                   args -> new ChangeDelay(args.get(DELAY)))
               .select(ServerFaults::select)
-              .refuse(
-                  active ->
-                      MysqlFaults.refuse(
-                          active, node -> errorIf(status(active, node).sqlRunning(), SQL_RUNNING)))
+              .refuse(active -> refuseIf(active, ReplicaStatus::sqlRunning, SQL_RUNNING))
               .apply(SourceFaults::changeDelay),
-          command("reset-replica", ResetReplica.class)
-              .atOnce()
+          action("reset-replica", ResetReplica.class)
               .with(RESET_ALL, ResetReplica::isAll)
               .make(
                   "delete the relay log of a stopped replica (RESET REPLICA)",
                   args -> new ResetReplica(args.get(RESET_ALL)))
               .select(ServerFaults::select)
-              .refuse(
-                  active ->
-                      MysqlFaults.refuse(
-                          active, node -> errorIf(isRunning(status(active, node)), RUNNING)))
+              .refuse(active -> refuseIf(active, SourceFaults::isRunning, RUNNING))
               .apply(SourceFaults::reset),
-          command("allow-administrators", AllowAdministrators.class)
-              .atOnce()
+          action("allow-administrators", AllowAdministrators.class)
               .make(
                   "turn super_read_only off and keep read_only", args -> new AllowAdministrators())
               .select(ServerFaults::select)
               .refuse(ServerFaults::refuseIfDown)
-              .apply(active -> sendCommand(active, new ServerOrder.AllowAdministrators())),
-          command("allow-donors", AllowDonors.class)
-              .atOnce()
+              .apply(send(fault -> new ServerOrder.AllowAdministrators())),
+          action("allow-donors", AllowDonors.class)
               .with(DONORS, AllowDonors::donors)
               .make(
                   "set clone_valid_donor_list until the server restarts",
@@ -132,16 +123,8 @@ public final class SourceFaults {
                   (allow, scope) ->
                       donors(allow).flatMap(each -> checkServer(each, scope).stream()).findFirst())
               .refuse(ServerFaults::refuseIfDown)
-              .apply(
-                  active ->
-                      sendCommand(
-                          active,
-                          new ServerOrder.AllowDonors(
-                              donors(active.fault())
-                                  .map(each -> each + ":3306")
-                                  .collect(Collectors.joining(","))))),
-          command("clone", CloneInstance.class)
-              .atOnce()
+              .apply(send(allow -> new ServerOrder.AllowDonors(addresses(allow)))),
+          action("clone", CloneInstance.class)
               .with(DONOR, CloneInstance::donor)
               .make(
                   "replace the data with a copy of another server, and restart (CLONE INSTANCE)",
@@ -161,6 +144,10 @@ public final class SourceFaults {
     return Stream.of(allow.donors().split(",", -1)).filter(each -> !each.isEmpty());
   }
 
+  private static String addresses(AllowDonors allow) {
+    return donors(allow).map(each -> each + ":3306").collect(Collectors.joining(","));
+  }
+
   static Optional<Reason> checkServer(String name, FaultScope scope) {
     return Refusal.ifUnknown(
         "MySQL server",
@@ -168,15 +155,13 @@ public final class SourceFaults {
         scope.withRole(ServerConfig.ROLE).stream().map(each -> each.id().name()).toList());
   }
 
-  private static NodeId named(ActiveFault<?> active, String name) {
-    return active.get(MysqlDeployment.class).members().stream()
-        .filter(each -> each.name().equals(name))
-        .findFirst()
-        .orElseThrow();
-  }
-
   private static ReplicaStatus status(ActiveFault<?> active, MysqlNode node) {
     return node.status(active.get(Cluster.class).queue().nowNanos());
+  }
+
+  private static Optional<Reason> refuseIf(
+      ActiveFault<?> active, Predicate<ReplicaStatus> condition, String error) {
+    return MysqlFaults.refuse(active, node -> errorIf(condition.test(status(active, node)), error));
   }
 
   private static Optional<Reason> refuseChange(ActiveFault<ChangeSource> active, MysqlNode node) {
@@ -201,7 +186,7 @@ public final class SourceFaults {
   private static void changeSource(ActiveFault<ChangeSource> active) {
     Cluster cluster = active.get(Cluster.class);
     NodeId source =
-        active.fault().source().isEmpty() ? null : named(active, active.fault().source());
+        active.fault().source().isEmpty() ? null : admin(active).member(active.fault().source());
     ChannelOptions options = active.fault().options();
     for (NodeId node : active.nodes()) {
       ServerView view =
@@ -215,8 +200,7 @@ public final class SourceFaults {
 
   private static void changeDelay(ActiveFault<ChangeDelay> active) {
     release(active, ReplicationFault.Throttle.class);
-    ReplicaOrder command = new ReplicaOrder.Delay(active.fault().delay().toNanos());
-    active.nodes().forEach(node -> active.get(Cluster.class).deliverLocally(node, command));
+    sendCommand(active, new ReplicaOrder.Delay(active.fault().delay().toNanos()));
   }
 
   private static void reset(ActiveFault<ResetReplica> active) {
@@ -229,7 +213,7 @@ public final class SourceFaults {
 
   private static Optional<Reason> refuseClone(
       ActiveFault<CloneInstance> active, NodeId node, ServerView view) {
-    NodeId donor = named(active, active.fault().donor());
+    NodeId donor = admin(active).member(active.fault().donor());
     ReplicationObservation servers = active.get(MysqlDeployment.class).servers();
     String address = donor + ":3306";
     boolean isReachable =
@@ -261,7 +245,7 @@ public final class SourceFaults {
   private static void startClone(ActiveFault<CloneInstance> active) {
     Cluster cluster = active.get(Cluster.class);
     MysqlNode donor =
-        ((MysqlSoftware) cluster.software(named(active, active.fault().donor()))).node();
+        ((MysqlSoftware) cluster.software(admin(active).member(active.fault().donor()))).node();
     long bytes = ServerResources.clonedBytes(donor.view(cluster.queue().nowNanos()));
     long copyNanos =
         Math.round((double) bytes / (ServerConfig.CLONE_MIB_PER_SECOND << 20) * SimTime.SECOND);

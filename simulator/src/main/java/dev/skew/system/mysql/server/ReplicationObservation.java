@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,16 +121,26 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
     return cluster.process(node) instanceof MysqlServer server ? server.node() : null;
   }
 
-  /** Servers that are up and replicate from another. */
-  public List<NodeId> replicas() {
-    List<NodeId> replicas = new ArrayList<>();
+  /** The state of each server that is up. */
+  public Stream<MysqlNode> liveNodes() {
+    return members.stream().flatMap(member -> Stream.ofNullable(node(member)));
+  }
+
+  /** Called for each request, so it avoids streams. */
+  private List<NodeId> liveWhere(Predicate<MysqlNode> filter) {
+    List<NodeId> found = new ArrayList<>();
     for (NodeId member : members) {
       MysqlNode node = node(member);
-      if (node != null && node.source().isPresent()) {
-        replicas.add(member);
+      if (node != null && filter.test(node)) {
+        found.add(member);
       }
     }
-    return replicas;
+    return found;
+  }
+
+  /** Servers that are up and replicate from another. */
+  public List<NodeId> replicas() {
+    return liveWhere(node -> node.source().isPresent());
   }
 
   /** The servers that are down but still belong to the replica set. */
@@ -146,13 +157,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
    */
   @Override
   public boolean isHealthy(long atNanos) {
-    for (NodeId member : members) {
-      MysqlNode node = node(member);
-      if (node != null && node.isMember() && !isHealthy(node, atNanos)) {
-        return false;
-      }
-    }
-    return true;
+    return liveMembers().allMatch(node -> isHealthy(node, atNanos));
   }
 
   /** A former primary takes no writes. */
@@ -163,12 +168,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
 
   @Override
   public IntSupplier watchDivergence() {
-    return () ->
-        (int)
-            members.stream()
-                .flatMap(member -> Stream.ofNullable(node(member)))
-                .filter(this::isDiverged)
-                .count();
+    return () -> (int) liveNodes().filter(this::isDiverged).count();
   }
 
   private boolean isHealthy(MysqlNode node, long atNanos) {
@@ -186,14 +186,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
 
   /** Servers that are up and take writes. */
   public List<NodeId> writable() {
-    List<NodeId> writable = new ArrayList<>();
-    for (NodeId member : members) {
-      MysqlNode node = node(member);
-      if (node != null && !node.isReadOnly()) {
-        writable.add(member);
-      }
-    }
-    return writable;
+    return liveWhere(node -> !node.isReadOnly());
   }
 
   /** The age of the oldest primary commit that a server lacks, or 0 if it lacks none. */
@@ -372,9 +365,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
   }
 
   private Stream<MysqlNode> liveMembers() {
-    return members.stream()
-        .flatMap(member -> Stream.ofNullable(node(member)))
-        .filter(MysqlNode::isMember);
+    return liveNodes().filter(MysqlNode::isMember);
   }
 
   @Override

@@ -67,11 +67,11 @@ public final class GlobalVariables {
 
   private static List<StatusField> replication() {
     return List.of(
-        of("read_only", "Whether the server is read-only.", GlobalVariables::readOnly),
+        of("read_only", "Whether the server is read-only.", r -> onOff(r.node().isReadOnly())),
         of(
             "super_read_only",
             "Whether it is read-only for administrators too.",
-            r -> r.view().isSuperReadOnly() ? "ON" : "OFF"),
+            r -> onOff(r.view().isSuperReadOnly())),
         of("server_id", "Server ID.", r -> ServerConfig.serverId(r.node().self())),
         of("log_bin", "Whether the binary log is enabled.", r -> "ON"),
         of("log_replica_updates", "Whether applied transactions are logged.", r -> "ON"),
@@ -127,8 +127,8 @@ public final class GlobalVariables {
     return limit == 0 ? ServerVariable.MAX_CONNECTIONS.max() : limit;
   }
 
-  private static String readOnly(ServerReport report) {
-    return report.node().isReadOnly() ? "ON" : "OFF";
+  private static String onOff(boolean isOn) {
+    return isOn ? "ON" : "OFF";
   }
 
   private static StatusField of(ServerVariable variable, String help) {
@@ -138,7 +138,7 @@ public final class GlobalVariables {
         report -> {
           double value = report.view().variable(variable);
           if (variable.isSwitch()) {
-            return value == 0 ? "OFF" : "ON";
+            return onOff(value != 0);
           }
           return value == Math.rint(value) ? (Object) (long) value : (Object) value;
         });

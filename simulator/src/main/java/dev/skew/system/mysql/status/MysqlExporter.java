@@ -32,24 +32,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MysqlExporter implements Exporter {
 
-  static final Metric UP =
+  private static final Metric UP =
       Metric.gauge("mysql_up", "Whether the exporter can connect to the server and query it.");
-  static final Metric VERSION = Metric.gauge("mysql_version_info", "Version of the server.");
-  static final Metric BINLOG_SIZE =
+  private static final Metric VERSION =
+      Metric.gauge("mysql_version_info", "Version of the server.");
+  private static final Metric BINLOG_SIZE =
       Metric.gauge("mysql_binlog_size_bytes", "Total size of the binary log files.");
-  static final Metric BINLOG_FILES =
+  private static final Metric BINLOG_FILES =
       Metric.gauge("mysql_binlog_files", "Number of binary log files.");
-  static final Metric BINLOG_NUMBER =
+  private static final Metric BINLOG_NUMBER =
       Metric.gauge("mysql_binlog_file_number", "Number of the current binary log file.");
 
-  static final Metric HEARTBEAT_NOW =
+  private static final Metric HEARTBEAT_NOW =
       Metric.gauge("mysql_heartbeat_now_timestamp_seconds", "Current timestamp of the server.");
-  static final Metric HEARTBEAT_STORED =
+  private static final Metric HEARTBEAT_STORED =
       Metric.gauge(
           "mysql_heartbeat_stored_timestamp_seconds",
           "Timestamp of the latest heartbeat of a writer. That of a former primary keeps aging.");
 
-  static final Metric LAG =
+  private static final Metric LAG =
       Metric.gauge(
           "mysql_slave_lag_seconds",
           "Seconds_Behind_Source. Absent while the SQL thread is stopped; 0 during a partition.");

@@ -21,11 +21,13 @@ public final class ProcessListCollector {
 
   private static final String PREFIX = "mysql_info_schema_processlist_";
 
-  static final Metric THREADS = Metric.gauge(PREFIX + "threads", "Threads by command and state.");
-  static final Metric SECONDS =
+  private static final Metric THREADS =
+      Metric.gauge(PREFIX + "threads", "Threads by command and state.");
+  private static final Metric SECONDS =
       Metric.gauge(PREFIX + "seconds", "Total seconds that threads have been in their state.");
-  static final Metric BY_USER = Metric.gauge(PREFIX + "processes_by_user", "Threads by user.");
-  static final Metric BY_HOST =
+  private static final Metric BY_USER =
+      Metric.gauge(PREFIX + "processes_by_user", "Threads by user.");
+  private static final Metric BY_HOST =
       Metric.gauge(PREFIX + "processes_by_host", "Threads by client host.");
 
   private record Activity(String command, String state) {

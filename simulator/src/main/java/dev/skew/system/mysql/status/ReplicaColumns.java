@@ -51,9 +51,7 @@ public final class ReplicaColumns {
         Stream.of(positions(), threads(), identity(), details())
             .flatMap(List::stream)
             .collect(Collectors.toMap(StatusField::name, each -> each)); // never iterated
-    return BundledText.read(ReplicaColumns.class, "replica-status.txt")
-        .lines()
-        .filter(line -> !line.startsWith("#"))
+    return BundledText.lines(ReplicaColumns.class, "replica-status.txt").stream()
         .map(line -> line.split("=", 2))
         .map(
             parts ->
